@@ -17,7 +17,7 @@ public sealed partial class AccessStory
         var seatCode = organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value")!.Split('/')[^1];
 
         var formerVolunteer = await Volunteer("former door link");
-        (await gateway.Operator.Post($"{ActivityPath}/organisers/{names["left"]}/leave", null)).IsStatus(200);
+        await gateway.Operator.Post($"{ActivityPath}/organisers/{names["left"]}/leave", null).IsStatus(200);
         return
         [
             new("seat link", null, "", names["home"], seatCode),
@@ -30,7 +30,7 @@ public sealed partial class AccessStory
     private async Task<Asking[]> Former()
     {
         var key = await gateway.KeyFor(names["home"], "leader");
-        (await gateway.Operator.Delete($"/v1/keys/{KeyId.In(key.Key!)}")).IsStatus(204);
+        await gateway.Operator.Delete($"/v1/keys/{KeyId.In(key.Key!)}").IsStatus(204);
         using var signedOut = await Visitor.For(gateway, names["home"], "leader");
         var cookies = signedOut.Cookies;
         await signedOut.Open($"/desk/{names["home"]}/meg");
@@ -58,8 +58,7 @@ public sealed partial class AccessStory
     {
         var municipality = await gateway.Member();
         async Task Partners(params object[] more) =>
-            (
-                await gateway.Operator.Patch(
+            await gateway.Operator.Patch(
                     ActivityPath,
                     new
                     {
@@ -71,8 +70,7 @@ public sealed partial class AccessStory
                         },
                     },
                     IfMatch.Any
-                )
-            ).IsStatus(200);
+                ).IsStatus(200);
 
         await Partners(new { id = municipality, role = "co-organiser" });
         var leader = await Leader("former partner", municipality);

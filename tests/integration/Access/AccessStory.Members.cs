@@ -13,19 +13,17 @@ public sealed partial class AccessStory
         var former = await gateway.Member();
         var network = $"/v1/networks/{names["network"]}";
         var members = new[] { owner, coOrganiser, invited, former }.Select(member => new { member, role = "member" });
-        (await gateway.Operator.Put($"{network}/members:sync", new { members })).IsStatus(200);
+        await gateway.Operator.Put($"{network}/members:sync", new { members }).IsStatus(200);
 
-        (
-            await gateway.Operator.Patch(
+        await gateway.Operator.Patch(
                 ActivityPath,
                 new { inviteMembers = new[] { coOrganiser, invited, former } },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
-        (await gateway.Operator.Post($"{ActivityPath}/organisers/{coOrganiser}/accept", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{ActivityPath}/organisers/{former}/accept", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{ActivityPath}/organisers/{former}/leave", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{network}/members/{former}/leave", null)).IsStatus(200);
+            ).IsStatus(200);
+        await gateway.Operator.Post($"{ActivityPath}/organisers/{coOrganiser}/accept", null).IsStatus(200);
+        await gateway.Operator.Post($"{ActivityPath}/organisers/{former}/accept", null).IsStatus(200);
+        await gateway.Operator.Post($"{ActivityPath}/organisers/{former}/leave", null).IsStatus(200);
+        await gateway.Operator.Post($"{network}/members/{former}/leave", null).IsStatus(200);
         await Hosted(owner, coOrganiser, invited);
 
         return
@@ -57,13 +55,11 @@ public sealed partial class AccessStory
             }
         );
         var path = $"/v1/activities/{names["hosted"]}";
-        (await gateway.Operator.Post($"{path}/organisers/{coOrganiser}/accept", null)).IsStatus(200);
-        (
-            await gateway.Operator.Patch(path, new { meetingUrl = "https://example.org/hemmelig-rom" }, IfMatch.Any)
-        ).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/organisers/{names["declined"]}/leave", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{path}/organisers/{coOrganiser}/accept", null).IsStatus(200);
+        await gateway.Operator.Patch(path, new { meetingUrl = "https://example.org/hemmelig-rom" }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{path}/organisers/{names["declined"]}/leave", null).IsStatus(200);
+        await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
         await Made(
             $"{path}/registrations",
             new

@@ -56,7 +56,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
 
         (names["partner"], names["network"]) = (await gateway.Member(), await gateway.Network());
         var members = new[] { new { member = names["home"], role = "member" } };
-        (await gateway.Operator.Put($"/v1/networks/{names["network"]}/members:sync", new { members })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/networks/{names["network"]}/members:sync", new { members }).IsStatus(200);
         await Person();
         await Drafts();
         await Response("drafted", "Utkastet til svar.");
@@ -72,12 +72,10 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             .. await Members(),
         ];
         await gateway.Begin($"/v1/activities/{names["activity"]}");
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"/v1/activities/{names["activity"]}/registrations/{names["registration"]}/attend",
                 null
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
     }
 
     public async Task DisposeAsync()
@@ -180,9 +178,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             "/v1/persons",
             new { name = "Karianne Fjell", email = "karianne.fjell@senteret.example" }
         );
-        (
-            await gateway.Operator.Put($"/v1/centres/{names["home"]}/staff/{names["person"]}", new { role = "editor" })
-        ).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{names["home"]}/staff/{names["person"]}", new { role = "editor" }).IsStatus(200);
     }
 
     private async Task Drafts()
@@ -213,13 +209,11 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             }
         );
         var recommended = new { items = new[] { new { text = "Utkastet", name = "Klinikken" } } };
-        (await gateway.Operator.Put($"/v1/updates/{names["draft"]}/recommendations", recommended, isNew)).IsStatus(201);
-        (
-            await gateway.Operator.Post($"/v1/updates/{names["draft"]}/consents/{declined}", new { answer = "decline" })
-        ).IsStatus(200);
+        await gateway.Operator.Put($"/v1/updates/{names["draft"]}/recommendations", recommended, isNew).IsStatus(201);
+        await gateway.Operator.Post($"/v1/updates/{names["draft"]}/consents/{declined}", new { answer = "decline" }).IsStatus(200);
         var post = new { publish = false, texts = ExampleItems.InBokmal("Utkastet fra nettstedet", "") };
-        (await gateway.Operator.Put($"/v1/external-updates/{home}/Utkastet", post)).IsStatus(201);
-        (await gateway.Operator.Put($"/v1/external-updates/{home}/post-17", post)).IsStatus(201);
+        await gateway.Operator.Put($"/v1/external-updates/{home}/Utkastet", post).IsStatus(201);
+        await gateway.Operator.Put($"/v1/external-updates/{home}/post-17", post).IsStatus(201);
         names["deleted"] = (await RunningGateway.Draft(gateway.Operator, home, "Utkastet som ble slettet")).Text("id");
         using var editor = await Visitor.For(gateway, home);
         await editor.Open($"/desk/{home}/saker/{names["deleted"]}/fjern");
@@ -240,8 +234,8 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             }
         );
         var edit = new { summary = "Endret etter invitasjonen." };
-        (await gateway.Operator.Patch($"/v1/activities/{names["proposed"]}", edit, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{names["proposed"]}/organisers/{declined}/leave", null)).IsStatus(
+        await gateway.Operator.Patch($"/v1/activities/{names["proposed"]}", edit, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{names["proposed"]}/organisers/{declined}/leave", null).IsStatus(
             200
         );
         names["offering"] = await Made(
@@ -261,9 +255,8 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     {
         names[name] = await Made("/v1/consultations", ExampleItems.Consultation(names["home"]));
         var there = $"/v1/consultations/{names[name]}";
-        (await gateway.Operator.Post($"{there}/open", null)).IsStatus(200);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post($"{there}/open", null).IsStatus(200);
+        await gateway.Operator.Post(
                 $"{there}/response",
                 new
                 {
@@ -272,11 +265,9 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
                     quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
                     sections = new[] { new { title = "En", text } },
                 }
-            )
-        ).IsStatus(201);
-        (await gateway.Operator.Post($"{there}/response/sections/1/comments", new { text })).IsStatus(201);
-        (
-            await gateway.Operator.Post(
+            ).IsStatus(201);
+        await gateway.Operator.Post($"{there}/response/sections/1/comments", new { text }).IsStatus(201);
+        await gateway.Operator.Post(
                 $"{there}/response/sections/1/amendments",
                 new
                 {
@@ -285,8 +276,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
                     to = 2,
                     replacement = text,
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         return there;
     }
 
@@ -294,26 +284,22 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     private async Task Submitted()
     {
         var there = $"{await Response("submitted", "Uredigert mening.")}/response";
-        (await gateway.Operator.Post($"{there}/amendments/1/reject", new { reason = "Nei" })).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/comments/1/resolve", null)).IsStatus(200);
+        await gateway.Operator.Post($"{there}/amendments/1/reject", new { reason = "Nei" }).IsStatus(200);
+        await gateway.Operator.Post($"{there}/comments/1/resolve", null).IsStatus(200);
         var version = (await gateway.Operator.Get($"{there}/sections/1")).Tag!;
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"{there}/sections/1",
                 new { title = "En", text = "Rettet mening." },
                 ("If-Match", version)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         var leader = await gateway.PersonFor(names["home"], "leader");
-        (await leader.Post($"{there}/freeze", null)).IsStatus(200);
-        (await leader.Post($"{there}/signing", null)).IsStatus(200);
+        await leader.Post($"{there}/freeze", null).IsStatus(200);
+        await leader.Post($"{there}/signing", null).IsStatus(200);
         var hash = (await leader.Get($"{there}/sections/1")).Text("hash");
-        (
-            await leader.Put(
+        await leader.Put(
                 $"{there}/verdicts/{names["home"]}",
                 new { verdict = "sign", read = new[] { new { section = 1, hash } } }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         names["hash"] = (await leader.Post($"{there}/submit", new { channel = "regjeringen.no" }))
             .IsStatus(201)
             .Text("sha256");
@@ -340,11 +326,11 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             }
         );
         var there = $"/v1/activities/{names["activity"]}";
-        (await gateway.Operator.Post($"{there}/organisers/{names["declined"]}/leave", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/organisers/{names["left"]}/accept", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
-        (await seat.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201);
+        await gateway.Operator.Post($"{there}/organisers/{names["declined"]}/leave", null).IsStatus(200);
+        await gateway.Operator.Post($"{there}/organisers/{names["left"]}/accept", null).IsStatus(200);
+        await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
+        await seat.Post($"{there}/registrations", new { mode = "physical" }).IsStatus(201);
         using var participant = await SignUp("Perolav Strand", "perolav@senteret.example");
         replacedCode = CodeOf(participant);
         await participant.Press("Lag ny lenke");
@@ -371,40 +357,30 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     /// <summary>Minutes and notes, corrected after the first version.</summary>
     private async Task Minutes(string there)
     {
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"{there}/minutes",
                 new { title = "Referat", text = "Uredigert referat." },
                 isNew
-            )
-        ).IsStatus(201);
-        (
-            await gateway.Operator.Put(
+            ).IsStatus(201);
+        await gateway.Operator.Put(
                 $"{there}/minutes",
                 new { title = "Referat", text = "Rettet referat." },
                 ("If-Match", "\"1\"")
-            )
-        ).IsStatus(200);
-        (await gateway.Operator.Put($"{there}/groupwork/1", new { question = "Uredigert spørsmål?" }, isNew)).IsStatus(
+            ).IsStatus(200);
+        await gateway.Operator.Put($"{there}/groupwork/1", new { question = "Uredigert spørsmål?" }, isNew).IsStatus(
             201
         );
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"{there}/groupwork/1",
                 new { question = "Hva er mulig?" },
                 ("If-Match", "\"1\"")
-            )
-        ).IsStatus(200);
-        (
-            await gateway.Operator.Put($"{there}/groupwork/1/tables/1", new { notes = "Uredigert notat." }, isNew)
-        ).IsStatus(201);
-        (
-            await gateway.Operator.Put(
+            ).IsStatus(200);
+        await gateway.Operator.Put($"{there}/groupwork/1/tables/1", new { notes = "Uredigert notat." }, isNew).IsStatus(201);
+        await gateway.Operator.Put(
                 $"{there}/groupwork/1/tables/1",
                 new { notes = "Rettet notat." },
                 ("If-Match", "\"1\"")
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
     }
 
     /// <summary>An activity whose texts were corrected before its report, and an update that was corrected before its publication.</summary>
@@ -415,17 +391,15 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             ExampleItems.Activity(names["home"], title: "Fjorårets kurs", format: "digital", period: "2020-01")
         );
         var there = $"/v1/activities/{names["reported"]}";
-        (await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
         await Minutes(there);
-        (await gateway.Operator.Post($"{there}/hold", null, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/report", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{there}/hold", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{there}/report", null, IfMatch.Any).IsStatus(200);
 
         names["corrected"] = (await RunningGateway.Draft(gateway.Operator, names["home"], "Uredigert sak")).Text("id");
         var update = $"/v1/updates/{names["corrected"]}";
-        (
-            await gateway.Operator.Patch(update, new { texts = ExampleItems.InBokmal("Rettet sak", "") }, IfMatch.Any)
-        ).IsStatus(200);
-        (await gateway.Operator.Post($"{update}/publish", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(update, new { texts = ExampleItems.InBokmal("Rettet sak", "") }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{update}/publish", null, IfMatch.Any).IsStatus(200);
     }
 
     /// <summary>What operations need that show none of this.</summary>
@@ -442,13 +416,11 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             .GetProperty("address")
             .GetString()!;
         names["page"] = gateway.Name("side");
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/pages/{names["page"]}",
                 new { texts = ExampleItems.InBokmal("Om oss", "Tekst.") },
                 isNew
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
     }
 
     private async Task<ImmutableArray<Asking>> Everybody(string participant, string left, string? key)
@@ -485,7 +457,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         var leader = await Leader("removed colleague", names["home"]);
         foreach (var person in (await Staff()).Except(staying))
         {
-            (await gateway.Operator.Delete($"/v1/centres/{names["home"]}/staff/{person}")).IsStatus(204);
+            await gateway.Operator.Delete($"/v1/centres/{names["home"]}/staff/{person}").IsStatus(204);
         }
 
         return leader;

@@ -17,22 +17,22 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
         var there = $"/v1/updates/{(await RunningGateway.Published(gateway.Operator, owner, "Riktig")).Text("id")}";
-        (await writer.Patch(there, new { texts = ExampleItems.InBokmal("Feil", "") }, IfMatch.Any)).IsProblem(
+        await writer.Patch(there, new { texts = ExampleItems.InBokmal("Feil", "") }, IfMatch.Any).IsProblem(
             403,
             OutOfScope
         );
-        (await writer.Put($"{there}/texts/nn", new { title = "Feil", body = "" }, IfMatch.Any)).IsProblem(
+        await writer.Put($"{there}/texts/nn", new { title = "Feil", body = "" }, IfMatch.Any).IsProblem(
             403,
             OutOfScope
         );
-        (await writer.Patch(there, new { inviteCentres = new[] { other } }, IfMatch.Any)).IsProblem(403, OutOfScope);
+        await writer.Patch(there, new { inviteCentres = new[] { other } }, IfMatch.Any).IsProblem(403, OutOfScope);
         Assert.Equal(
             "Riktig",
             (await gateway.Public.Get(there)).Json.GetProperty("texts")[0].GetProperty("title").GetString()
         );
 
         var publisher = await gateway.KeyFor(owner, "editor", "updates.write", "updates.publish");
-        (await publisher.Patch(there, new { tags = new[] { "nytt" } }, IfMatch.Any)).IsStatus(200);
+        await publisher.Patch(there, new { tags = new[] { "nytt" } }, IfMatch.Any).IsStatus(200);
     }
 
     [Fact]
@@ -41,11 +41,11 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         var owner = await gateway.Centre();
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
         var there = $"/v1/updates/{(await RunningGateway.Draft(writer, owner)).Text("id")}";
-        (await writer.Patch(there, new { tags = new[] { "en" } }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Put($"{there}/schedule", new { publishAt = "2099-01-01T09:00" }, IfMatch.Any)).IsStatus(
+        await writer.Patch(there, new { tags = new[] { "en" } }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Put($"{there}/schedule", new { publishAt = "2099-01-01T09:00" }, IfMatch.Any).IsStatus(
             200
         );
-        (await writer.Patch(there, new { tags = new[] { "to" } }, IfMatch.Any)).IsProblem(403, OutOfScope);
+        await writer.Patch(there, new { tags = new[] { "to" } }, IfMatch.Any).IsProblem(403, OutOfScope);
     }
 
     [Fact]
@@ -63,13 +63,12 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
             }
         )
         {
-            (await arranger.Patch(activity, new { profile }, IfMatch.Any)).IsProblem(403, OutOfScope);
+            await arranger.Patch(activity, new { profile }, IfMatch.Any).IsProblem(403, OutOfScope);
         }
 
-        (await arranger.Patch(activity, new { profile = Profile(place: "Biblioteket") }, IfMatch.Any)).IsStatus(200);
+        await arranger.Patch(activity, new { profile = Profile(place: "Biblioteket") }, IfMatch.Any).IsStatus(200);
         await Announces(activity, "Sommerkurs", "Biblioteket");
-        (
-            await arranger.Post(
+        await arranger.Post(
                 $"{activity}/shape",
                 new
                 {
@@ -78,10 +77,9 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
                     reason = "Maling",
                 },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await Announces(activity, "Sommerkurs", "21. mai");
-        (await arranger.Post($"{activity}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any)).IsStatus(
+        await arranger.Post($"{activity}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any).IsStatus(
             200
         );
         await Announces(activity, "Avlyst: Sommerkurs", "Sykdom");
@@ -93,7 +91,7 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         var owner = await gateway.Centre();
         var arranger = await gateway.KeyFor(owner, "editor", "activities.write");
         var activity = await Confirmed(arranger, owner);
-        (await arranger.Patch(activity, new { profile = Profile(title: "Høstkurs") }, IfMatch.Any)).IsStatus(200);
+        await arranger.Patch(activity, new { profile = Profile(title: "Høstkurs") }, IfMatch.Any).IsStatus(200);
         Assert.Equal("Høstkurs", (await gateway.Public.Get(activity)).Text("title"));
     }
 
@@ -109,15 +107,15 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         );
         Assert.True(added.IsStatus(201).Json.GetProperty("held").GetBoolean());
         var there = $"/v1/sources/{added.Text("id")}";
-        (await keeper.Patch(there, new { address = server.At("/to").AbsoluteUri }, IfMatch.Any)).IsStatus(200);
-        (await keeper.Patch(there, new { held = false }, IfMatch.Any)).IsProblem(403, OutOfScope);
+        await keeper.Patch(there, new { address = server.At("/to").AbsoluteUri }, IfMatch.Any).IsStatus(200);
+        await keeper.Patch(there, new { held = false }, IfMatch.Any).IsProblem(403, OutOfScope);
 
-        (await gateway.Operator.Patch(there, new { held = false }, IfMatch.Any)).IsStatus(200);
-        (await keeper.Patch(there, new { address = server.At("/tre").AbsoluteUri }, IfMatch.Any)).IsProblem(
+        await gateway.Operator.Patch(there, new { held = false }, IfMatch.Any).IsStatus(200);
+        await keeper.Patch(there, new { address = server.At("/tre").AbsoluteUri }, IfMatch.Any).IsProblem(
             403,
             OutOfScope
         );
-        (await keeper.Patch(there, new { label = "Bloggen" }, IfMatch.Any)).IsStatus(200);
+        await keeper.Patch(there, new { label = "Bloggen" }, IfMatch.Any).IsStatus(200);
     }
 
     private static object Profile(
@@ -150,7 +148,7 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
             )
         );
         var there = $"/v1/activities/{proposed.IsStatus(201).Text("id")}";
-        (await by.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await by.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
         return there;
     }
 

@@ -44,7 +44,7 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
         Assert.Equal(sees, (await key.Get($"/v1/updates?owner={owner}&state=inviting")).Items.Any());
         if (sees)
         {
-            (await key.Post($"/v1/updates/{draft}/consents/{invited}", new { answer = "accept" })).IsStatus(200);
+            await key.Post($"/v1/updates/{draft}/consents/{invited}", new { answer = "accept" }).IsStatus(200);
         }
     }
 
@@ -76,31 +76,27 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
         var centre = await gateway.Centre();
         var proposed = ExampleItems.Activity(centre, format: "digital", period: "2020-01");
         var activity = (await gateway.Operator.Post("/v1/activities", proposed)).IsStatus(201).Text("id");
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/activities/{activity}/minutes",
                 new { title = "Referat", text = "Hemmelig." },
                 ("If-None-Match", "*")
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var draft = new { owner = centre, source = new { activity, part = "minutes" } };
         Assert.Equal(
             404,
             (await (await gateway.KeyFor(centre, "editor", "updates.write")).Post("/v1/updates", draft)).Status
         );
-        (
-            await (await gateway.KeyFor(centre, "editor", "updates.write", "activities.write")).Post(
+        await (await gateway.KeyFor(centre, "editor", "updates.write", "activities.write")).Post(
                 "/v1/updates",
                 draft
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
     }
 
     private async Task Sees(string permission, bool sees)
     {
         var (centre, network) = (await gateway.Centre(), await gateway.Network());
         var members = new[] { new { member = centre, role = "member" } };
-        (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members }).IsStatus(200);
         var draft = (await RunningGateway.Draft(gateway.Operator, centre)).Text("id");
         var inside = (
             await gateway.Operator.Post(

@@ -18,8 +18,8 @@ public sealed class MakingTheDemoLink
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database, SiloHost.WholeDemoFile);
         var person = silo.Grains.Person(DemoLeader.LeaderId);
-        Assert.True((await person.Register(ByOperator("register"), new("Eksempelleder", null), none)).Succeeded);
-        Assert.True((await person.Grant(ByOperator("grant"), new("eksempel-mjosa"), Role.Leader, none)).Succeeded);
+        await person.Register(ByOperator("register"), new("Eksempelleder", null), none).Succeeds();
+        await person.Grant(ByOperator("grant"), new("eksempel-mjosa"), Role.Leader, none).Succeeds();
 
         Assert.Null(await silo.Get<DemoLeader>().IssueSignInLink(none));
     }
@@ -35,9 +35,9 @@ public sealed class MakingTheDemoLink
         Assert.Equal(events, await Events(silo));
 
         var person = silo.Grains.Person(DemoLeader.LeaderId);
-        Assert.True((await person.Grant(ByOperator("real"), new("sagatun"), Role.Leader, none)).Succeeded);
-        Assert.True((await person.Grant(ByOperator("lower"), new("eksempel-midt"), Role.Editor, none)).Succeeded);
-        Assert.True((await person.Revoke(ByOperator("revoke"), new("eksempel-fjell"), none)).Succeeded);
+        await person.Grant(ByOperator("real"), new("sagatun"), Role.Leader, none).Succeeds();
+        await person.Grant(ByOperator("lower"), new("eksempel-midt"), Role.Editor, none).Succeeds();
+        await person.Revoke(ByOperator("revoke"), new("eksempel-fjell"), none).Succeeds();
         var codes = SignInChain.From((await silo.Get<DemoLeader>().IssueSignInLink(none))!).Take(4);
         var targets = await Task.WhenAll(
             codes.Select(it => silo.Grains.ApiKey(KeyId.In(it)!.Value).LinkTarget(it, none))
@@ -46,7 +46,7 @@ public sealed class MakingTheDemoLink
         Assert.Equal(["eksempel-mjosa", "eksempel-lagen", "eksempel-kommune"], centres);
         Assert.False(targets[3].Succeeded);
 
-        Assert.True((await person.Erase(ByOperator("erase"), none)).Succeeded);
+        await person.Erase(ByOperator("erase"), none).Succeeds();
         Assert.Null(await silo.Get<DemoLeader>().IssueSignInLink(none));
     }
 

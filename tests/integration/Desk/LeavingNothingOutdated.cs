@@ -52,7 +52,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
             (await gateway.Public.Get($"/v1/centres/{centre}")).Said(),
             StringComparison.Ordinal
         );
-        (await gateway.Public.Get($"/v1/centres/{centre}/hours")).IsStatus(404);
+        await gateway.Public.Get($"/v1/centres/{centre}/hours").IsStatus(404);
 
         await kari.Press("Lagre", ("til-alle", "16:00"), ("epost", ""));
         Assert.Equal("Kaffe", (await gateway.Public.Get($"/v1/centres/{centre}")).Text("summary"));
@@ -105,7 +105,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
             var tagged = await Announce(new { tags = new[] { owner } });
             var edited = await Announce(new { texts = ExampleItems.InBokmal("Fagdag", "Egne ord.") });
 
-            (await on.Operator.Patch($"/v1/centres/{owner}", new { name = "Nyhuset" }, IfMatch.Any)).IsStatus(200);
+            await on.Operator.Patch($"/v1/centres/{owner}", new { name = "Nyhuset" }, IfMatch.Any).IsStatus(200);
 
             Assert.Contains("Nyhuset", $"{(await on.Public.Get(tagged)).Json}", StringComparison.Ordinal);
             Assert.Contains("Egne ord.", $"{(await on.Public.Get(edited)).Json}", StringComparison.Ordinal);
@@ -124,10 +124,10 @@ public class LeavingNothingOutdated(RunningGateway gateway)
                     )
                 );
                 var id = activity.IsStatus(201).Text("id");
-                (await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+                await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
                 var path = $"/v1/updates/{ActivityAnnouncement.IdFor(new(id))}";
                 await Tests.Waiting.Until(async () => (await on.Public.Get(path)).Status == 200);
-                (await on.Operator.Patch(path, change, IfMatch.Any)).IsStatus(200);
+                await on.Operator.Patch(path, change, IfMatch.Any).IsStatus(200);
                 return path;
             }
         });

@@ -126,7 +126,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         PartText text = new("Referat", "Første.");
 
         // The command was interrupted after its first step, and somebody has written on.
-        Assert.True((await minutes.Write(command, source.Part, basedOn: 0, text, default)).Succeeded);
+        await minutes.Write(command, source.Part, basedOn: 0, text, default).Succeeds();
         await kari.Open($"/desk/{centre}/aktiviteter/{source.Activity}/referat");
         await kari.Press("Lag en sak av teksten", ("tekst-tekst", "Andre."));
         Assert.Equal("Andre.", Typist.ValueOf(kari, "tekst-nb")?.Trim());
@@ -136,7 +136,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
             Assert.Equal(("Første.", isRepeated), (drafted.Value?.Content.Texts[0].Body.Trim(), drafted.Replayed));
         }
 
-        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any).IsStatus(200);
         var refused = await Grains
             .Update(new("upd-fromminutes2"))
             .DraftFromMinutes(command.Step("closed"), new(centre), source with { Version = 2 }, text, default);
@@ -178,7 +178,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         await kari.Press("Lag ny sak av denne");
         Assert.Equal((picture, file), (Typist.ValueOf(kari, "bilde-id"), Typist.ValueOf(kari, "fil-id")));
 
-        (await gateway.Operator.Delete($"/v1/pictures/{picture}")).IsStatus(204);
+        await gateway.Operator.Delete($"/v1/pictures/{picture}").IsStatus(204);
         var copy = (
             await gateway.Operator.Post(
                 "/v1/updates",
@@ -221,7 +221,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         );
         var path = $"/v1/updates/{draft.IsStatus(201).Text("id")}";
         Assert.Null(await Refusal(new { texts = Texts("En"), requireChangeKind = true }));
-        (await gateway.Operator.Post($"{path}/consents/{other}", new { answer = "accept" })).IsStatus(200);
+        await gateway.Operator.Post($"{path}/consents/{other}", new { answer = "accept" }).IsStatus(200);
 
         Assert.Equal("update.no_body", await Refusal(new { texts = Texts(""), requireBody = true }));
         Assert.Equal(

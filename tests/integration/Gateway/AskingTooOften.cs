@@ -31,7 +31,7 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
             Assert.StartsWith($"\"read\";r={i};t=", reply.Header("RateLimit"), StringComparison.Ordinal);
         }
 
-        var refused = (await key.Get("/v1/topics")).IsProblem(429, "rate.limited");
+        var refused = await key.Get("/v1/topics").IsProblem(429, "rate.limited");
         Assert.Equal("\"read\";r=0;t=12", refused.Header("RateLimit"));
         Assert.Equal("12", refused.Header("Retry-After"));
     }
@@ -46,7 +46,7 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
             (await key.Get("/v1/search?q=nytt")).IsStatus(200).Header("RateLimit"),
             StringComparison.Ordinal
         );
-        (await key.Get("/v1/topics")).IsProblem(429, "rate.limited");
+        await key.Get("/v1/topics").IsProblem(429, "rate.limited");
         await RunningGateway.Draft(key, centre);
     }
 

@@ -51,7 +51,7 @@ public class AskingWithAWrongParameter(RunningGateway gateway)
             "is unknown; the parameters are kind, region, closed, limit, cursor",
             errors.GetProperty("knid")[0].GetString()
         );
-        (await gateway.Operator.Post("/v1/persons?dry=true", new { name = "n" })).IsProblem(400, "query.invalid");
+        await gateway.Operator.Post("/v1/persons?dry=true", new { name = "n" }).IsProblem(400, "query.invalid");
     }
 
     [Theory]
@@ -59,5 +59,5 @@ public class AskingWithAWrongParameter(RunningGateway gateway)
     [InlineData("/v1/feeds/joint?cursor=abc")]
     [InlineData("/v1/changes?after=abc")]
     public async Task an_invalid_cursor_gets_400(string path) =>
-        (await gateway.Public.Get(path)).IsProblem(400, "cursor.invalid");
+        await gateway.Public.Get(path).IsProblem(400, "cursor.invalid");
 }

@@ -29,5 +29,5 @@ public class ExplainingAProblem(RunningGateway gateway)
     [InlineData("/problems/a.b.c")]
     [InlineData("/problems/no.such_rule")]
     public async Task the_page_of_an_unknown_problem_code_gets_404(string path) =>
-        (await gateway.Public.Get(path)).IsProblem(404, "route.not_found");
+        await gateway.Public.Get(path).IsProblem(404, "route.not_found");
 }

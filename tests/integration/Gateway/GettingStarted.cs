@@ -14,15 +14,13 @@ public partial class GettingStarted(RunningGateway gateway)
     public async Task the_current_key_endpoint_shows_organisation_role_and_permissions()
     {
         var centre = await gateway.Centre();
-        var current = (
-            await (await gateway.KeyFor(centre, "editor", "updates.write", "consents.write")).Get("/v1/keys/current")
-        ).IsStatus(200);
+        var current = await (await gateway.KeyFor(centre, "editor", "updates.write", "consents.write")).Get("/v1/keys/current").IsStatus(200);
         Assert.Equal((centre, "editor"), (current.Text("organisation"), current.Text("role")));
         Assert.Equal(
             ["consents.write", "updates.write"],
             current.Json.GetProperty("permissions").EnumerateArray().Select(it => it.GetString()!)
         );
-        (await gateway.Public.Get("/v1/keys/current")).IsProblem(401, "auth.required");
+        await gateway.Public.Get("/v1/keys/current").IsProblem(401, "auth.required");
     }
 
     [Fact]
@@ -44,30 +42,26 @@ public partial class GettingStarted(RunningGateway gateway)
                 body = "Vi opnar.",
             },
         ];
-        var draft = (await gateway.Operator.Post("/v1/updates", new { owner = centre, texts = both })).IsStatus(201);
+        var draft = await gateway.Operator.Post("/v1/updates", new { owner = centre, texts = both }).IsStatus(201);
         var there = $"/v1/updates/{draft.Text("id")}";
-        var changed = (
-            await gateway.Operator.Put(
+        var changed = await gateway.Operator.Put(
                 $"{there}/texts/nb",
                 new { title = "Kafé", body = "Vi stenger." },
                 ("If-Match", draft.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.Equal(
             ["Vi stenger.", "Vi opnar."],
             changed.Json.GetProperty("texts").EnumerateArray().Select(it => it.GetProperty("body").GetString()!.Trim())
         );
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"{there}/texts/se",
                 new { title = "Káfea", body = "" },
                 ("If-Match", draft.Tag!)
-            )
-        ).IsProblem(412, "precondition.failed");
-        (await gateway.Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, IfMatch.Any)).IsStatus(
+            ).IsProblem(412, "precondition.failed");
+        await gateway.Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, IfMatch.Any).IsStatus(
             200
         );
-        (await gateway.Operator.Put($"{there}/texts/xx", new { title = "X", body = "" }, IfMatch.Any)).IsProblem(
+        await gateway.Operator.Put($"{there}/texts/xx", new { title = "X", body = "" }, IfMatch.Any).IsProblem(
             422,
             "update.unknown_language"
         );
@@ -81,7 +75,7 @@ public partial class GettingStarted(RunningGateway gateway)
         var text = gateway.Name("utkast");
         var draft = await RunningGateway.Draft(gateway.Operator, centre, text);
         var there = $"/v1/updates/{draft.Text("id")}";
-        (await gateway.Operator.Delete(there, ("If-Match", draft.Tag!))).IsStatus(204);
+        await gateway.Operator.Delete(there, ("If-Match", draft.Tag!)).IsStatus(204);
         Assert.DoesNotContain(
             text,
             Encoding.UTF8.GetString((await gateway.Operator.Get(there)).Body),
@@ -89,7 +83,7 @@ public partial class GettingStarted(RunningGateway gateway)
         );
 
         var published = await RunningGateway.Published(gateway.Operator, centre);
-        (await gateway.Operator.Delete($"/v1/updates/{published.Text("id")}", ("If-Match", published.Tag!))).IsProblem(
+        await gateway.Operator.Delete($"/v1/updates/{published.Text("id")}", ("If-Match", published.Tag!)).IsProblem(
             409,
             "update.was_published"
         );
@@ -109,13 +103,11 @@ public partial class GettingStarted(RunningGateway gateway)
     {
         var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre());
         var end = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"/v1/updates/{update.Text("id")}/withdraw",
                 new { reason = "r" },
                 ("If-Match", update.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         foreach (
             var change in (await gateway.Public.Get("/v1/changes?limit=100")).Items.Concat(
                 (await gateway.Public.Get(end)).Items

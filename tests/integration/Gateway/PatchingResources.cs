@@ -19,14 +19,14 @@ public class PatchingResources(RunningGateway gateway)
             """{ "venue": "", "until": "", "tags": [] }""",
             """{ "venue": null, "until": null, "tags": [] }"""
         );
-        (await gateway.Operator.Patch(path, new { until = "2099-02-31" }, IfMatch.Any)).IsStatus(422);
-        (await gateway.Operator.Patch(path, new { town = "Finnesikke" }, IfMatch.Any)).IsProblem(
+        await gateway.Operator.Patch(path, new { until = "2099-02-31" }, IfMatch.Any).IsStatus(422);
+        await gateway.Operator.Patch(path, new { town = "Finnesikke" }, IfMatch.Any).IsProblem(
             422,
             "offering.no_such_place"
         );
-        (await gateway.Operator.Patch(path, new { price = new string('x', 201) }, IfMatch.Any)).IsStatus(400);
-        (await gateway.Operator.Patch(path, new { price = "1" }, ("If-Match", "\"1\""))).IsStatus(412);
-        (await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" })).IsProblem(
+        await gateway.Operator.Patch(path, new { price = new string('x', 201) }, IfMatch.Any).IsStatus(400);
+        await gateway.Operator.Patch(path, new { price = "1" }, ("If-Match", "\"1\"")).IsStatus(412);
+        await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" }).IsProblem(
             409,
             "offering.not_ended"
         );
@@ -61,7 +61,7 @@ public class PatchingResources(RunningGateway gateway)
         Assert.All(fields, it => Assert.Equal($"Ny {it}", read.Text(it)));
 
         await Changes(path, """{ "price": "Senere" }""");
-        (await Patch("price")).IsStatus(200);
+        await Patch("price").IsStatus(200);
         Assert.Equal("Senere", (await gateway.Operator.Get(path)).Text("price"));
     }
 
@@ -75,8 +75,7 @@ public class PatchingResources(RunningGateway gateway)
             email = "post@example.org",
             address = "Storgata 1",
         };
-        (
-            await gateway.Operator.Patch(
+        await gateway.Operator.Patch(
                 path,
                 new
                 {
@@ -85,24 +84,21 @@ public class PatchingResources(RunningGateway gateway)
                     site = "https://example.org",
                 },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await Changes(
             path,
             """{ "contact": { "email": "" }, "site": "" }""",
             """{ "contact": { "telephone": "62 50 97 55 (dagtid)", "email": null, "address": "Storgata 1", "openingHours": null }, "site": null }"""
         );
-        (await gateway.Operator.Patch($"{path}/hours", new { visits = "walk-in" }, IfMatch.Any)).IsProblem(
+        await gateway.Operator.Patch($"{path}/hours", new { visits = "walk-in" }, IfMatch.Any).IsProblem(
             404,
             "hours.not_found"
         );
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"{path}/hours",
                 new { visits = "walk-in", firstVisit = "Bare kom." },
                 ("If-None-Match", "*")
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         await Changes(
             $"{path}/hours",
             """{ "holidays": "open", "address": "" }""",
@@ -121,21 +117,21 @@ public class PatchingResources(RunningGateway gateway)
             gateway.Services.GetRequiredService<IGrainFactory>().Centre(new(id))
         );
         var profile = (await centre.Get(default)).Value!.Profile with { Site = "HTTPS://example.org/a b" };
-        Assert.True((await centre.Put(new(Caller.System, gateway.Name("stored"), ""), profile, default)).Succeeded);
+        await centre.Put(new(Caller.System, gateway.Name("stored"), ""), profile, default).Succeeds();
 
         await Changes(path, """{ "place": "Hamar" }""");
         var body = JsonNode.Parse((await gateway.Operator.Get(path)).Body)!;
         Client beyondTheSchema = new(gateway.Operator.Http, gateway.Operator.Key); // the schema describes new texts
-        (await beyondTheSchema.Put(path, body, IfMatch.Any)).IsStatus(200);
+        await beyondTheSchema.Put(path, body, IfMatch.Any).IsStatus(200);
         body["site"] = "HTTPS://example.org/c d";
-        (await gateway.Operator.Put(path, body, IfMatch.Any)).IsStatus(400);
+        await gateway.Operator.Put(path, body, IfMatch.Any).IsStatus(400);
     }
 
     /// <summary>The resource is as before the patch, apart from the expected fields.</summary>
     private async Task Changes(string path, string patch, string? expected = null)
     {
         var before = await gateway.Operator.Get(path);
-        (await gateway.Operator.Patch(path, JsonNode.Parse(patch), ("If-Match", before.Tag!))).IsStatus(200);
+        await gateway.Operator.Patch(path, JsonNode.Parse(patch), ("If-Match", before.Tag!)).IsStatus(200);
         var (wanted, after) = (JsonNode.Parse(before.Body)!, JsonNode.Parse((await gateway.Operator.Get(path)).Body)!);
         foreach (var (name, value) in JsonNode.Parse(expected ?? patch)!.AsObject())
         {

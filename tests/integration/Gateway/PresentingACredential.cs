@@ -33,7 +33,7 @@ public class PresentingACredential(RunningGateway gateway)
     {
         var id = (await gateway.KeyFor(await gateway.Centre(), "reader")).Key!.Split('_')[1];
         var secret = gateway.Operator.Key!.Split('_')[2];
-        (await gateway.Public.With($"rbs_{id}_{secret}").Get("/v1/centres")).IsProblem(401, "auth.invalid_key");
+        await gateway.Public.With($"rbs_{id}_{secret}").Get("/v1/centres").IsProblem(401, "auth.invalid_key");
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public class PresentingACredential(RunningGateway gateway)
         var revoked = await gateway.Operator.Delete($"/v1/keys/{issued.Text("id")}");
         Assert.Equal(204, revoked.Status);
         Assert.NotNull(revoked.Header("X-Position"));
-        (await reader.Get("/v1/centres")).IsProblem(401, "auth.invalid_key");
+        await reader.Get("/v1/centres").IsProblem(401, "auth.invalid_key");
         Assert.Equal(204, (await gateway.Operator.Delete($"/v1/keys/{issued.Text("id")}")).Status);
     }
 
@@ -70,7 +70,7 @@ public class PresentingACredential(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var reader = await gateway.KeyFor(centre, "reader");
-        var reply = (await reader.Post("/v1/updates", RunningGateway.Drafted(centre))).IsProblem(
+        var reply = await reader.Post("/v1/updates", RunningGateway.Drafted(centre)).IsProblem(
             403,
             "role.editor_required"
         );
@@ -83,9 +83,7 @@ public class PresentingACredential(RunningGateway gateway)
         var centre = await gateway.Centre();
         var writer = await gateway.KeyFor(centre, "editor", "updates.write");
         var draft = await RunningGateway.Draft(writer, centre);
-        var reply = (
-            await writer.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
-        ).IsProblem(403, "auth.out_of_scope");
+        var reply = await writer.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsProblem(403, "auth.out_of_scope");
         Assert.Equal("updates.publish", reply.Text("permission"));
         Assert.Equal(200, (await writer.Get("/v1/centres")).Status);
     }

@@ -126,8 +126,8 @@ public class ReadingAndCaching(RunningGateway gateway)
             (await gateway.Public.Get(next.Replace("limit=1", "limit=2", StringComparison.Ordinal))).Status
         );
         var cursor = next[(next.IndexOf("cursor=", StringComparison.Ordinal) + 7)..];
-        (await gateway.Public.Get($"/v1/centres?cursor={cursor}")).IsProblem(400, "cursor.invalid");
-        (await gateway.Public.Get($"/v1/members?cursor={cursor}")).IsProblem(400, "cursor.invalid");
+        await gateway.Public.Get($"/v1/centres?cursor={cursor}").IsProblem(400, "cursor.invalid");
+        await gateway.Public.Get($"/v1/members?cursor={cursor}").IsProblem(400, "cursor.invalid");
     }
 
     [Fact]
@@ -158,7 +158,7 @@ public class ReadingAndCaching(RunningGateway gateway)
     [InlineData("1.5")]
     [InlineData("99999999999999999999")]
     public async Task a_malformed_if_position_header_gets_400(string position) =>
-        (await gateway.Public.Get("/v1/centres", ("If-Position", position))).IsProblem(400, "position.invalid");
+        await gateway.Public.Get("/v1/centres", ("If-Position", position)).IsProblem(400, "position.invalid");
 
     [Fact]
     public async Task the_trace_id_of_the_traceparent_header_is_continued() =>

@@ -152,7 +152,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
 
     [Fact]
     public async Task an_unknown_docs_page_gets_404() =>
-        (await gateway.Public.Get("/docs/nothing")).IsProblem(404, "route.not_found");
+        await gateway.Public.Get("/docs/nothing").IsProblem(404, "route.not_found");
 
     [Fact]
     public async Task the_manuals_menu_links_to_every_manual_page()
@@ -177,7 +177,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         }
 
         Assert.Equal("/docs/manual/design/storage#positions", MovedPages.FindNewAddress("/docs/manual/adr/0005-positions"));
-        (await gateway.Public.Get("/docs/manual/adr/0099-nothing")).IsProblem(404, "route.not_found");
+        await gateway.Public.Get("/docs/manual/adr/0099-nothing").IsProblem(404, "route.not_found");
     }
 
     [Fact]
@@ -225,7 +225,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     [InlineData("\"><b>nothing", "")]
     public async Task the_docs_filter_lists_the_operations_that_match_all_words(string filter, string expected)
     {
-        var reply = (await gateway.Public.Get($"/docs?q={Uri.EscapeDataString(filter)}")).IsStatus(200);
+        var reply = await gateway.Public.Get($"/docs?q={Uri.EscapeDataString(filter)}").IsStatus(200);
         var page = new HtmlParser().ParseDocument(System.Text.Encoding.UTF8.GetString(reply.Body));
 
         Assert.Equal(
@@ -257,7 +257,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
                 continue;
             }
 
-            var reply = (await gateway.Public.Get(address)).IsStatus(200);
+            var reply = await gateway.Public.Get(address).IsStatus(200);
             var page = pages[address] = new HtmlParser().ParseDocument(System.Text.Encoding.UTF8.GetString(reply.Body));
             foreach (
                 var to in page.QuerySelectorAll("a[href]")

@@ -54,7 +54,7 @@ public class RefusingByRole(RunningGateway gateway)
         var there = $"/v1/updates/{draft.Text("id")}{path}";
         foreach (var client in new[] { gateway.Public, await gateway.KeyFor(other, "leader") })
         {
-            var hidden = (await client.Get(there)).IsProblem(404, "update.not_found");
+            var hidden = await client.Get(there).IsProblem(404, "update.not_found");
             Assert.Equal((await client.Get($"/v1/updates/{Missing}{path}")).Said(), hidden.Said());
         }
 
@@ -110,26 +110,23 @@ public class RefusingByRole(RunningGateway gateway)
     public async Task a_leader_gets_403_for_creating_a_centre_a_member_or_a_national_network(string path, string kind, string code)
     {
         var leader = await gateway.KeyFor(await gateway.Centre(), "leader");
-        (await leader.Put(path, new { kind, name = "n" }, ("If-None-Match", "*"))).IsProblem(403, code);
+        await leader.Put(path, new { kind, name = "n" }, ("If-None-Match", "*")).IsProblem(403, code);
     }
 
     [Fact]
     public async Task a_leader_gets_403_for_writing_on_behalf_of_another_centre()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
-        (await (await gateway.KeyFor(other, "leader")).Post("/v1/updates", RunningGateway.Drafted(owner))).IsProblem(
+        await (await gateway.KeyFor(other, "leader")).Post("/v1/updates", RunningGateway.Drafted(owner)).IsProblem(
             403,
             "update.not_owner"
         );
-        (
-            await (await gateway.KeyFor(other, "leader")).Put(
+        await (await gateway.KeyFor(other, "leader")).Put(
                 $"/v1/centres/{owner}",
                 new { kind = "local", name = "n" },
                 ("If-Match", "\"1\"")
-            )
-        ).IsStatus(403);
-        (
-            await (await gateway.KeyFor(other, "leader")).Post(
+            ).IsStatus(403);
+        await (await gateway.KeyFor(other, "leader")).Post(
                 "/v1/keys",
                 new
                 {
@@ -137,8 +134,7 @@ public class RefusingByRole(RunningGateway gateway)
                     organisation = owner,
                     role = "reader",
                 }
-            )
-        ).IsStatus(403);
+            ).IsStatus(403);
     }
 
     [Fact]
@@ -154,19 +150,19 @@ public class RefusingByRole(RunningGateway gateway)
         Assert.Equal(200, published.Status);
         var consents = $"/v1/updates/{draft.Text("id")}/consents";
         var accept = new { answer = "accept" };
-        (await (await gateway.KeyFor(other, "editor")).Post($"{consents}/{other}", accept)).IsProblem(
+        await (await gateway.KeyFor(other, "editor")).Post($"{consents}/{other}", accept).IsProblem(
             403,
             "update.not_invited"
         );
-        (await (await gateway.KeyFor(other, "editor")).Post($"{consents}/{invited}", accept)).IsProblem(
+        await (await gateway.KeyFor(other, "editor")).Post($"{consents}/{invited}", accept).IsProblem(
             403,
             "consent.not_your_centre"
         );
-        (await (await gateway.KeyFor(owner, "editor")).Post($"{consents}/{invited}", accept)).IsProblem(
+        await (await gateway.KeyFor(owner, "editor")).Post($"{consents}/{invited}", accept).IsProblem(
             403,
             "consent.not_your_centre"
         );
-        (await (await gateway.KeyFor(invited, "reader")).Post($"{consents}/{invited}", accept)).IsProblem(
+        await (await gateway.KeyFor(invited, "reader")).Post($"{consents}/{invited}", accept).IsProblem(
             403,
             "role.editor_required"
         );

@@ -27,7 +27,7 @@ public class RepeatingARequest(RunningGateway gateway)
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
         await editor.Post("/v1/updates", RunningGateway.Drafted(centre, "A"), ("Idempotency-Key", "k-1"));
-        (await editor.Post("/v1/updates", RunningGateway.Drafted(centre, "B"), ("Idempotency-Key", "k-1"))).IsProblem(
+        await editor.Post("/v1/updates", RunningGateway.Drafted(centre, "B"), ("Idempotency-Key", "k-1")).IsProblem(
             422,
             "idempotency.mismatch"
         );
@@ -47,13 +47,11 @@ public class RepeatingARequest(RunningGateway gateway)
         );
         var refused = Assert.Single(replies, reply => reply.Status != 201);
         refused.IsProblem(422, "idempotency.mismatch");
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 path,
                 new { member = refused == replies[0] ? one : other },
                 ("Idempotency-Key", network)
-            )
-        ).IsProblem(422, "idempotency.mismatch");
+            ).IsProblem(422, "idempotency.mismatch");
         Assert.Single((await gateway.Operator.Get($"/v1/networks/{network}/members")).Items);
     }
 
@@ -86,7 +84,7 @@ public class RepeatingARequest(RunningGateway gateway)
         var again = await editor.Post(path, null, ("If-Match", draft.Tag!), ("Idempotency-Key", "p"));
         Assert.Equal((200, 200, "true"), (first.Status, again.Status, again.Header("Idempotency-Replayed")));
         Assert.Equal(first.Body, again.Body);
-        (await editor.Post(path, null, ("If-Match", draft.Tag!))).IsProblem(412, "precondition.failed");
+        await editor.Post(path, null, ("If-Match", draft.Tag!)).IsProblem(412, "precondition.failed");
     }
 
     [Fact]
@@ -113,9 +111,7 @@ public class RepeatingARequest(RunningGateway gateway)
     public async Task a_malformed_idempotency_key_gets_400(string key)
     {
         var centre = await gateway.Centre();
-        (
-            await gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", key))
-        ).IsProblem(400, "idempotency.key_invalid");
+        await gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", key)).IsProblem(400, "idempotency.key_invalid");
     }
 
     [Fact]
@@ -145,7 +141,7 @@ public class RepeatingARequest(RunningGateway gateway)
         };
         var issued = await gateway.Operator.Post("/v1/keys", body, ("Idempotency-Key", centre));
         Assert.Equal(204, (await gateway.Operator.Delete($"/v1/keys/{issued.Text("id")}")).Status);
-        var again = (await gateway.Operator.Post("/v1/keys", body, ("Idempotency-Key", centre))).IsProblem(
+        var again = await gateway.Operator.Post("/v1/keys", body, ("Idempotency-Key", centre)).IsProblem(
             410,
             "key.gone"
         );

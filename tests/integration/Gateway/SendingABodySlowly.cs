@@ -84,9 +84,7 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
 
     [Fact]
     public async Task a_large_body_sent_at_full_speed_does_not_time_out() =>
-        (
-            await gateway.Operator.Send("POST", "/v1/updates", Client.Raw(new string(' ', (1024 * 1024) - 2) + "{}"))
-        ).IsProblem(400, "body.invalid");
+        await gateway.Operator.Send("POST", "/v1/updates", Client.Raw(new string(' ', (1024 * 1024) - 2) + "{}")).IsProblem(400, "body.invalid");
 
     [Fact]
     public async Task slow_connections_beyond_the_limit_are_closed_without_a_response()

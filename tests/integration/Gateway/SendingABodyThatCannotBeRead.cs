@@ -11,19 +11,17 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
     [InlineData("application/merge-patch+json")]
     [InlineData("application/json; charset=latin1")]
     public async Task an_unsupported_content_type_gets_415(string type) =>
-        (
-            await gateway.Operator.Send(
+        await gateway.Operator.Send(
                 "PUT",
                 "/v1/centres/kbt",
                 Client.Raw("{}"),
                 ("If-None-Match", "*"),
                 ("Content-Type", type)
-            )
-        ).IsProblem(415, "body.media_type");
+            ).IsProblem(415, "body.media_type");
 
     [Fact]
     public async Task a_compressed_request_body_gets_415() =>
-        (await gateway.Operator.Send("POST", "/v1/updates", Client.Raw("{}"), ("Content-Encoding", "gzip"))).IsProblem(
+        await gateway.Operator.Send("POST", "/v1/updates", Client.Raw("{}"), ("Content-Encoding", "gzip")).IsProblem(
             415,
             "body.content_encoding"
         );
@@ -35,7 +33,7 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
     [InlineData("{\"a\":1,}")]
     [InlineData("// \n{}")]
     public async Task a_body_that_is_not_json_gets_400(string body) =>
-        (await gateway.Operator.Send("POST", "/v1/updates", Client.Raw(body))).IsProblem(400, "body.malformed");
+        await gateway.Operator.Send("POST", "/v1/updates", Client.Raw(body)).IsProblem(400, "body.malformed");
 
     [Theory]
     [InlineData("{", "line 1, byte 2")]
@@ -55,7 +53,7 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
     {
         using var body = new ByteArrayContent([0xEF, 0xBB, 0xBF, .. "{}"u8]);
         body.Headers.ContentType = new("application/json");
-        (await gateway.Operator.Send("POST", "/v1/updates", body)).IsProblem(400, "body.invalid");
+        await gateway.Operator.Send("POST", "/v1/updates", body).IsProblem(400, "body.invalid");
     }
 
     [Fact]
@@ -75,20 +73,18 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
     [InlineData(33, "body.malformed")]
     [InlineData(100_000, "body.malformed")]
     public async Task json_nested_too_deeply_gets_400(int depth, string code) =>
-        (
-            await gateway.Operator.Send(
+        await gateway.Operator.Send(
                 "POST",
                 "/v1/updates",
                 Client.Raw(new string('[', depth) + new string(']', depth))
-            )
-        ).IsProblem(400, code);
+            ).IsProblem(400, code);
 
     [Fact]
     public async Task a_chunked_body_over_the_size_limit_gets_413()
     {
         using var body = new StreamContent(new MemoryStream(new byte[(1024 * 1024) + 1]));
         body.Headers.ContentType = new("application/json");
-        (await gateway.Operator.Send("POST", "/v1/updates", body, ("Transfer-Encoding", "chunked"))).IsProblem(
+        await gateway.Operator.Send("POST", "/v1/updates", body, ("Transfer-Encoding", "chunked")).IsProblem(
             413,
             "body.too_large"
         );

@@ -13,7 +13,7 @@ public class UsingAnotherMethod(RunningGateway gateway)
     [InlineData("GET", "/v1/persons", "POST")]
     public async Task an_unsupported_method_gets_405_with_the_allow_header(string method, string path, string allow)
     {
-        var reply = (await gateway.Operator.Send(method, path, null)).IsProblem(405, "method.not_allowed");
+        var reply = await gateway.Operator.Send(method, path, null).IsProblem(405, "method.not_allowed");
         Assert.Equal(allow, string.Join(", ", reply.Header("Allow")!.Split(", ").Order(StringComparer.Ordinal)));
     }
 

@@ -91,7 +91,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
         await ForAll(
             it => it.Operation?.Permission is not null && it.Method is not ("GET" or "HEAD"),
             async (method, path, _) =>
-                (await gateway.Operator.Send(method, path, Client.Raw("{}", "text/plain"))).IsProblem(
+                await gateway.Operator.Send(method, path, Client.Raw("{}", "text/plain")).IsProblem(
                     415,
                     "body.media_type"
                 )
@@ -106,7 +106,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
                 && route.Method is not ("GET" or "HEAD"),
             async (method, path, _) =>
             {
-                var reply = (await gateway.Operator.Send(method, path, Client.Raw("{\"createdAt\":1}"))).IsProblem(
+                var reply = await gateway.Operator.Send(method, path, Client.Raw("{\"createdAt\":1}")).IsProblem(
                     400,
                     "body.invalid"
                 );
@@ -120,7 +120,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
             _ => true,
             async (_, path, _) =>
             {
-                var reply = (await gateway.Operator.Send("TRACE", path, null)).IsProblem(405, "method.not_allowed");
+                var reply = await gateway.Operator.Send("TRACE", path, null).IsProblem(405, "method.not_allowed");
                 Assert.NotEmpty(reply.Header("Allow")!);
             }
         );

@@ -63,7 +63,7 @@ public sealed class EndingPins
         var update = await Publish(silo, "upd-pinned00004");
         await Pin(silo, update, TestClock.Now.AddDays(1));
 
-        Assert.True((await silo.Grains.Update(update).Withdraw(By("w"), "Feil", none)).Succeeded);
+        await silo.Grains.Update(update).Withdraw(By("w"), "Feil", none).Succeeds();
 
         Assert.Empty((await silo.Grains.Feed(feed).Window(none)).Pinned);
         Assert.Equal(
@@ -84,7 +84,7 @@ public sealed class EndingPins
         await Pin(silo, update, until);
         var again = await silo.Grains.Feed(feed).Pin(By("same"), update, new(until, null), none);
         Assert.Equal((until, false), (again.Value!.Until, again.Replayed));
-        Assert.True((await silo.Grains.Feed(feed).Unpin(By("off"), update, none)).Succeeded);
+        await silo.Grains.Feed(feed).Unpin(By("off"), update, none).Succeeds();
 
         foreach (var command in new[] { $"pin-{update}", "same" })
         {
@@ -98,10 +98,8 @@ public sealed class EndingPins
     private static async Task<UpdateId> Publish(SiloHost silo, string id)
     {
         var update = silo.Grains.Update(new(id));
-        Assert.True(
-            (await update.Draft(By(id), new(kbt, new([new("nb", "Nytt", "Tekst.")], [], [], []), []), none)).Succeeded
-        );
-        Assert.True((await update.Publish(By($"{id}-out"), none)).Succeeded);
+        await update.Draft(By(id), new(kbt, new([new("nb", "Nytt", "Tekst.")], [], [], []), []), none).Succeeds();
+        await update.Publish(By($"{id}-out"), none).Succeeds();
         return new(id);
     }
 

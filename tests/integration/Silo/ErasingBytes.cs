@@ -31,28 +31,20 @@ public sealed class ErasingBytes
         await using var silo = await SiloHost.Start(database);
         foreach (var i in Shuffled())
         {
-            Assert.True(
-                (
-                    await silo
+            await silo
                         .Grains.Person(Id(i))
                         .Register(
                             new(Caller.System, $"register-{i}", $"{Details(i)}"),
                             Details(i),
                             CancellationToken.None
-                        )
-                ).Succeeded
-            );
+                        ).Succeeds();
         }
 
         Assert.Equal(People, Traces(database, "person").Count);
         var erased = Shuffled().Take(People / 2).ToArray();
         foreach (var i in erased)
         {
-            Assert.True(
-                (
-                    await silo.Grains.Person(Id(i)).Erase(new(Caller.System, $"erase-{i}", ""), CancellationToken.None)
-                ).Succeeded
-            );
+            await silo.Grains.Person(Id(i)).Erase(new(Caller.System, $"erase-{i}", ""), CancellationToken.None).Succeeds();
         }
 
         var left = Enumerable.Range(0, People).Except(erased).Select(i => $"person{i:d4}x").Order().ToList();
@@ -87,13 +79,9 @@ public sealed class ErasingBytes
 
             await silo.Grains.Person(Id(1)).Erase(new(Caller.System, "erase", ""), CancellationToken.None);
             Assert.True(InFiles(database, Name), "the reader still sees it, or this test shows nothing");
-            Assert.True(
-                (
-                    await silo
+            await silo
                         .Grains.Person(Id(2))
-                        .Register(new(Caller.System, "meanwhile", ""), new("Per", null), CancellationToken.None)
-                ).Succeeded
-            );
+                        .Register(new(Caller.System, "meanwhile", ""), new("Per", null), CancellationToken.None).Succeeds();
         }
 
         await Gone(() => !InFiles(database, Name));
@@ -108,20 +96,14 @@ public sealed class ErasingBytes
         var update = silo.Grains.Update(new("upd-redacted1"));
         var editor = TestCaller.Editor(kbt);
         var body = string.Join('\n', Enumerable.Repeat($"Det var {Name}.", 2000)); // longer than a page
-        Assert.True(
-            (
-                await update.Draft(
+        await update.Draft(
                     new(editor, "draft", ""),
                     new(kbt, new([new("nb", Name, body)], [], [], []), []),
                     CancellationToken.None
-                )
-            ).Succeeded
-        );
+                ).Succeeds();
         Assert.True(InFiles(database, Name));
 
-        Assert.True(
-            (await update.Redact(new(editor, "redact", ""), new(1, [], "navn"), CancellationToken.None)).Succeeded
-        );
+        await update.Redact(new(editor, "redact", ""), new(1, [], "navn"), CancellationToken.None).Succeeds();
 
         await Gone(() => !InFiles(database, Name));
         Assert.False(InFiles(database, Name));

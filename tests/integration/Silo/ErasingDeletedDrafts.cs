@@ -27,7 +27,7 @@ public sealed class ErasingDeletedDrafts
         await Delete(silo, "upd-erased0001", "Forglemmegei");
         await Delete(silo, "upd-erased0002", "Hestehov");
         Assert.Equal(Noon.AddDays(30), (await deleted.GetDeleted(editor, none)).Value!.ErasedAt);
-        Assert.True((await restored.Restore(new(editor, "back", ""), none)).Succeeded);
+        await restored.Restore(new(editor, "back", ""), none).Succeeds();
         Assert.Equal([(Noon.AddDays(30), "update/u:upd-erased0001")], await Due(silo));
 
         clock.Now = Noon.AddDays(29);
@@ -54,15 +54,11 @@ public sealed class ErasingDeletedDrafts
     private static async Task Delete(SiloHost silo, string id, string title)
     {
         var update = silo.Grains.Update(new(id));
-        Assert.True(
-            (
-                await update.Draft(
+        await update.Draft(
                     new(editor, id, id),
                     new(kbt, new([new("nb", title, "Tekst.")], [], [], []), []),
                     none
-                )
-            ).Succeeded
-        );
+                ).Succeeds();
         Assert.Equal(UpdateState.Deleted, (await update.Delete(new(editor, $"delete-{id}", ""), none)).Value?.State);
     }
 }

@@ -20,13 +20,9 @@ public sealed class LookingAtTheWall
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
-        Assert.True(
-            (
-                await silo
+        await silo
                     .Grains.Centre(quiet)
-                    .Put(Operator("quiet"), new(CentreKind.Local, "Stille", null, null, null, null, [], [], null), none)
-            ).Succeeded
-        );
+                    .Put(Operator("quiet"), new(CentreKind.Local, "Stille", null, null, null, null, [], [], null), none).Succeeds();
 
         // At noon: forty times 24 hours ago may be another day, where summer time ended in between.
         DateTimeOffset longAgo = new(Oslo.DayOf(TestClock.Now).AddDays(-40).ToDateTime(new(12, 0)), TimeSpan.Zero);
@@ -44,9 +40,7 @@ public sealed class LookingAtTheWall
         await Publish(silo, "upd-wall00000002", quiet);
         Assert.Equal(("upd-wall00000002", 0, "Stille"), Of(await Wall(silo), quiet));
 
-        Assert.True(
-            (await silo.Grains.Update(new("upd-wall00000002")).Withdraw(Operator("w"), "Feil", none)).Succeeded
-        );
+        await silo.Grains.Update(new("upd-wall00000002")).Withdraw(Operator("w"), "Feil", none).Succeeds();
         Assert.Equal(("upd-wall00000001", 40, "Stille"), Of(await Wall(silo), quiet));
     }
 
@@ -62,13 +56,9 @@ public sealed class LookingAtTheWall
             (Of(await Wall(silo), kbt).Newest, Of(await Wall(silo), varres).Newest)
         );
 
-        Assert.True(
-            (
-                await silo
+        await silo
                     .Grains.Update(new("upd-wall00000003"))
-                    .Answer(Operator("a"), new(varres, ConsentAnswer.Accept), none)
-            ).Succeeded
-        );
+                    .Answer(Operator("a"), new(varres, ConsentAnswer.Accept), none).Succeeds();
         var wall = await Wall(silo);
         Assert.Equal("upd-wall00000003", Of(wall, varres).Newest);
         Assert.Equal("upd-wall00000003", wall.Joint[0].Update.Value);
@@ -119,7 +109,7 @@ public sealed class LookingAtTheWall
                 none
             );
         Assert.True(drafted.Succeeded, drafted.Refusal?.Code);
-        Assert.True((await silo.Grains.Update(new(id)).Publish(Operator($"{id}-out"), none)).Succeeded);
+        await silo.Grains.Update(new(id)).Publish(Operator($"{id}-out"), none).Succeeds();
     }
 
     private static Command Operator(string id) => new(Caller.System, id, "");

@@ -53,23 +53,19 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
             new(new(6, [new(centres[1], 2)]), new(4, []), new(starts.AddDays(-10), null)),
             SeatRules.Usual
         );
-        Assert.True((await There.Propose(By(centres[0]), activity, none)).Succeeded);
-        Assert.True((await There.Accept(By(centres[1]), centres[1], none)).Succeeded);
-        Assert.True((await There.Leave(By(centres[2]), centres[2], none)).Succeeded);
-        Assert.True((await There.Confirm(By(centres[0]), null, none)).Succeeded);
-        Assert.True((await There.Open(By(centres[0]), null, none)).Succeeded);
+        await There.Propose(By(centres[0]), activity, none).Succeeds();
+        await There.Accept(By(centres[1]), centres[1], none).Succeeds();
+        await There.Leave(By(centres[2]), centres[2], none).Succeeds();
+        await There.Confirm(By(centres[0]), null, none).Succeeds();
+        await There.Open(By(centres[0]), null, none).Succeeds();
         for (var i = 0; i < steps; i++)
         {
             await Step();
         }
 
         var part = PartId.OfQuestion(1);
-        Assert.True(
-            (await grains.Proceedings(Id).Write(By(centres[0]), part, 0, new("Hva er mulig?", ""), none)).Succeeded
-        );
-        Assert.True(
-            (await grains.Proceedings(Id).Write(By(centres[1]), part, 1, new("Hva er mulig?", "Mye."), none)).Succeeded
-        );
+        await grains.Proceedings(Id).Write(By(centres[0]), part, 0, new("Hva er mulig?", ""), none).Succeeds();
+        await grains.Proceedings(Id).Write(By(centres[1]), part, 1, new("Hva er mulig?", "Mye."), none).Succeeds();
         await Evaluate(
             activity with
             {
@@ -92,39 +88,35 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
     private async Task Evaluate(NewActivity activity)
     {
         ActivityId other = new($"{Id}ff");
-        Assert.True((await grains.Activity(other).Propose(By(centres[0]), activity, none)).Succeeded);
+        await grains.Activity(other).Propose(By(centres[0]), activity, none).Succeeds();
         var there = grains.Evaluation(other);
         EvaluationPlan plan = new(
             [new("overall", null, null, []), new("best", null, null, [])],
             new(TestClock.Now.AddDays(1), null),
             3
         );
-        Assert.True((await there.Plan(By(centres[0]), 0, plan, none)).Succeeded);
+        await there.Plan(By(centres[0]), 0, plan, none).Succeeds();
         foreach (var code in (await there.MakeCodes(By(centres[0]), 5, none)).Value)
         {
-            Assert.True(
-                (
-                    await there.Answer(
+            await there.Answer(
                         By(centres[0]),
                         code,
                         [new("overall", _random.Next(1, 6), null), new("best", null, "Pausene")],
                         none
-                    )
-                ).Succeeded
-            );
+                    ).Succeeds();
         }
 
-        Assert.True((await there.Close(By(centres[0]), none)).Succeeded);
+        await there.Close(By(centres[0]), none).Succeeds();
     }
 
     /// <summary>Something that has been.</summary>
     private async Task Hold(NewActivity activity)
     {
         var there = grains.Activity(new($"{Id}ee"));
-        Assert.True((await there.Propose(By(centres[0]), activity, none)).Succeeded);
-        Assert.True((await there.Accept(By(centres[1]), centres[1], none)).Succeeded);
-        Assert.True((await there.Confirm(By(centres[0]), null, none)).Succeeded);
-        Assert.True((await there.Hold(By(centres[0]), null, none)).Succeeded);
+        await there.Propose(By(centres[0]), activity, none).Succeeds();
+        await there.Accept(By(centres[1]), centres[1], none).Succeeds();
+        await there.Confirm(By(centres[0]), null, none).Succeeds();
+        await there.Hold(By(centres[0]), null, none).Succeeds();
     }
 
     private Task Step() =>

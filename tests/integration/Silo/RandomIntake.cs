@@ -28,23 +28,15 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
         SourceId[] sources = [.. Enumerable.Range(0, 3).Select(it => new SourceId($"src-{seed:x8}{it}"))];
         foreach (var (source, i) in sources.Select((it, i) => (it, i)))
         {
-            Assert.True(
-                (
-                    await grains
+            await grains
                         .Source(source)
-                        .Register(By(), new(centre, $"https://example.org/{i}.xml", $"Kilde {i}", "nb", i == 2), none)
-                ).Succeeded
-            );
+                        .Register(By(), new(centre, $"https://example.org/{i}.xml", $"Kilde {i}", "nb", i == 2), none).Succeeds();
         }
 
-        Assert.True(
-            (
-                await grains
+        await grains
                     .Source(sources[0])
-                    .Change(By(), new("https://example.org/ny.xml", null, null, null, true), none)
-            ).Succeeded
-        );
-        Assert.True((await grains.Source(sources[2]).Remove(By(), none)).Succeeded);
+                    .Change(By(), new("https://example.org/ny.xml", null, null, null, true), none).Succeeds();
+        await grains.Source(sources[2]).Remove(By(), none).Succeeds();
         await Say($"{stories[0]} Vel møtt.");
         for (var i = 0; i < steps; i++)
         {
@@ -96,14 +88,10 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
     private async Task Say(string text)
     {
         UpdateId id = new($"upd-{seed:x8}e{_commands:d4}");
-        Assert.True(
-            (
-                await grains
+        await grains
                     .Update(id)
-                    .Draft(By(), new(centre, new([new("nb", "Fra oss", text)], [], [], []), []), none)
-            ).Succeeded
-        );
-        Assert.True((await grains.Update(id).Publish(By(), none)).Succeeded);
+                    .Draft(By(), new(centre, new([new("nb", "Fra oss", text)], [], [], []), []), none).Succeeds();
+        await grains.Update(id).Publish(By(), none).Succeeds();
     }
 
     private Command By() => new(TestCaller.Editor(centre), $"intake-{seed}-{_commands++}", "");

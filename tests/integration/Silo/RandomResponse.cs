@@ -28,18 +28,14 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
         {
             Topics = ["hope"],
         };
-        Assert.True(
-            (
-                await There.Discover(
+        await There.Discover(
                     By(centres[0]),
                     new(centres[0], profile, new(TestClock.Now.AddDays(100), null), PlanRule.Usual),
                     none
-                )
-            ).Succeeded
-        );
+                ).Succeeds();
         OrganisationId other = new("bikuben");
-        Assert.True((await There.Decline(By(other), other, none)).Succeeded);
-        Assert.True((await There.Open(By(centres[0]), none)).Succeeded);
+        await There.Decline(By(other), other, none).Succeeds();
+        await There.Open(By(centres[0]), none).Succeeds();
         NewResponse response = new(
             centres[0],
             [.. centres],
@@ -48,7 +44,7 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
             false,
             [new("En", "Vi støtter det.", null), new("To", "Vi har innvendinger. Ring 22 33 44 55.", null)]
         );
-        Assert.True((await There.BeginResponse(By(centres[0]), response, none)).Succeeded);
+        await There.BeginResponse(By(centres[0]), response, none).Succeeds();
         for (var i = 0; i < steps; i++)
         {
             await Step();
@@ -66,26 +62,20 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
         );
         foreach (var open in (await There.Amendments(By(centres[0]).By, AmendmentState.Open, 0, 1000, none)).Value)
         {
-            Assert.True((await There.RejectAmendment(By(centres[0]), open.Id, "Ikke nå", none)).Succeeded);
+            await There.RejectAmendment(By(centres[0]), open.Id, "Ikke nå", none).Succeeds();
         }
 
-        Assert.True((await There.Freeze(By(centres[0]), none)).Succeeded);
+        await There.Freeze(By(centres[0]), none).Succeeds();
         var signing = (await There.BeginSigning(By(centres[0]), none)).Value!;
         foreach (var finding in (await There.Findings(By(centres[0]).By, false, 0, 100, none)).Value)
         {
             var person = TestCaller.Leader(centres[0], new("per-k3v9x2m7q4w8"));
-            Assert.True(
-                (
-                    await There.ConfirmFinding(new(person, $"response-{seed}-{finding.Id}", ""), finding.Id, none)
-                ).Succeeded
-            );
+            await There.ConfirmFinding(new(person, $"response-{seed}-{finding.Id}", ""), finding.Id, none).Succeeds();
         }
 
         foreach (var centre in centres)
         {
-            Assert.True(
-                (
-                    await There.Judge(
+            await There.Judge(
                         By(centre),
                         centre,
                         new(
@@ -95,29 +85,19 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
                             [.. signing.Sections.Select(it => new ReadSection(it.Number, it.Hash))]
                         ),
                         none
-                    )
-                ).Succeeded
-            );
+                    ).Succeeds();
         }
 
         var sent = (
             await There.Submit(By(centres[0]), new(ResponseFormat.Markdown, "E-post", null, null, null, null), none)
         ).Value!;
-        Assert.True(
-            (
-                await There.ChangeSubmission(By(centres[0]), sent.Revision, new(null, "Mottatt", null, null), none)
-            ).Succeeded
-        );
-        Assert.True(
-            (
-                await There.RecordOutcome(
+        await There.ChangeSubmission(By(centres[0]), sent.Revision, new(null, "Mottatt", null, null), none).Succeeds();
+        await There.RecordOutcome(
                     By(centres[0]),
                     null,
                     [new("At det nevnes", OutcomeOfPoint.Adopted, "Prop. 1")],
                     none
-                )
-            ).Succeeded
-        );
+                ).Succeeds();
     }
 
     private async Task Step()

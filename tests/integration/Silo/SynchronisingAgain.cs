@@ -39,13 +39,9 @@ public sealed class SynchronisingAgain
         }
 
         // What was begun goes on meanwhile: one accepts, one gets its old role back from somebody else.
-        Assert.True(
-            (
-                await silo
+        await silo
                     .Grains.Membership(network, new("trondheim"))
-                    .Accept(new(TestCaller.Leader(new OrganisationId("trondheim")), "accept", ""), null, none)
-            ).Succeeded
-        );
+                    .Accept(new(TestCaller.Leader(new OrganisationId("trondheim")), "accept", ""), null, none).Succeeds();
         await silo
             .Grains.Membership(network, new("napha"))
             .Sync(new(Caller.System, "back", ""), "supporter", null, none);

@@ -35,13 +35,9 @@ public sealed class WhatIsDerived
             for (var i = 0; i <= EventsBetweenSnapshots; i++)
             {
                 CentreProfile profile = new(CentreKind.Regional, $"KBT {i}", null, null, null, null, [], [], null);
-                Assert.True(
-                    (
-                        await silo
+                await silo
                             .Grains.Centre(new("kbt"))
-                            .Put(new(Caller.System, $"renamed-{i}", ""), profile, CancellationToken.None)
-                    ).Succeeded
-                );
+                            .Put(new(Caller.System, $"renamed-{i}", ""), profile, CancellationToken.None).Succeeds();
             }
 
             before = await Answers(silo, story);
@@ -81,24 +77,16 @@ public sealed class WhatIsDerived
         await new RandomResponse(silo.Grains, Seed).Go(steps);
         await new RandomActivity(silo.Grains, Seed).Go(steps);
         await new RandomIntake(silo.Grains, Seed).Go(steps / 4);
-        Assert.True(
-            (
-                await silo
+        await silo
                     .Grains.Webhook(new("whk-aaaaaaaaaaaa"))
                     .Register(
                         new(Caller.System, "webhook", ""),
                         new(new("kbt"), "http://127.0.0.1:9999/", [], "https://example.org/v1/changes"),
                         CancellationToken.None
-                    )
-            ).Succeeded
-        );
-        Assert.True(
-            (
-                await silo
+                    ).Succeeds();
+        await silo
                     .Grains.Page(new("om"))
-                    .Write(new(Caller.System, "page", ""), [new("nb", "Om oss", "Tekst.")], CancellationToken.None)
-            ).Succeeded
-        );
+                    .Write(new(Caller.System, "page", ""), [new("nb", "Om oss", "Tekst.")], CancellationToken.None).Succeeds();
         await MirrorAndRenameARegion(silo.Grains);
         await RemoveAnOfferingFromANetwork(silo.Grains);
         Assert.True(await silo.Grains.Installation.Reached(Caller.System, 0, CancellationToken.None));
@@ -165,20 +153,14 @@ public sealed class WhatIsDerived
             Publish: true
         );
         ExternalPost post = new("17", draft, UpdateChangeKind.Correction, ErasesEarlier: false);
-        Assert.True(
-            (await grains.Update(new("upd-mirrored")).Mirror(new(Caller.System, "mirror", ""), post, default)).Succeeded
-        );
+        await grains.Update(new("upd-mirrored")).Mirror(new(Caller.System, "mirror", ""), post, default).Succeeds();
 
         var profile = (await grains.CentreQueries.Shown(draft.Owner, default))!.Profile;
         foreach (var region in new[] { "Sør-Trøndelag", "Trøndelag" })
         {
-            Assert.True(
-                (
-                    await grains
+            await grains
                         .Centre(draft.Owner)
-                        .Put(new(Caller.System, region, ""), profile with { Region = region }, default)
-                ).Succeeded
-            );
+                        .Put(new(Caller.System, region, ""), profile with { Region = region }, default).Succeeds();
         }
     }
 

@@ -33,7 +33,7 @@ public sealed class WhatJoiningReads
         foreach (var id in new[] { "few", "many" })
         {
             NetworkProfile profile = new(NetworkKind.Regional, id, [], null, null);
-            Assert.True((await silo.Grains.Network(new(id)).Put(new(Caller.System, id, ""), profile, none)).Succeeded);
+            await silo.Grains.Network(new(id)).Put(new(Caller.System, id, ""), profile, none).Succeeds();
         }
 
         await Fill(silo.Get<IDatabase>());
@@ -52,29 +52,11 @@ public sealed class WhatJoiningReads
         Caller Leader(string of) => TestCaller.Leader(new OrganisationId(of));
         Command By(Caller by, string what) => new(by, $"{network}/{what}", "");
         var sync = By(Caller.System, "sync");
-        Assert.True(
-            (
-                await grains.MembershipSync(network, sync).Sync(sync, [new(new("sagatun"), "coordinator", null)], none)
-            ).Succeeded
-        );
-        Assert.True(
-            (
-                await grains.Membership(network, new("usn")).Invite(By(Leader("sagatun"), "invite"), "member", none)
-            ).Succeeded
-        );
-        Assert.True(
-            (await grains.Membership(network, new("usn")).Accept(By(Leader("usn"), "accept"), null, none)).Succeeded
-        );
-        Assert.True(
-            (
-                await grains.Membership(network, new("a-larm")).Apply(By(Leader("a-larm"), "apply"), "member", none)
-            ).Succeeded
-        );
-        Assert.True(
-            (
-                await grains.Membership(network, new("a-larm")).Accept(By(Leader("sagatun"), "agree"), null, none)
-            ).Succeeded
-        );
+        await grains.MembershipSync(network, sync).Sync(sync, [new(new("sagatun"), "coordinator", null)], none).Succeeds();
+        await grains.Membership(network, new("usn")).Invite(By(Leader("sagatun"), "invite"), "member", none).Succeeds();
+        await grains.Membership(network, new("usn")).Accept(By(Leader("usn"), "accept"), null, none).Succeeds();
+        await grains.Membership(network, new("a-larm")).Apply(By(Leader("a-larm"), "apply"), "member", none).Succeeds();
+        await grains.Membership(network, new("a-larm")).Accept(By(Leader("sagatun"), "agree"), null, none).Succeeds();
         Assert.True((await grains.NetworkQueries.Standings([network], new("usn"), none))[0].IsMember);
         if (network.Value is "few" or "many")
         {

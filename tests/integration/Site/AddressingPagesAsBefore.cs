@@ -29,8 +29,7 @@ public class AddressingPagesAsBefore(RunningGateway gateway)
     [Fact]
     public async Task each_language_of_an_update_has_one_canonical_url_and_hreflang_links()
     {
-        var draft = (
-            await gateway.Operator.Post(
+        var draft = await gateway.Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -42,10 +41,9 @@ public class AddressingPagesAsBefore(RunningGateway gateway)
                         body = "Kom innom.",
                     }),
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var id = draft.Text("id");
-        (await gateway.Operator.Post($"/v1/updates/{id}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
+        await gateway.Operator.Post($"/v1/updates/{id}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
         var (bokmal, nynorsk) = ($"/nyheter/apent-hus-{id}", $"/nn/nyheter/ope-hus-{id}");
 
         Assert.Contains($"{bokmal}</loc>", await Sitemaps(), StringComparison.Ordinal);

@@ -111,7 +111,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         }
 
         Assert.False((await gateway.Public.Get(paths[1])).Json.TryGetProperty("picture", out _));
-        (await gateway.Operator.Delete(picture)).IsStatus(204);
+        await gateway.Operator.Delete(picture).IsStatus(204);
         Assert.Equal(0, (await Again()).WrongPictureCount);
 
         Task<WordPressReport> Again() =>

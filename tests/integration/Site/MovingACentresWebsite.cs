@@ -54,7 +54,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
 
         var written = new { texts = ExampleItems.InBokmal("Kontakt", "Ny tekst.") };
         var outsider = await gateway.KeyFor(await gateway.Centre(), "editor");
-        (await outsider.Put($"/v1/pages/{centre}-kontakt", written, IfMatch.Any)).IsProblem(403, "page.not_editor");
+        await outsider.Put($"/v1/pages/{centre}-kontakt", written, IfMatch.Any).IsProblem(403, "page.not_editor");
         var changed = await (await gateway.KeyFor(centre, "editor")).Put(
             $"/v1/pages/{centre}-kontakt",
             written,
@@ -72,9 +72,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         var page = site.Add("Huset", "Huset er gult.", slug, type: "page", path: $"/{slug}/");
         site.Add("Huset", "Et annet hus.", slug, type: "page", path: $"/hytta/{slug}/");
         Command command = new(Caller.System, $"wordpress:page:{Digest.Of($"{host} {page} ", 24)}", "");
-        Assert.True(
-            (await Grains.Page(new(slug)).Write(command, [new("nb", "Huset", "Huset er gult.")], default)).Succeeded
-        );
+        await Grains.Page(new(slug)).Write(command, [new("nb", "Huset", "Huset er gult.")], default).Succeeds();
 
         Assert.Equal((1, 1), await Import(site, centre) is var report ? (report.ImportedPageCount, report.AlreadyImported) : default);
 
@@ -272,13 +270,11 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             $"/v1/updates/{(await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single().GetProperty("id")}";
         if (staff == "edited")
         {
-            (await gateway.Operator.Patch(path, new { byline = "Styret" }, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Patch(path, new { byline = "Styret" }, IfMatch.Any).IsStatus(200);
         }
         else if (staff == "erased")
         {
-            (
-                await gateway.Operator.Delete($"/v1/pictures/{(await gateway.Public.Get(path)).Text("picture")}")
-            ).IsStatus(204);
+            await gateway.Operator.Delete($"/v1/pictures/{(await gateway.Public.Get(path)).Text("picture")}").IsStatus(204);
         }
 
         await ImportWith("bcd");

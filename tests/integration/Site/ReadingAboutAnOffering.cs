@@ -71,10 +71,10 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     public async Task a_paused_offering_is_marked_as_paused_and_an_ended_offering_gets_404()
     {
         var (_, id) = await Offering("Fjelltur");
-        (await gateway.Operator.Post($"/v1/offerings/{id}/pause", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/offerings/{id}/pause", null, IfMatch.Any).IsStatus(200);
         Assert.Equal("Tar en pause", (await Page($"/tilbud/pause-{id}")).QuerySelector(".night .unlit")!.TextContent);
 
-        (await gateway.Operator.Post($"/v1/offerings/{id}/end", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/offerings/{id}/end", null, IfMatch.Any).IsStatus(200);
         Assert.Equal(404, (await gateway.Public.Get($"/tilbud/slutt-{id}", ("Accept", "text/html"))).Status);
     }
 
@@ -112,9 +112,9 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     public async Task an_ended_offering_has_an_empty_calendar_only_if_previously_published(bool publish, int status)
     {
         var (_, id) = await Offering("Sorggruppe", publish: publish);
-        (await gateway.Operator.Post($"/v1/offerings/{id}/end", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/offerings/{id}/end", null, IfMatch.Any).IsStatus(200);
 
-        var calendar = (await gateway.Public.Get($"/calendars/offerings/{id}.ics")).IsStatus(status);
+        var calendar = await gateway.Public.Get($"/calendars/offerings/{id}.ics").IsStatus(status);
 
         Assert.DoesNotContain("VEVENT", Encoding.UTF8.GetString(calendar.Body), StringComparison.Ordinal);
     }
@@ -153,9 +153,8 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
             place = "Moss",
             contact = new { telephone = Mobile },
         };
-        (await gateway.Operator.Put($"/v1/centres/{owner}", centre, ("If-None-Match", "*"))).IsStatus(201);
-        var made = (
-            await gateway.Operator.Post(
+        await gateway.Operator.Put($"/v1/centres/{owner}", centre, ("If-None-Match", "*")).IsStatus(201);
+        var made = await gateway.Operator.Post(
                 "/v1/offerings",
                 new
                 {
@@ -180,13 +179,12 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
                     },
                     @checked = isChecked?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         return (owner, made.Text("id"));
     }
 
     private async Task Change(string id, object fields) =>
-        (await gateway.Operator.Patch($"/v1/offerings/{id}", fields, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/offerings/{id}", fields, IfMatch.Any).IsStatus(200);
 
     private async Task<string> Text(string address) =>
         Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body).Replace("\r\n ", "");

@@ -101,7 +101,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
                 },
             },
         ];
-        (await gateway.Operator.Put("/v1/help-words", new { entries }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Put("/v1/help-words", new { entries }, IfMatch.Any).IsStatus(200);
 
         Assert.Equal(("113", "tel:113", "en"), await FirstHelp("/en/sentre?sted=suicide"));
         Assert.Equal(("Find somewhere to go", "/en/sentre", "en"), await FirstHelp("/en/sok?q=drug+problem"));

@@ -118,13 +118,11 @@ public class ReadingTheSite(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         Assert.Null((await Page($"/sentre/{await gateway.Centre()}")).QuerySelector("meta[name=robots]"));
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/centres/{centre}",
                 new { kind = "local", name = $"Eksempelsenteret {centre}" },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 
         var page = await Page($"/sentre/{centre}");
 

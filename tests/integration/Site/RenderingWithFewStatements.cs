@@ -39,7 +39,7 @@ public sealed class CountingGateway : RunningGateway
         statements.Clear();
         RequestContext.Set(Mark, true);
         var site = Services.GetRequiredService<Web.Site>();
-        Assert.True((await site.RenderPage(path, new PageQuery(), "http://localhost", Clock.Now, default)).Succeeded);
+        await site.RenderPage(path, new PageQuery(), "http://localhost", Clock.Now, default).Succeeds();
         return [.. statements];
     }
 

@@ -84,18 +84,18 @@ public class ShowingDoorsDuringAnOutage
         During(DatabaseKind.Sqlite, Fault.Refuses, async gateway =>
         {
             await gateway.Refresh();
-            (await gateway.Public.Get("/v1/doors")).IsProblem(503, "storage.unavailable");
-            (await gateway.Public.Get("/", ("User-Agent", "Mozilla/5.0 (compatible; Googlebot/2.1)"))).IsStatus(503);
-            (await gateway.Public.Get("/", ("If-Position", "1"))).IsStatus(503);
-            (await gateway.Public.Get("/sentre/unknown")).IsStatus(503);
-            (await gateway.Public.Post("/sentre", null)).IsStatus(405);
+            await gateway.Public.Get("/v1/doors").IsProblem(503, "storage.unavailable");
+            await gateway.Public.Get("/", ("User-Agent", "Mozilla/5.0 (compatible; Googlebot/2.1)")).IsStatus(503);
+            await gateway.Public.Get("/", ("If-Position", "1")).IsStatus(503);
+            await gateway.Public.Get("/sentre/unknown").IsStatus(503);
+            await gateway.Public.Post("/sentre", null).IsStatus(405);
             Has(
                 Encoding.UTF8.GetString((await gateway.Public.Get("/nyheter", browser)).IsStatus(503).Body),
                 "tel:116123",
                 "href=\"/sentre\""
             );
 
-            (await gateway.Public.Get("/health/ready")).IsStatus(503);
+            await gateway.Public.Get("/health/ready").IsStatus(503);
             Assert.Equal(
                 "degraded",
                 (await gateway.Public.Get("/health/ready?allow=degraded")).IsStatus(200).Text("status")
@@ -164,8 +164,8 @@ public class ShowingDoorsDuringAnOutage
             await Fill(gateway);
             gateway.Set(Fault.Refuses);
             await gateway.Refresh();
-            (await gateway.Public.Get("/sentre", browser)).IsStatus(503);
-            (await gateway.Public.Get("/health/ready?allow=degraded")).IsStatus(503);
+            await gateway.Public.Get("/sentre", browser).IsStatus(503);
+            await gateway.Public.Get("/health/ready?allow=degraded").IsStatus(503);
 
             var keeper = gateway.Services.GetRequiredService<DoorCopyKeeper>();
             using var service = ActivatorUtilities.CreateInstance<OpeningHoursCopyService>(gateway.Services);
@@ -177,7 +177,7 @@ public class ShowingDoorsDuringAnOutage
             await Waiting.Until(() => keeper.CurrentCopy.ConfirmedAt > TestClock.OrdinaryDay.AddMinutes(30));
             Assert.Same(forecast, keeper.CurrentCopy.OpeningForecast);
 
-            (await gateway.Operator.Post("/v1/centres/hamar/close", new { }, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Post("/v1/centres/hamar/close", new { }, IfMatch.Any).IsStatus(200);
             await Waiting.Until(() => keeper.CurrentCopy.FindCentre(new("hamar"))?.Closing is not null);
             await service.StopAsync(CancellationToken.None);
             gateway.Set(Fault.Refuses);
@@ -214,9 +214,8 @@ public class ShowingDoorsDuringAnOutage
             place = "Hamar",
             contact,
         };
-        (await gateway.Operator.Put("/v1/centres/hamar", profile, isNew)).IsStatus(201);
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put("/v1/centres/hamar", profile, isNew).IsStatus(201);
+        await gateway.Operator.Put(
                 "/v1/centres/hamar/hours",
                 new
                 {
@@ -226,10 +225,8 @@ public class ShowingDoorsDuringAnOutage
                     @checked = "2026-11-02",
                 },
                 isNew
-            )
-        ).IsStatus(201);
-        (
-            await gateway.Operator.Put(
+            ).IsStatus(201);
+        await gateway.Operator.Put(
                 "/v1/centres/nedlagt",
                 new
                 {
@@ -238,9 +235,8 @@ public class ShowingDoorsDuringAnOutage
                     place = "Elverum",
                 },
                 isNew
-            )
-        ).IsStatus(201);
-        (await gateway.Operator.Post("/v1/centres/nedlagt/close", new { successor = "hamar" }, IfMatch.Any)).IsStatus(
+            ).IsStatus(201);
+        await gateway.Operator.Post("/v1/centres/nedlagt/close", new { successor = "hamar" }, IfMatch.Any).IsStatus(
             200
         );
         await RunningGateway.Published(await gateway.KeyFor("hamar", "editor"), "hamar", News);
@@ -255,14 +251,14 @@ public class ShowingDoorsDuringAnOutage
 
     private static async Task<string> Copied(RunningGateway gateway, string path)
     {
-        var reply = (await gateway.Public.Get(path, browser)).IsStatus(200);
+        var reply = await gateway.Public.Get(path, browser).IsStatus(200);
         Assert.Equal(("no-store", "noindex"), (reply.Header("Cache-Control"), reply.Header("X-Robots-Tag")));
         return WebUtility.HtmlDecode(Encoding.UTF8.GetString(reply.Body));
     }
 
     private static async Task<string> Real(RunningGateway gateway, string path)
     {
-        var reply = (await gateway.Public.Get(path, browser)).IsStatus(200);
+        var reply = await gateway.Public.Get(path, browser).IsStatus(200);
         Assert.Equal(("public, no-cache", null), (reply.Header("Cache-Control"), reply.Header("X-Robots-Tag")));
         return WebUtility.HtmlDecode(Encoding.UTF8.GetString(reply.Body));
     }

@@ -72,7 +72,7 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled)
         using HttpClient http = new(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = server.Address };
         Client operators = new(http, server.OperatorKey);
         var person = (await operators.Post("/v1/persons", new { name = "Kari Nordmann" })).Text("id");
-        (await operators.Put($"/v1/centres/{organisation}/staff/{person}", new { role })).IsStatus(200);
+        await operators.Put($"/v1/centres/{organisation}/staff/{person}", new { role }).IsStatus(200);
         var link = await operators.Post(
             "/v1/keys",
             new

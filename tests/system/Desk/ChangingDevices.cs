@@ -22,13 +22,11 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         );
         var phone = await NewDevice(browser, width: 390);
         var computer = await NewDevice(browser, width: 1280);
-        (
-            await server.Operator.Put(
+        await server.Operator.Put(
                 "/v1/centres/fyret",
                 new { kind = "local", name = "Fyret" },
                 ("If-None-Match", "*")
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
         await SetAddress(phone);
         await ContinueDraft(phone, computer);
@@ -121,15 +119,15 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
             ExampleItems.Activity("fyret", $"{day}T14:00", $"{day}T16:00", "Skrivekurs", seats: 8, place: "Hamar")
         );
         var path = $"/v1/activities/{course.Text("id")}";
-        (await server.Operator.Post($"{path}/confirm", null, IfMatch.Any)).IsStatus(200);
-        (await server.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);
+        await server.Operator.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
+        await server.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
         var participant = new
         {
             mode = "physical",
             name = "Per Prøvesen",
             phone = "40 40 40 40",
         };
-        (await server.Operator.Post($"{path}/registrations", participant)).IsStatus(201);
+        await server.Operator.Post($"{path}/registrations", participant).IsStatus(201);
         return course.Text("id");
     }
 

@@ -34,7 +34,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
             "Signert av: senter-1, senter-2, senter-3, senter-4 og senter-5Vi ber om fire ukr",
             await WordFile(lead)
         );
-        (await server.Public.Get($"{text}/submission")).IsStatus(404);
+        await server.Public.Get($"{text}/submission").IsStatus(404);
 
         await CorrectTypo(onDetour, text);
         await lead.Press("Vi har sendt svaret");
@@ -92,7 +92,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         var verdict = new { verdict = "sign", read = new[] { new { section = 1, hash } } };
         foreach (var centre in signers)
         {
-            (await server.Operator.Put($"{text}/response/verdicts/{centre}", verdict)).IsStatus(200);
+            await server.Operator.Put($"{text}/response/verdicts/{centre}", verdict).IsStatus(200);
         }
     }
 
@@ -107,16 +107,14 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         var ifNew = ("If-None-Match", "*");
         foreach (var centre in centres)
         {
-            (await server.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre }, ifNew)).IsStatus(
+            await server.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre }, ifNew).IsStatus(
                 201
             );
         }
 
         var members = centres.Select(it => new { member = it, role = it == centres[1] ? "coordinator" : "member" });
-        (
-            await server.Operator.Put("/v1/networks/landet", new { kind = "national", name = "Landsnettverket" }, ifNew)
-        ).IsStatus(201);
-        (await server.Operator.Put("/v1/networks/landet/members:sync", new { members })).IsStatus(200);
+        await server.Operator.Put("/v1/networks/landet", new { kind = "national", name = "Landsnettverket" }, ifNew).IsStatus(201);
+        await server.Operator.Put("/v1/networks/landet/members:sync", new { members }).IsStatus(200);
     }
 
     private async Task<Phone> SignIn(IBrowser browser)

@@ -174,7 +174,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
     {
         var id = name.ToLowerInvariant();
         var profile = new { kind = "regional", name };
-        (await server.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*"))).IsStatus(201);
+        await server.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*")).IsStatus(201);
         var context = await browser.NewContextAsync(
             new()
             {

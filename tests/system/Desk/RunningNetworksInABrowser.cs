@@ -81,14 +81,12 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await admin.Press("Legg til de nye", ("slag", "ngo"));
 
         (string, string) isNew = ("If-None-Match", "*");
-        (
-            await site.Operator.Put($"/v1/networks/{Id(National)}", new { kind = "national", name = National }, isNew)
-        ).IsStatus(201);
+        await site.Operator.Put($"/v1/networks/{Id(National)}", new { kind = "national", name = National }, isNew).IsStatus(201);
         foreach (var name in new[] { Centre, OtherCentre })
         {
-            (await site.Operator.Put($"/v1/centres/{Id(name)}", new { kind = "regional", name }, isNew)).IsStatus(201);
+            await site.Operator.Put($"/v1/centres/{Id(name)}", new { kind = "regional", name }, isNew).IsStatus(201);
             var members = new[] { new { member = Id(name), role = "coordinator" } };
-            (await site.Operator.Put($"/v1/networks/{Id(National)}/members:sync", new { members })).IsStatus(200);
+            await site.Operator.Put($"/v1/networks/{Id(National)}/members:sync", new { members }).IsStatus(200);
         }
 
         foreach (var name in new[] { Centre, OtherCentre, Municipality, Governor, Association, Institute, Peers })

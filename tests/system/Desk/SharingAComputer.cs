@@ -53,10 +53,8 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
             ExampleItems.Activity("sagatun", starts, starts.AddHours(1), seats: 9)
         );
         activity = created.IsStatus(201).Text("id");
-        (
-            await site.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)
-        ).IsStatus(200);
-        (await site.Operator.Post($"/v1/activities/{activity}/open", null, IfMatch.Any)).IsStatus(200);
+        await site.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await site.Operator.Post($"/v1/activities/{activity}/open", null, IfMatch.Any).IsStatus(200);
     }
 
     private async Task SignUpAndLeave(IPage page)

@@ -91,8 +91,8 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
             )
         );
         var id = created.IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any).IsStatus(200);
         await using WebKit browser = new();
         await browser.Start();
 

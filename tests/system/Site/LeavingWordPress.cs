@@ -13,13 +13,11 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
     {
         var centre = await site.Centre("regional");
         var member = await site.Member();
-        (
-            await site.Operator.Put(
+        await site.Operator.Put(
                 "/v1/networks/felles",
                 new { kind = "national", name = "Felles" },
                 ("If-None-Match", "*")
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var grains = (IGrainFactory)site.Services.GetService(typeof(IGrainFactory))!;
         foreach (var (id, role) in new[] { (centre, "coordinator"), (member, "member") })
         {

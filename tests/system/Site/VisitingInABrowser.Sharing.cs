@@ -38,7 +38,7 @@ public partial class VisitingInABrowser
                 }
             )
         ).IsStatus(201).Text("id");
-        (await site.Operator.Post($"/v1/updates/{update}/consents/kbt", new { answer = "accept" })).IsStatus(200);
+        await site.Operator.Post($"/v1/updates/{update}/consents/kbt", new { answer = "accept" }).IsStatus(200);
         await using var context = await site.Browser.NewContextAsync(
             new()
             {

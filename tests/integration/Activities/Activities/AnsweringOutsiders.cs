@@ -51,7 +51,7 @@ public class AnsweringOutsiders(RunningGateway gateway)
         var nobody = $"per-{new string('a', registered.Length - "per-".Length)}";
         Task<Reply> Ask(string person) => asks.Post($"{there}/registrations", new { mode = "physical", person });
         Same(await Ask(registered), await Ask(not));
-        Same(await Ask(registered), (await Ask(nobody)).IsProblem(403, "role.editor_required"));
+        Same(await Ask(registered), await Ask(nobody).IsProblem(403, "role.editor_required"));
     }
 
     private static void Same(Reply one, Reply other)

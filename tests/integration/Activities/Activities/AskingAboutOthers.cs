@@ -44,16 +44,12 @@ public class AskingAboutOthers
         var there = await Begin(silo);
         foreach (var person in new[] { 1, 3 })
         {
-            Assert.True(
-                (
-                    await silo
+            await silo
                         .Grains.Person(Person(person).Person!.Value)
-                        .Register(new(Caller.System, $"person-{person}", ""), new("Kari", null), none)
-                ).Succeeded
-            );
+                        .Register(new(Caller.System, $"person-{person}", ""), new("Kari", null), none).Succeeds();
         }
 
-        Assert.True((await there.Register(new(Person(1), "register", ""), Come(), none)).Succeeded);
+        await there.Register(new(Person(1), "register", ""), Come(), none).Succeeds();
 
         Task<string[]> Asked(int person) =>
             reads.During(async () =>
@@ -84,9 +80,9 @@ public class AskingAboutOthers
             Time = new(new(starts, null), new(starts.AddHours(7), null), null),
             Organisers = [],
         };
-        Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none)).Succeeded);
-        Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);
-        Assert.True((await there.Open(new(Editor(Sagatun), "open", ""), null, none)).Succeeded);
+        await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
+        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         return there;
     }
 

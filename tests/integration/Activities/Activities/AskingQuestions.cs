@@ -79,8 +79,8 @@ public class AskingQuestions(RunningGateway gateway)
         Assert.False(corrected.Json.TryGetProperty("transport", out _));
         Assert.NotEqual(before, (await editor.Get(place)).Tag);
 
-        (await editor.Post($"{place}/cancel", null)).IsStatus(200);
-        var cancelled = (await editor.Get(place)).IsStatus(200);
+        await editor.Post($"{place}/cancel", null).IsStatus(200);
+        var cancelled = await editor.Get(place).IsStatus(200);
         Assert.Equal("Kari", cancelled.Text("name"));
         Assert.False(
             cancelled.Json.TryGetProperty("food", out _) || cancelled.Json.TryGetProperty("overnight", out _),
@@ -102,7 +102,7 @@ public class AskingQuestions(RunningGateway gateway)
                 .GetString()!;
         var place =
             $"{there}/registrations/{await Send(new { mode = "physical", name = "Kari", externalId = "1", food = "Vegetar", overnight = true })}";
-        (await editor.Patch(place, new { food = "Vegan" })).IsStatus(200);
+        await editor.Patch(place, new { food = "Vegan" }).IsStatus(200);
 
         await Send(
             new
@@ -142,9 +142,9 @@ public class AskingQuestions(RunningGateway gateway)
         };
         var place =
             $"{there}/registrations/{(await municipality.Post($"{there}/registrations", row)).IsStatus(201).Text("id")}";
-        (await editor.Patch(place, new { food = "Nøtteallergi" })).IsStatus(200);
+        await editor.Patch(place, new { food = "Nøtteallergi" }).IsStatus(200);
 
-        var again = (await municipality.Post($"{there}/registrations", row)).IsStatus(200);
+        var again = await municipality.Post($"{there}/registrations", row).IsStatus(200);
         Assert.True(again.Json.GetProperty("overnight").GetBoolean());
         Assert.All(
             new[] { again, await municipality.Patch(place, new { transport = "Tog" }), await municipality.Get(place) },

@@ -40,14 +40,12 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
                 }
             )
         ).IsStatus(201).Text("id");
-        var activity = (await gateway.Operator.Post("/v1/activities", Plan(centre, offering, once))).IsStatus(201);
-        (
-            await gateway.Operator.Post(
+        var activity = await gateway.Operator.Post("/v1/activities", Plan(centre, offering, once)).IsStatus(201);
+        await gateway.Operator.Post(
                 $"/v1/activities/{activity.Text("id")}/confirm",
                 new { },
                 ("If-Match", activity.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 
         var reply = await gateway.Public.Get($"/tilbud?uke=2099-W10&q={weekly}", ("Accept", "text/html"));
         var week = Encoding.UTF8.GetString(reply.IsStatus(200).Body);
@@ -57,9 +55,7 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
 
     [Fact]
     public async Task an_activity_for_an_unknown_offering_gets_422() =>
-        (
-            await gateway.Operator.Post("/v1/activities", Plan(await gateway.Centre(), "off-aaaaaaaaaaaa", "Kafé"))
-        ).IsProblem(422, "activity.no_such_offering");
+        await gateway.Operator.Post("/v1/activities", Plan(await gateway.Centre(), "off-aaaaaaaaaaaa", "Kafé")).IsProblem(422, "activity.no_such_offering");
 
     private static object Plan(string owner, string offering, string title) =>
         ExampleItems.Activity(

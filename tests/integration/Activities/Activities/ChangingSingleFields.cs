@@ -15,8 +15,7 @@ public class ChangingSingleFields(RunningGateway gateway)
     {
         var (centre, partner) = (await gateway.Centre(), await gateway.Member());
         var editor = await gateway.KeyFor(centre, "editor");
-        var proposed = (
-            await editor.Post(
+        var proposed = await editor.Post(
                 "/v1/activities",
                 new
                 {
@@ -43,12 +42,10 @@ public class ChangingSingleFields(RunningGateway gateway)
                         largestParty = 3,
                     },
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var there = $"/v1/activities/{proposed.Text("id")}";
 
-        var changed = (
-            await editor.Patch(
+        var changed = await editor.Patch(
                 there,
                 new
                 {
@@ -58,8 +55,7 @@ public class ChangingSingleFields(RunningGateway gateway)
                     pools = new { physical = new { capacity = 25 } },
                 },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 
         Assert.Equal(("Om håp og mot", "Hamar"), (changed.Text("title"), changed.Text("place")));
         Assert.False(Has(changed, "summary"));
@@ -84,17 +80,13 @@ public class ChangingSingleFields(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
-        var proposed = (
-            await editor.Post(
+        var proposed = await editor.Post(
                 "/v1/activities",
                 ExampleItems.Activity(centre, title: "Om håp", kind: "seminar", period: "2030-05", place: "Hamar")
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var there = $"/v1/activities/{proposed.Text("id")}";
 
-        var changed = (
-            await editor.Patch(there, new { profile = new { kind = "seminar", title = "Uten sted" } }, IfMatch.Any)
-        ).IsStatus(200);
+        var changed = await editor.Patch(there, new { profile = new { kind = "seminar", title = "Uten sted" } }, IfMatch.Any).IsStatus(200);
         Assert.False(Has(changed, "place"));
     }
 }

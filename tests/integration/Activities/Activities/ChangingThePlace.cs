@@ -62,7 +62,7 @@ public class ChangingThePlace(RunningGateway gateway)
             )
         );
         var id = created.IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
 
         await organiser.Open($"/desk/{centre}/aktiviteter/{id}/endre");
         await organiser.Press("Avlys", ("sted", "Elverum"), ("dag-2099-01-21", "2099-01-28"));
@@ -102,7 +102,7 @@ public class ChangingThePlace(RunningGateway gateway)
             }
         );
         var there = $"/v1/activities/{created.IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
 
         await organiser.Open($"/desk/{centre}");
         organiser.Shows(Question);
@@ -122,8 +122,7 @@ public class ChangingThePlace(RunningGateway gateway)
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
         Task<Reply> Patch(object change) => editor.Patch(there, change, IfMatch.Any);
-        (
-            await Patch(
+        await Patch(
                 new
                 {
                     location = new { kind = "house", centre },
@@ -131,10 +130,9 @@ public class ChangingThePlace(RunningGateway gateway)
                     price = "50 kr",
                     signUpUrl = "https://kurs.example/",
                 }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 
-        var kept = (await Patch(new { profile = new { kind = "course", title = "Ny" } })).IsStatus(200);
+        var kept = await Patch(new { profile = new { kind = "course", title = "Ny" } }).IsStatus(200);
 
         Assert.Equal(("sign-up", "50 kr"), (kept.Text("access"), kept.Text("price")));
         Assert.Equal(centre, kept.Json.GetProperty("location").GetProperty("centre").GetString());

@@ -24,9 +24,8 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
                 email = address,
                 externalId = "K-1",
             };
-        var made = (await municipality.Post($"{there}/registrations", Gro("Gro Hansen"))).IsStatus(201);
-        (
-            await editor.Post(
+        var made = await municipality.Post($"{there}/registrations", Gro("Gro Hansen")).IsStatus(201);
+        await editor.Post(
                 $"{there}/registrations",
                 new
                 {
@@ -34,8 +33,7 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
                     name = "Anne Berg",
                     externalId = "K-1",
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var place = $"{there}/registrations/{made.Text("id")}";
         Assert.Equal(
             ("Gro Hansen", "K-1"),
@@ -49,21 +47,13 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
         // On her private page.
         var link = PrivateLink.Of((await gateway.MailedLink(address)).Split('/')[^1]);
         RegistrantDetails corrected = new("Gro Hemmeligsen", null, "40000000", "Hemmelig adresse", null);
-        Assert.True(
-            (
-                await SendingPeopleWhoSignedUp
+        await SendingPeopleWhoSignedUp
                     .Grain(gateway, there)
-                    .Correct(new(link, gateway.Name("correct"), ""), new(made.Text("id")), corrected, default)
-            ).Succeeded
-        );
+                    .Correct(new(link, gateway.Name("correct"), ""), new(made.Text("id")), corrected, default).Succeeds();
 
-        var refused = (
-            await municipality.Post($"{there}/registrations/list", new { registrations = new[] { Gro("Noen Andre") } })
-        ).IsStatus(200);
+        var refused = await municipality.Post($"{there}/registrations/list", new { registrations = new[] { Gro("Noen Andre") } }).IsStatus(200);
         Assert.Equal("registration.other_name", Assert.Single(refused.Items).GetProperty("code").GetString());
-        var same = (
-            await municipality.Post($"{there}/registrations/list", new { registrations = new[] { Gro("Gro Hansen") } })
-        ).IsStatus(200);
+        var same = await municipality.Post($"{there}/registrations/list", new { registrations = new[] { Gro("Gro Hansen") } }).IsStatus(200);
         foreach (
             var reply in new[]
             {
@@ -80,8 +70,8 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
             Assert.DoesNotContain("40000000", text, StringComparison.Ordinal);
         }
 
-        (await municipality.Get($"{there}/registrations.csv")).IsProblem(403, "registration.not_organiser");
-        (await (await gateway.KeyFor(partner, "reader")).Get($"{there}/registrations")).IsProblem(
+        await municipality.Get($"{there}/registrations.csv").IsProblem(403, "registration.not_organiser");
+        await (await gateway.KeyFor(partner, "reader")).Get($"{there}/registrations").IsProblem(
             403,
             "registration.not_organiser"
         );

@@ -17,17 +17,13 @@ public class CorrectingAnActivity(RunningGateway gateway)
     public async Task a_redaction_erases_a_name_from_the_cancellation_reason_and_the_announcement()
     {
         var (path, id) = await Confirmed(inHours: 100);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"{path}/shape",
                 new { to = "cancelled", reason = "Kari er innlagt" },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
-        (
-            await gateway.Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any)
-        ).IsStatus(200);
-        var erased = (await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" })).IsStatus(200);
+            ).IsStatus(200);
+        await gateway.Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any).IsStatus(200);
+        var erased = await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" }).IsStatus(200);
         Assert.Equal(("Sykdom", 1), (erased.Text("reason"), erased.Json.GetProperty("sequence").GetInt32()));
         var announcement = await Announcement(id);
         Assert.Contains("Sykdom", announcement.Content.Texts[0].Body, StringComparison.Ordinal);
@@ -37,7 +33,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
                 .Content
                 .Texts
         );
-        var again = (await gateway.Operator.Post($"{path}/redactions", new { reason = "Igjen" })).IsStatus(200);
+        var again = await gateway.Operator.Post($"{path}/redactions", new { reason = "Igjen" }).IsStatus(200);
         Assert.Equal(erased.Header("X-Position"), again.Header("X-Position"));
     }
 
@@ -45,8 +41,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
     public async Task the_announcement_follows_changed_tags_and_a_return_to_an_erased_title()
     {
         var (path, id) = await Confirmed(inHours: 100);
-        (
-            await gateway.Operator.Patch(
+        await gateway.Operator.Patch(
                 path,
                 new
                 {
@@ -55,16 +50,13 @@ public class CorrectingAnActivity(RunningGateway gateway)
                     tags = new[] { "a", "b" },
                 },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
-        (await gateway.Operator.Patch(path, new { tags = new[] { "b" } }, IfMatch.Any)).IsStatus(200);
-        (
-            await gateway.Operator.Patch(
+            ).IsStatus(200);
+        await gateway.Operator.Patch(path, new { tags = new[] { "b" } }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Patch(
                 path,
                 new { profile = new { kind = "gathering", title = "Kveld" } },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         var content = (await Announcement(id)).Content;
         Assert.Equal(("Kveld", "b"), (content.Texts.Single().Title, content.Tags.Single()));
     }
@@ -77,31 +69,27 @@ public class CorrectingAnActivity(RunningGateway gateway)
     )
     {
         var (path, id) = await Confirmed(inHours: -5);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"{path}/hold",
                 new { askParticipants, attended = new { physical } },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await Waiting.Until(() => Grains.Activity(id).Tell(default));
-        (await gateway.Operator.Get($"{path}/evaluation")).IsStatus(status);
+        await gateway.Operator.Get($"{path}/evaluation").IsStatus(status);
     }
 
     [Fact]
     public async Task a_held_activity_accepts_only_text_corrections_that_erase_the_earlier_text()
     {
         var (path, _) = await Confirmed(inHours: -5);
-        (await gateway.Operator.Post($"{path}/hold", null, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Patch(path, new { title = "Rettet" }, IfMatch.Any)).IsStatus(409);
-        (await gateway.Operator.Patch(path, new { kind = "course", eraseEarlier = true }, IfMatch.Any)).IsStatus(409);
-        (
-            await gateway.Operator.Patch(
+        await gateway.Operator.Post($"{path}/hold", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Patch(path, new { title = "Rettet" }, IfMatch.Any).IsStatus(409);
+        await gateway.Operator.Patch(path, new { kind = "course", eraseEarlier = true }, IfMatch.Any).IsStatus(409);
+        await gateway.Operator.Patch(
                 path,
                 new { rules = new { retentionDays = 700 }, eraseEarlier = true },
                 IfMatch.Any
-            )
-        ).IsStatus(409);
+            ).IsStatus(409);
         Assert.Equal(
             "Rettet",
             (await gateway.Operator.Patch(path, new { title = "Rettet", eraseEarlier = true }, IfMatch.Any))
@@ -114,7 +102,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
     public async Task an_old_session_must_sign_in_again_to_see_participants()
     {
         var (path, id) = await Confirmed(inHours: 100);
-        (await gateway.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
         RegistrationId who = new(
             (await gateway.Operator.Post($"{path}/registrations", new { mode = "physical", name = "Per" }))
                 .IsStatus(201)
@@ -132,7 +120,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
             (await activity.MakeDoorLink(command, default)).Refusal,
         ];
         Assert.All(refusals, it => Assert.Equal("auth.sign_in_again", it?.Code));
-        Assert.True((await activity.Get(old, default)).Succeeded);
+        await activity.Get(old, default).Succeeds();
     }
 
     private async Task<UpdateView> Announcement(ActivityId id)
@@ -157,7 +145,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
         )
             .IsStatus(201)
             .Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         return ($"/v1/activities/{id}", new(id));
     }
 }

@@ -11,7 +11,7 @@ public class FindingActivitiesByPlace(RunningGateway gateway)
     public async Task the_place_filter_matches_towns_postcodes_and_neighbouring_places()
     {
         var owner = await gateway.Centre();
-        (await gateway.Operator.Patch($"/v1/centres/{owner}", new { place = "Hamar" }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/centres/{owner}", new { place = "Hamar" }, IfMatch.Any).IsStatus(200);
         await Publish(owner, "Huskurs", place: null, new { kind = "house", centre = owner });
         await Publish(owner, "Bykurs", "Rådhuset, Hamar", new { kind = "elsewhere" });
         await Publish(owner, "Hotellkurs", "Scandic Lerkendal, Trondheim", new { kind = "elsewhere" });
@@ -49,6 +49,6 @@ public class FindingActivitiesByPlace(RunningGateway gateway)
             )
         );
         var id = proposed.IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
     }
 }

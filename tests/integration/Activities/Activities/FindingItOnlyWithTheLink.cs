@@ -55,7 +55,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     public async Task an_unlisted_activity_has_a_noindex_page_a_sign_up_and_a_calendar_file()
     {
         var id = await Publish(await gateway.Centre(), "Gruppeintervju", listed: false);
-        (await gateway.Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any).IsStatus(200);
         var page = Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{id}")).IsStatus(200).Body);
         Assert.Contains("<meta name=\"robots\" content=\"noindex\">", page, StringComparison.Ordinal);
         Assert.Contains($"href=\"/pamelding/{id}?", page, StringComparison.Ordinal);
@@ -64,15 +64,13 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
             "Gruppeintervju",
             await gateway.Public.Http.GetStringAsync(new Uri(gateway.Public.Http.BaseAddress!, $"/pamelding/{id}"))
         );
-        (await gateway.Public.Get($"/calendars/appointments/{id}.ics")).IsStatus(200);
+        await gateway.Public.Get($"/calendars/appointments/{id}.ics").IsStatus(200);
 
-        (
-            await gateway.Operator.Patch(
+        await gateway.Operator.Patch(
                 $"/v1/activities/{id}",
                 new { profile = new { kind = "dialogue", title = "Ny tittel" } },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.Contains(
             "Ny tittel",
             Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{id}")).Body),
@@ -97,7 +95,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         var id = await Publish(centre, "Gruppeintervju", listed: null);
         await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Any());
         var since = await gateway.Public.ToTheEnd("/v1/changes?limit=100&types=activity.changed");
-        (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any).IsStatus(200);
         Assert.Empty((await gateway.Public.Get($"/v1/activities?centre={centre}")).Items);
         await Waiting.Until(async () => !(await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Any());
         Assert.True(
@@ -107,7 +105,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
                 .GetBoolean()
         );
 
-        (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, IfMatch.Any).IsStatus(200);
         Assert.Single((await gateway.Public.Get($"/v1/activities?centre={centre}")).Items);
     }
 
@@ -134,9 +132,9 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
                 Encoding.UTF8.GetString((await gateway.Public.Get($"/nyheter/{earlier[^1]}")).Body),
                 StringComparison.Ordinal
             );
-            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any).IsStatus(200);
             await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates/{earlier[^1]}")).Status == 410);
-            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, IfMatch.Any).IsStatus(200);
         }
     }
 
@@ -147,9 +145,9 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         var id = await Publish(centre, "Dialogcafé", listed: null);
         var key = await gateway.KeyFor(centre, "editor", "activities.write");
 
-        (await key.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any)).IsStatus(200);
+        await key.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any).IsStatus(200);
 
-        (await key.Patch($"/v1/activities/{id}", new { listed = true }, IfMatch.Any)).IsStatus(403);
+        await key.Patch($"/v1/activities/{id}", new { listed = true }, IfMatch.Any).IsStatus(403);
     }
 
     private async Task<string> Publish(string owner, string title, bool? listed)
@@ -166,7 +164,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         var id = (await gateway.Operator.Post("/v1/activities", listed is null ? plan : With(plan, listed.Value)))
             .IsStatus(201)
             .Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         return id;
     }
 

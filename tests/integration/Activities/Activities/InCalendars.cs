@@ -88,7 +88,7 @@ public class InCalendars(RunningGateway gateway)
         var there = await Propose(await Centre());
         Assert.Equal(404, (await gateway.Public.Get($"/calendars/appointments/{Id(there)}.ics")).Status);
         await Done($"{there}/confirm");
-        var file = (await gateway.Public.Get($"/calendars/appointments/{Id(there)}.ics")).IsStatus(200);
+        var file = await gateway.Public.Get($"/calendars/appointments/{Id(there)}.ics").IsStatus(200);
         var calendar = Encoding.UTF8.GetString(file.Body);
         Assert.Contains("SUMMARY;LANGUAGE=nb:Avtale\r\n", calendar);
         Assert.Contains("LOCATION;LANGUAGE=nb:Hamar\r\n", calendar);
@@ -102,7 +102,7 @@ public class InCalendars(RunningGateway gateway)
 
     [Fact]
     public async Task the_page_of_an_unconfirmed_activity_gets_404() =>
-        (await gateway.Public.Get($"/activities/{Id(await Propose(await Centre()))}.html")).IsProblem(
+        await gateway.Public.Get($"/activities/{Id(await Propose(await Centre()))}.html").IsProblem(
             404,
             "activity.not_found"
         );
@@ -114,7 +114,7 @@ public class InCalendars(RunningGateway gateway)
         InlineData("activities/act-aaaaaaaaaaaa", "activity.not_found")
     ]
     public async Task a_calendar_of_an_unknown_id_gets_404(string of, string code) =>
-        (await gateway.Public.Get($"/calendars/{of}.ics")).IsProblem(404, code);
+        await gateway.Public.Get($"/calendars/{of}.ics").IsProblem(404, code);
 
     private static string Id(string there) => there["/v1/activities/".Length..];
 

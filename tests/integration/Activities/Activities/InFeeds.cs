@@ -56,9 +56,9 @@ public class InFeeds
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
         await Proposed(silo, conference with { Time = new(null, null, "2022-09") });
-        Assert.True((await There(silo).Confirm(Does(Sagatun), null, none)).Succeeded);
-        Assert.True((await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none)).Succeeded);
-        Assert.True((await There(silo).Hold(Does(Sagatun), null, none)).Succeeded);
+        await There(silo).Confirm(Does(Sagatun), null, none).Succeeds();
+        await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
+        await There(silo).Hold(Does(Sagatun), null, none).Succeeds();
         Assert.Equal("update.not_found", (await silo.Grains.Update(told).Get(Caller.System, none)).Refusal?.Code);
         await IsWith(silo);
     }
@@ -69,16 +69,14 @@ public class InFeeds
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        Assert.True((await There(silo).Open(Does(Kbt), null, none)).Succeeded);
+        await There(silo).Open(Does(Kbt), null, none).Succeeds();
         for (var person = 1; person <= 3; person++)
         {
-            Assert.True(
-                (await There(silo).Register(new(Person(person), $"come-{person}", ""), Come(), none)).Succeeded
-            );
+            await There(silo).Register(new(Person(person), $"come-{person}", ""), Come(), none).Succeeds();
         }
 
         Assert.Equal(2, (await Update(silo)).Revision);
-        Assert.True((await There(silo).Reshape(Does(Kbt), null, To(ActivityShape.Digital), false, none)).Succeeded);
+        await There(silo).Reshape(Does(Kbt), null, To(ActivityShape.Digital), false, none).Succeeds();
         var digital = await Update(silo);
         Assert.Equal(3, digital.Revision);
         Assert.Empty(digital.Unconfirmed); // its organisers know, so nobody asks them about the text
@@ -88,7 +86,7 @@ public class InFeeds
             digital.Content.Texts.Single().Body,
             StringComparison.Ordinal
         );
-        Assert.True((await There(silo).Reshape(Does(Kbt), null, To(ActivityShape.Cancelled), false, none)).Succeeded);
+        await There(silo).Reshape(Does(Kbt), null, To(ActivityShape.Cancelled), false, none).Succeeds();
         Assert.Equal(
             (4, "Avlyst: Ingenting om oss uten oss"),
             ((await Update(silo)).Revision, (await Update(silo)).Content.Texts.Single().Title)
@@ -102,19 +100,17 @@ public class InFeeds
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        Assert.True((await There(silo).Accept(Does(Varres), Varres, none)).Succeeded);
+        await There(silo).Accept(Does(Varres), Varres, none).Succeeds();
         await IsWith(silo, Sagatun, Kbt, Varres);
-        Assert.True((await There(silo).Leave(Does(Kbt), Kbt, none)).Succeeded);
+        await There(silo).Leave(Does(Kbt), Kbt, none).Succeeds();
         await IsWith(silo, Sagatun, Varres);
         Assert.Contains(
             "Arrangører: Senteret sagatun og Senteret varres.",
             (await Update(silo)).Content.Texts.Single().Body,
             StringComparison.Ordinal
         );
-        Assert.True(
-            (await There(silo).Change(Does(Sagatun), null, new(null, null, null, [Kbt], null, null), none)).Succeeded
-        );
-        Assert.True((await There(silo).Accept(Does(Kbt), Kbt, none)).Succeeded);
+        await There(silo).Change(Does(Sagatun), null, new(null, null, null, [Kbt], null, null), none).Succeeds();
+        await There(silo).Accept(Does(Kbt), Kbt, none).Succeeds();
         await IsWith(silo, Sagatun, Kbt, Varres);
     }
 
@@ -138,16 +134,12 @@ public class InFeeds
                 new(TestClock.Provider, NullLoggerFactory.Instance, new())
             );
             await journal.Load(none);
-            Assert.True(
-                (
-                    await journal.Record(
+            await journal.Record(
                         Does(Sagatun),
                         it => it.Confirm(Editor(Sagatun), null, TestClock.Now),
                         AppendExtras.None,
                         none
-                    )
-                ).Succeeded
-            );
+                    ).Succeeds();
         }
 
         await using var next = await SiloHost.Start(database);
@@ -162,12 +154,12 @@ public class InFeeds
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         var withoutTopics = ActivityChange.None with { Profile = conference.Profile with { Topics = [] } };
-        Assert.True((await There(silo).Change(Does(Sagatun), null, withoutTopics, none)).Succeeded);
+        await There(silo).Change(Does(Sagatun), null, withoutTopics, none).Succeeds();
         await Delivered(silo);
 
         // As before that delivery, with a tag from staff. Such a message does not name the topic that was given up.
         UpdateChange outdated = new(Texts: null, ["hope"], ["jul"], Networks: null, Invite: null);
-        Assert.True((await silo.Grains.Update(told).Revise(Does(Sagatun), outdated, none)).Succeeded);
+        await silo.Grains.Update(told).Revise(Does(Sagatun), outdated, none).Succeeds();
         const string Message = """{"joined":[],"left":[]}""";
         var stream = $"activity/a:{id}";
         var undelivered = Statement.Of($"INSERT INTO untold VALUES ({stream}, 1, {Message}, {TestClock.Now})");
@@ -183,9 +175,9 @@ public class InFeeds
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        Assert.True((await silo.Grains.Update(told).Withdraw(Does(Sagatun), "Kommer på nytt", none)).Succeeded);
-        Assert.True((await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none)).Succeeded);
-        Assert.True((await There(silo).Accept(Does(Varres), Varres, none)).Succeeded);
+        await silo.Grains.Update(told).Withdraw(Does(Sagatun), "Kommer på nytt", none).Succeeds();
+        await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
+        await There(silo).Accept(Does(Varres), Varres, none).Succeeds();
         Assert.True(await silo.Grains.Teller($"activity/a:{id}").Tell(none));
         Assert.Equal(UpdateState.Withdrawn, (await Update(silo)).State);
         await IsWith(silo);
@@ -215,14 +207,12 @@ public class InFeeds
             return (await silo.Grains.Update(ActivityAnnouncement.IdFor(id, time)).Get(Caller.System, none)).Value;
         }
 
-        Assert.True(
-            (await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none)).Succeeded
-        );
+        await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none).Succeeds();
         var second = (await ListedAgain(1))!;
         Assert.Equal(UpdateState.Published, second.State);
         Assert.DoesNotContain(second.Centres, it => it.Id == Kbt);
 
-        Assert.True((await silo.Grains.Update(second.Id).Withdraw(Does(Sagatun), "Feil", none)).Succeeded);
+        await silo.Grains.Update(second.Id).Withdraw(Does(Sagatun), "Feil", none).Succeeds();
         Assert.Null(await ListedAgain(2));
     }
 
@@ -232,10 +222,8 @@ public class InFeeds
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        Assert.True(
-            (await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none)).Succeeded
-        );
-        Assert.True((await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none)).Succeeded);
+        await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none).Succeeds();
+        await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
         await IsWith(silo, Sagatun);
     }
 
@@ -245,28 +233,18 @@ public class InFeeds
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        Assert.True(
-            (
-                await silo
+        await silo
                     .Grains.Update(told)
-                    .Revise(Does(Sagatun), new([new("nb", "Kom!", "Velkommen.")], null, ["2026"], null, null), none)
-            ).Succeeded
-        );
-        Assert.True(
-            (
-                await There(silo)
+                    .Revise(Does(Sagatun), new([new("nb", "Kom!", "Velkommen.")], null, ["2026"], null, null), none).Succeeds();
+        await There(silo)
                     .Change(
                         Does(Sagatun),
                         null,
                         new(null, null, null, null, null, SeatRules.Usual with { LargestParty = 3 }),
                         none
-                    )
-            ).Succeeded
-        );
+                    ).Succeeds();
         Assert.Equal("Kom!", (await Update(silo)).Content.Texts.Single().Title);
-        Assert.True(
-            (await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Cancelled), false, none)).Succeeded
-        );
+        await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Cancelled), false, none).Succeeds();
         var update = await Update(silo);
         Assert.Equal(
             ("Avlyst: Ingenting om oss uten oss", "2026"),
@@ -281,20 +259,14 @@ public class InFeeds
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
-        Assert.True(
-            (
-                await silo
+        await silo
                     .Grains.Network(network)
-                    .Put(ByOperator(), new(NetworkKind.Regional, "Hverdag", [], null, null), none)
-            ).Succeeded
-        );
+                    .Put(ByOperator(), new(NetworkKind.Regional, "Hverdag", [], null, null), none).Succeeds();
         await Centres(silo);
         if (isMember)
         {
-            Assert.True(
-                (await silo.Grains.Membership(network, Sagatun).Invite(ByOperator(), "member", none)).Succeeded
-            );
-            Assert.True((await silo.Grains.Membership(network, Sagatun).Accept(ByOperator(), null, none)).Succeeded);
+            await silo.Grains.Membership(network, Sagatun).Invite(ByOperator(), "member", none).Succeeds();
+            await silo.Grains.Membership(network, Sagatun).Accept(ByOperator(), null, none).Succeeds();
         }
 
         // Only an operator can name a network for an outsider.
@@ -334,7 +306,7 @@ public class InFeeds
     private static async Task Arranged(SiloHost silo, NewActivity activity, bool byOperator = false)
     {
         await Proposed(silo, activity, byOperator);
-        Assert.True((await There(silo).Confirm(Does(Sagatun), null, none)).Succeeded);
+        await There(silo).Confirm(Does(Sagatun), null, none).Succeeds();
         await Delivered(silo);
     }
 
@@ -342,26 +314,22 @@ public class InFeeds
     {
         await Centres(silo);
         var proposer = byOperator ? ByOperator() : Does(Sagatun);
-        Assert.True((await There(silo).Propose(proposer, activity, none)).Succeeded);
-        Assert.True((await There(silo).Accept(Does(Kbt), Kbt, none)).Succeeded);
-        Assert.True((await There(silo).Leave(Does(Bikuben), Bikuben, none)).Succeeded);
+        await There(silo).Propose(proposer, activity, none).Succeeds();
+        await There(silo).Accept(Does(Kbt), Kbt, none).Succeeds();
+        await There(silo).Leave(Does(Bikuben), Bikuben, none).Succeeds();
     }
 
     private static async Task Centres(SiloHost silo)
     {
         foreach (var centre in new[] { Sagatun, Kbt, Varres, Bikuben })
         {
-            Assert.True(
-                (
-                    await silo
+            await silo
                         .Grains.Centre(centre)
                         .Put(
                             new(Caller.System, $"centre-{centre}", ""),
                             new(CentreKind.Regional, $"Senteret {centre}", null, null, null, null, [], [], null),
                             none
-                        )
-                ).Succeeded
-            );
+                        ).Succeeds();
         }
     }
 

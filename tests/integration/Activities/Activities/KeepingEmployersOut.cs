@@ -18,8 +18,8 @@ public class KeepingEmployersOut(RunningGateway gateway)
             ExampleItems.Activity(centre, starts, starts.AddHours(1))
         );
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
         return there;
     }
 
@@ -44,7 +44,7 @@ public class KeepingEmployersOut(RunningGateway gateway)
     {
         var (there, employer) = (await Open(), await gateway.Centre());
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
-        (await gateway.Operator.Put($"/v1/centres/{employer}/staff/{person}", new { role = "reader" })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{employer}/staff/{person}", new { role = "reader" }).IsStatus(200);
         async Task<Client> Key() => gateway.Public.With((
                     await gateway.Operator.Post(
                         "/v1/keys",
@@ -71,10 +71,9 @@ public class KeepingEmployersOut(RunningGateway gateway)
         var (there, employer) = (await Open(), await gateway.Centre());
         var leader = await gateway.KeyFor(employer, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Kari" })).Text("id");
-        (await leader.Put($"/v1/centres/{employer}/staff/{person}", new { role = "leader" })).IsStatus(200);
+        await leader.Put($"/v1/centres/{employer}/staff/{person}", new { role = "leader" }).IsStatus(200);
         async Task<Reply> Key() =>
-            (
-                await leader.Post(
+            await leader.Post(
                     "/v1/keys",
                     new
                     {
@@ -83,18 +82,17 @@ public class KeepingEmployersOut(RunningGateway gateway)
                         role = "leader",
                         person,
                     }
-                )
-            ).IsStatus(201);
+                ).IsStatus(201);
         var (own, made) = (await Key(), await Key());
-        (await gateway.Public.With(own.Text("key")).Post($"{there}/registrations", new { mode = "physical" })).IsStatus(
+        await gateway.Public.With(own.Text("key")).Post($"{there}/registrations", new { mode = "physical" }).IsStatus(
             201
         );
 
-        (await gateway.Public.With(made.Text("key")).Post($"/v1/keys/{own.Text("id")}/rotate", null)).IsProblem(
+        await gateway.Public.With(made.Text("key")).Post($"/v1/keys/{own.Text("id")}/rotate", null).IsProblem(
             403,
             "key.not_itself"
         );
-        var replaced = (await leader.Post($"/v1/keys/{own.Text("id")}/rotate", null)).IsStatus(201);
+        var replaced = await leader.Post($"/v1/keys/{own.Text("id")}/rotate", null).IsStatus(201);
         Assert.Equal(
             (1, 0),
             (
@@ -109,10 +107,9 @@ public class KeepingEmployersOut(RunningGateway gateway)
     {
         var (there, employer) = (await Open(), await gateway.Centre());
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
-        (await gateway.Operator.Put($"/v1/centres/{employer}/staff/{person}", new { role = "reader" })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{employer}/staff/{person}", new { role = "reader" }).IsStatus(200);
         async Task<Reply> Key() =>
-            (
-                await gateway.Operator.Post(
+            await gateway.Operator.Post(
                     "/v1/keys",
                     new
                     {
@@ -121,16 +118,15 @@ public class KeepingEmployersOut(RunningGateway gateway)
                         role = "reader",
                         person,
                     }
-                )
-            ).IsStatus(201);
+                ).IsStatus(201);
         var key = await Key();
         var kari = gateway.Public.With(key.Text("key"));
-        var registered = (await kari.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201);
+        var registered = await kari.Post($"{there}/registrations", new { mode = "physical" }).IsStatus(201);
         Assert.Equal(1, await Own(kari, there));
 
         var other = gateway.Public.With((await Key()).Text("key"));
         Assert.Equal(0, await Own(other, there));
-        (await other.Get($"{there}/registrations/{registered.Text("id")}")).IsProblem(404, "registration.not_found");
+        await other.Get($"{there}/registrations/{registered.Text("id")}").IsProblem(404, "registration.not_found");
         Assert.Equal(
             "registered",
             (await other.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201).Text("state")
@@ -140,9 +136,7 @@ public class KeepingEmployersOut(RunningGateway gateway)
             (await kari.Post($"/v1/keys/{key.Text("id")}/rotate", null)).IsStatus(201).Text("key")
         );
         Assert.Equal(1, await Own(next, there));
-        var replaced = (
-            await gateway.Operator.Post($"/v1/keys/{(await next.Get("/v1/keys/current")).Text("id")}/rotate", null)
-        ).IsStatus(201);
+        var replaced = await gateway.Operator.Post($"/v1/keys/{(await next.Get("/v1/keys/current")).Text("id")}/rotate", null).IsStatus(201);
         Assert.Equal(0, await Own(gateway.Public.With(replaced.Text("key")), there));
 
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);

@@ -36,8 +36,8 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await Begin(database);
         var there = silo.Grains.Activity(id);
         var hers = (await there.Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
-        Assert.True((await there.Choose(new(kari, "choose", "c"), hers, AttendanceMode.Digital, none)).Succeeded);
-        Assert.True((await there.Cancel(new(kari, "cancel", "c"), hers, none)).Succeeded);
+        await there.Choose(new(kari, "choose", "c"), hers, AttendanceMode.Digital, none).Succeeds();
+        await there.Cancel(new(kari, "cancel", "c"), hers, none).Succeeds();
 
         Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), kari.Person!.Value.Value));
         Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), kari.Key!.Value.Value));
@@ -84,7 +84,7 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Begin(silo);
         var there = silo.Grains.Activity(id);
-        Assert.True((await there.Register(new(kari, "register", "r"), Come(), none)).Succeeded);
+        await there.Register(new(kari, "register", "r"), Come(), none).Succeeds();
 
         clock.Now = Ends.AddDays(SeatRules.Usual.RetentionDays).AddSeconds(-30);
         await there.Act(none);
@@ -117,7 +117,7 @@ public class KeepingWhoTakesPartPrivate
                 Assert.Single((await there.OwnRegistrations(link, none)).Value).Details?.Note
             );
 
-            Assert.True((await there.Cancel(new(link, "cancel", "c"), signedUp.Id, none)).Succeeded);
+            await there.Cancel(new(link, "cancel", "c"), signedUp.Id, none).Succeeds();
             Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "rullestol"));
             Assert.Equal(
                 "Eva Sykmeldt",
@@ -149,11 +149,11 @@ public class KeepingWhoTakesPartPrivate
             {
                 Details = new(name, $"{name}@example.org", null, "Allergi", null),
             };
-        Assert.True((await there.SignUp(new(Caller.Public, "before", "s"), Somebody("eva"), none)).Succeeded);
+        await there.SignUp(new(Caller.Public, "before", "s"), Somebody("eva"), none).Succeeds();
         ActivityChange invite = new(null, null, null, [Kbt], null, null);
-        Assert.True((await there.Change(new(Editor(Sagatun), "invite", "i"), null, invite, none)).Succeeded);
-        Assert.True((await there.Accept(new(Editor(Kbt), "accept", "a"), Kbt, none)).Succeeded);
-        Assert.True((await there.SignUp(new(Caller.Public, "after", "s"), Somebody("ola"), none)).Succeeded);
+        await there.Change(new(Editor(Sagatun), "invite", "i"), null, invite, none).Succeeds();
+        await there.Accept(new(Editor(Kbt), "accept", "a"), Kbt, none).Succeeds();
+        await there.SignUp(new(Caller.Public, "after", "s"), Somebody("ola"), none).Succeeds();
 
         async Task<RegistrantDetails?[]> Seen(OrganisationId by) =>
             [.. (await there.Registrations(Editor(by), null, null, 10, none)).Value.Select(it => it.Details)];
@@ -180,12 +180,10 @@ public class KeepingWhoTakesPartPrivate
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
         var (there, person) = (silo.Grains.Activity(id), silo.Grains.Person(kari.Person!.Value));
-        Assert.True(
-            (await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded
-        );
+        await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
         var hers = (await there.Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
         var his = (await there.Register(new(per, "register-2", "r"), Come(), none)).Value!.Id;
-        Assert.True((await person.Erase(new(kari, "erase", "e"), none)).Succeeded);
+        await person.Erase(new(kari, "erase", "e"), none).Succeeds();
 
         await there.Act(none);
         await there.Act(none);
@@ -204,16 +202,14 @@ public class KeepingWhoTakesPartPrivate
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
         var person = silo.Grains.Person(kari.Person!.Value);
-        Assert.True(
-            (await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded
-        );
+        await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
         var hers = (await silo.Grains.Activity(id).Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
         Assert.Equal(
             new PersonRegistration(id, hers, Bikuben),
             Assert.Single((await person.Export(kari, long.MaxValue, 10, none)).Value!.Registrations)
         );
 
-        Assert.True((await person.Erase(new(kari, "erase", "e"), none)).Succeeded);
+        await person.Erase(new(kari, "erase", "e"), none).Succeeds();
         Assert.Null(
             Assert
                 .Single((await silo.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value)
@@ -242,8 +238,8 @@ public class KeepingWhoTakesPartPrivate
             Pools = new(new(10, []), new(10, []), null),
             Time = new(new(starts, null), new(ends, null), null),
         };
-        Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none)).Succeeded);
-        Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);
-        Assert.True((await there.Open(new(Editor(Sagatun), "open", ""), null, none)).Succeeded);
+        await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
+        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
     }
 }

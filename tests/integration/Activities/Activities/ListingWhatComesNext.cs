@@ -13,13 +13,11 @@ public class ListingWhatComesNext(RunningGateway gateway)
             ExampleItems.Activity(centre, starts, starts.AddHours(1), format: "digital")
         );
         var id = activity.IsStatus(201).Text("id");
-        (
-            await (by ?? gateway.Operator).Post(
+        await (by ?? gateway.Operator).Post(
                 $"/v1/activities/{id}/confirm",
                 announce ? null : new { announce },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         return id;
     }
 
@@ -48,20 +46,18 @@ public class ListingWhatComesNext(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         string[] ids = [await Confirmed(centre, 1), await Confirmed(centre, 2), await Confirmed(centre, 3)];
-        (await gateway.Operator.Post($"/v1/activities/{ids[1]}/open", null, IfMatch.Any)).IsStatus(200);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post($"/v1/activities/{ids[1]}/open", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post(
                 $"/v1/activities/{ids[2]}/shape",
                 new { to = "cancelled", reason = "Syk" },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.Equal(
             [ids[0], ids[1]],
             await Ids($"/v1/activities?centre={centre}&order=soonest&states=confirmed,open,full")
         );
         Assert.Equal([ids[1]], await Ids($"/v1/activities?centre={centre}&states=open"));
-        (await gateway.Public.Get("/v1/activities?states=open,closed")).IsProblem(400, "query.invalid");
+        await gateway.Public.Get("/v1/activities?states=open,closed").IsProblem(400, "query.invalid");
     }
 
     [Fact]

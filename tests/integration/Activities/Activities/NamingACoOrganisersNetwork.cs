@@ -17,10 +17,10 @@ public class NamingACoOrganisersNetwork(RunningGateway gateway)
         var network = $"n-{coordinator}";
         var leader = await gateway.KeyFor(coordinator, "leader");
         var profile = new { kind = "regional", name = network };
-        (await leader.Put($"/v1/networks/{network}", profile, ("If-None-Match", "*"))).IsStatus(201);
+        await leader.Put($"/v1/networks/{network}", profile, ("If-None-Match", "*")).IsStatus(201);
         var membership = gateway.Services.GetRequiredService<IGrainFactory>().Membership(new(network), new(member));
         await membership.Invite(new(Caller.System, $"{network}:invite", ""), "member", default);
-        Assert.True((await membership.Accept(new(Caller.System, $"{network}:accept", ""), null, default)).Succeeded);
+        await membership.Accept(new(Caller.System, $"{network}:accept", ""), null, default).Succeeds();
         var created = await gateway.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(
@@ -35,13 +35,13 @@ public class NamingACoOrganisersNetwork(RunningGateway gateway)
         var path = $"/v1/activities/{created.IsStatus(201).Text("id")}";
         foreach (var step in new[] { $"organisers/{coordinator}/accept", $"organisers/{member}/accept", "confirm" })
         {
-            (await gateway.Operator.Post($"{path}/{step}", null, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Post($"{path}/{step}", null, IfMatch.Any).IsStatus(200);
         }
 
         var ofOwner = await gateway.KeyFor(owner, "editor");
         foreach (var other in new[] { ofOwner, await gateway.KeyFor(member, "editor") })
         {
-            (await other.Patch(path, new { network }, IfMatch.Any)).IsProblem(403, "network.not_a_member");
+            await other.Patch(path, new { network }, IfMatch.Any).IsProblem(403, "network.not_a_member");
         }
 
         using var staff = await Visitor.For(gateway, coordinator);

@@ -34,13 +34,11 @@ public class OnOtherWebsites(RunningGateway gateway)
         Assert.All(items, it => Assert.Null(it.Element("pubDate"))); // websites would sort by it
         Assert.Single(await Items($"centre={both}&limit=1"));
 
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"/v1/activities/{soon}/shape",
                 new { to = "cancelled", reason = "Syk" },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await Waiting.Until(async () =>
             (await Items($"centre={two}")).Single().Element("title")!.Value
             == "Avlyst: tirsdag 15. september 2099 kl. 18.30–20.30: Kafé & prat"
@@ -71,9 +69,9 @@ public class OnOtherWebsites(RunningGateway gateway)
     [Fact]
     public async Task the_activity_feed_gives_404_for_an_unknown_centre_and_400_for_an_unknown_parameter()
     {
-        (await gateway.Public.Get("/feeds/activities.rss?centre=nobody")).IsProblem(404, "feed.not_found");
-        (await gateway.Public.Get("/feeds/activities.rss?network=nothing")).IsProblem(404, "feed.not_found");
-        (await gateway.Public.Get("/feeds/activities.rss?senter=kbt")).IsProblem(400, "query.invalid");
+        await gateway.Public.Get("/feeds/activities.rss?centre=nobody").IsProblem(404, "feed.not_found");
+        await gateway.Public.Get("/feeds/activities.rss?network=nothing").IsProblem(404, "feed.not_found");
+        await gateway.Public.Get("/feeds/activities.rss?senter=kbt").IsProblem(400, "query.invalid");
     }
 
     private async Task<XElement[]> Items(string query)
@@ -93,7 +91,7 @@ public class OnOtherWebsites(RunningGateway gateway)
         );
         foreach (var step in new[] { "confirm", "open" })
         {
-            (await gateway.Operator.Post($"/v1/activities/{activity.Text("id")}/{step}", null, IfMatch.Any)).IsStatus(
+            await gateway.Operator.Post($"/v1/activities/{activity.Text("id")}/{step}", null, IfMatch.Any).IsStatus(
                 200
             );
         }

@@ -21,8 +21,8 @@ public class RegisteringAPersonsId(RunningGateway gateway)
         var starts = TestClock.Now.AddDays(1);
         var activity = await leader.Post("/v1/activities", ExampleItems.Activity(centre, starts, starts.AddHours(1)));
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        (await leader.Post($"{there}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
-        (await leader.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
+        await leader.Post($"{there}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await leader.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
         return (centre, leader, there);
     }
 
@@ -31,7 +31,7 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     {
         var leader = await gateway.KeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = Name, email = Address })).IsStatus(201).Text("id");
-        (await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" })).IsStatus(200);
+        await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" }).IsStatus(200);
         return person;
     }
 
@@ -47,13 +47,13 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     {
         var (_, leader, there) = await Open();
         var person = await Colleague(await gateway.Centre());
-        var registered = (await leader.Post($"{there}/registrations", new { mode = "physical", person })).IsStatus(201);
+        var registered = await leader.Post($"{there}/registrations", new { mode = "physical", person }).IsStatus(201);
         var place = $"{there}/registrations/{registered.Text("id")}";
 
         SaysNothing(registered);
-        SaysNothing((await leader.Get(place)).IsStatus(200));
-        SaysNothing((await leader.Get($"{there}/registrations.csv")).IsStatus(200));
-        var listed = (await leader.Get($"{there}/registrations")).IsStatus(200);
+        SaysNothing(await leader.Get(place).IsStatus(200));
+        SaysNothing(await leader.Get($"{there}/registrations.csv").IsStatus(200));
+        var listed = await leader.Get($"{there}/registrations").IsStatus(200);
         SaysNothing(listed);
         Assert.Equal(person, Assert.Single(listed.Items).GetProperty("person").GetString());
         using (Visitor visitor = new(gateway.Public.Http.BaseAddress!))
@@ -64,8 +64,8 @@ public class RegisteringAPersonsId(RunningGateway gateway)
         }
 
         await gateway.Begin(there);
-        (await leader.Post($"{place}/attend", null)).IsStatus(200);
-        (await leader.Get($"{place}/certificate.md")).IsProblem(410, "certificate.erased");
+        await leader.Post($"{place}/attend", null).IsStatus(200);
+        await leader.Get($"{place}/certificate.md").IsProblem(410, "certificate.erased");
         Assert.Contains(
             Name,
             Encoding.UTF8.GetString((await gateway.Operator.Get($"{place}/certificate.md")).IsStatus(200).Body),
@@ -78,7 +78,7 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     {
         var (centre, leader, there) = await Open();
         var person = await Colleague(centre);
-        (await leader.Post($"{there}/registrations", new { mode = "physical", person })).IsStatus(201);
+        await leader.Post($"{there}/registrations", new { mode = "physical", person }).IsStatus(201);
 
         var listed = Assert.Single((await leader.Get($"{there}/registrations")).Items);
         Assert.Equal(
@@ -122,6 +122,6 @@ public class RegisteringAPersonsId(RunningGateway gateway)
             });
 
         Assert.Equal(Name, (await leader.Get($"{there}/registrations/{own}")).Text("name"));
-        SaysNothing((await leader.Get($"{there}/registrations/{made}")).IsStatus(200));
+        SaysNothing(await leader.Get($"{there}/registrations/{made}").IsStatus(200));
     }
 }

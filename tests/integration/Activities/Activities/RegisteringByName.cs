@@ -46,8 +46,8 @@ public class RegisteringByName(RunningGateway gateway)
             }
         );
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        (await editor.Post($"{there}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
-        (await editor.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
+        await editor.Post($"{there}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await editor.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
         return (editor, centre, there);
     }
 
@@ -63,7 +63,7 @@ public class RegisteringByName(RunningGateway gateway)
             note = "Rullestol",
             externalId = "row-1",
         };
-        var first = (await editor.Post($"{there}/registrations", kari)).IsStatus(201);
+        var first = await editor.Post($"{there}/registrations", kari).IsStatus(201);
         Assert.Equal(
             ("Kari Nordmann", "Rullestol", "row-1"),
             (first.Text("name"), first.Text("note"), first.Text("externalId"))
@@ -122,18 +122,17 @@ public class RegisteringByName(RunningGateway gateway)
     {
         var (_, _, there) = await Open(2);
         var other = await gateway.KeyFor(await gateway.Centre(), "leader");
-        (await other.Post($"{there}/registrations", Row("En", "1"))).IsProblem(403, "registration.for_others");
-        (await other.Get($"{there}/registrations.csv")).IsProblem(403, "registration.not_organiser");
-        (await other.Get($"{there}/registrations/organisations")).IsProblem(403, "registration.for_others");
-        (await gateway.Public.Get($"{there}/registrations.csv")).IsProblem(401, "auth.required");
+        await other.Post($"{there}/registrations", Row("En", "1")).IsProblem(403, "registration.for_others");
+        await other.Get($"{there}/registrations.csv").IsProblem(403, "registration.not_organiser");
+        await other.Get($"{there}/registrations/organisations").IsProblem(403, "registration.for_others");
+        await gateway.Public.Get($"{there}/registrations.csv").IsProblem(401, "auth.required");
     }
 
     [Fact]
     public async Task organisers_see_the_participants_in_the_list_and_in_the_csv_export()
     {
         var (editor, centre, there) = await Open(5);
-        (
-            await editor.Post(
+        await editor.Post(
                 $"{there}/registrations",
                 new
                 {
@@ -143,10 +142,9 @@ public class RegisteringByName(RunningGateway gateway)
                     party = 2,
                     organisation = centre,
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var person = await gateway.PersonFor(centre, "reader");
-        (await person.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201);
+        await person.Post($"{there}/registrations", new { mode = "physical" }).IsStatus(201);
 
         var names = (await editor.Get($"{there}/registrations"))
             .Items.Select(it => it.GetProperty("name").GetString()!)
@@ -179,8 +177,7 @@ public class RegisteringByName(RunningGateway gateway)
     {
         var (editor, _, there) = await Open(1);
         var (wrong, right) = (gateway.Name("Feilskrevet"), gateway.Name("Riktigskrevet"));
-        var made = (
-            await editor.Post(
+        var made = await editor.Post(
                 $"{there}/registrations",
                 new
                 {
@@ -188,22 +185,21 @@ public class RegisteringByName(RunningGateway gateway)
                     name = wrong,
                     phone = "22334455",
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var place = $"{there}/registrations/{made.Text("id")}";
         Assert.Equal(["registrant"], await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), wrong));
 
         var before = (await editor.Get(place)).Tag;
-        var corrected = (await editor.Patch(place, new { name = right, phone = "" })).IsStatus(200);
+        var corrected = await editor.Patch(place, new { name = right, phone = "" }).IsStatus(200);
         Assert.Equal(right, corrected.Text("name"));
         Assert.False(corrected.Json.TryGetProperty("phone", out _));
         Assert.NotEqual(before, (await editor.Get(place)).Tag);
         Assert.Empty(await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), wrong));
 
-        var waits = (await editor.Post($"{there}/registrations", Row("Neste", "2"))).IsStatus(201);
+        var waits = await editor.Post($"{there}/registrations", Row("Neste", "2")).IsStatus(201);
         Assert.Equal("waitlisted", waits.Text("state"));
-        (await editor.Delete(place)).IsStatus(204);
-        (await editor.Delete(place)).IsStatus(204);
+        await editor.Delete(place).IsStatus(204);
+        await editor.Delete(place).IsStatus(204);
         Assert.Empty(await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), right));
         Assert.Equal("offered", (await editor.Get($"{there}/registrations/{waits.Text("id")}")).Text("state"));
     }
@@ -217,11 +213,11 @@ public class RegisteringByName(RunningGateway gateway)
         )
             .IsStatus(201)
             .Text("id");
-        (await editor.Patch($"{there}/registrations/{seat}", new { name = "En annen" })).IsProblem(
+        await editor.Patch($"{there}/registrations/{seat}", new { name = "En annen" }).IsProblem(
             409,
             "registration.not_entered"
         );
-        (await editor.Delete($"{there}/registrations/{seat}")).IsProblem(409, "registration.not_entered");
+        await editor.Delete($"{there}/registrations/{seat}").IsProblem(409, "registration.not_entered");
     }
 
     [Fact]
@@ -229,22 +225,18 @@ public class RegisteringByName(RunningGateway gateway)
     {
         await using var receiver = await Receiver.Start();
         var (editor, _, there) = await Open(1);
-        (
-            await editor.Post(
+        await editor.Post(
                 "/v1/webhooks",
                 new { url = receiver.Address(), types = new[] { "registration.offered" } }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var stranger = await gateway.KeyFor(await gateway.Centre(), "editor");
-        (
-            await stranger.Post(
+        await stranger.Post(
                 "/v1/webhooks",
                 new { url = receiver.Address(), types = new[] { "registration.offered", "centre.changed" } }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var seat = (await editor.Post($"{there}/registrations", Row("En", "1"))).IsStatus(201).Text("id");
         var next = (await editor.Post($"{there}/registrations", Row("To", "2"))).IsStatus(201).Text("id");
-        (await editor.Post($"{there}/registrations/{seat}/cancel", null)).IsStatus(200);
+        await editor.Post($"{there}/registrations/{seat}/cancel", null).IsStatus(200);
 
         await Waiting.Until(() => !receiver.Told.IsEmpty);
         var told = Assert.Single(receiver.Told);

@@ -75,7 +75,7 @@ public class SendingAListAgain(RunningGateway gateway)
         Assert.Equal(["Anne", "Bjørn", "Cecilie", "Cecilie", "Dina"], items.Select(it => Of(it, "name")));
         Assert.Equal(4, await Taken(there));
 
-        var alone = (await editor.Post($"{there}/registrations", moved[0])).IsProblem(409, "registration.other_name");
+        var alone = await editor.Post($"{there}/registrations", moved[0]).IsProblem(409, "registration.other_name");
         Assert.Contains(Of(items[0], "id"), alone.Json.GetProperty("errors").ToString(), StringComparison.Ordinal);
         var namesake = await Send(
             editor,
@@ -129,7 +129,7 @@ public class SendingAListAgain(RunningGateway gateway)
             }
         );
         var place = $"{there}/registrations/{Of(first[0], "id")}";
-        (await editor.Patch(place, new { email = "ny@example.org" })).IsStatus(200);
+        await editor.Patch(place, new { email = "ny@example.org" }).IsStatus(200);
 
         var corrected = await Send(
             editor,
@@ -179,8 +179,8 @@ public class SendingAListAgain(RunningGateway gateway)
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         object[] rows = [Row("m-1", "Anne Berg"), Row("m-2", "Bjørn Dahl"), Row("m-3", "Cecilie Eng")];
         var first = await Send(editor, there, rows);
-        (await editor.Post($"{there}/registrations/{Of(first[0], "id")}/cancel", null)).IsStatus(200);
-        (await editor.Delete($"{there}/registrations/{Of(first[1], "id")}")).IsStatus(204);
+        await editor.Post($"{there}/registrations/{Of(first[0], "id")}/cancel", null).IsStatus(200);
+        await editor.Delete($"{there}/registrations/{Of(first[1], "id")}").IsStatus(204);
 
         var again = await Send(editor, there, rows);
         Assert.Equal([200, 200, 200], Statuses(again));
@@ -226,7 +226,7 @@ public class SendingAListAgain(RunningGateway gateway)
             (await editor.Post($"{there}/registrations/list", body, key)).Header("Idempotency-Replayed")
         );
         object[] longer = [Row("m-1", "Anne Berg"), Row("m-2", "Bjørn Dahl"), Row("m-3", "Cecilie Eng")];
-        (await editor.Post($"{there}/registrations/list", Body(longer), key)).IsProblem(422, "idempotency.mismatch");
+        await editor.Post($"{there}/registrations/list", Body(longer), key).IsProblem(422, "idempotency.mismatch");
         Assert.Equal(2, await Taken(there));
         Assert.Null((await editor.Post($"{there}/registrations/list", Body(longer))).Header("Idempotency-Replayed"));
     }
@@ -248,8 +248,7 @@ public class SendingAListAgain(RunningGateway gateway)
             };
         var place =
             $"{there}/registrations/{Of((await Send(editor, there, Anne("961 19 093", "Anne@Example.org", null)))[0], "id")}";
-        (
-            await editor.Patch(
+        await editor.Patch(
                 place,
                 new
                 {
@@ -257,8 +256,7 @@ public class SendingAListAgain(RunningGateway gateway)
                     email = "ny@example.org",
                     note = "Rullestol",
                 }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         object[] same =
         [
             Anne("96119093", "anne@example.org", ""),
@@ -430,7 +428,7 @@ public class SendingAListAgain(RunningGateway gateway)
             it.GetProperty("name").GetString() == "Bjørn Dahl"
         );
         var place = $"{there}/registrations/{bjorn.GetProperty("id").GetString()}";
-        (await editor.Patch(place, new { note = "Bare til senteret", phone = "22334455" })).IsStatus(200);
+        await editor.Patch(place, new { note = "Bare til senteret", phone = "22334455" }).IsStatus(200);
         var again = (await Send(municipality, there, Row("1 ", "Bjørn Dahl"))).Single().GetProperty("registration");
         Assert.False(again.TryGetProperty("note", out _) || again.TryGetProperty("phone", out _), again.ToString());
         Assert.False(
@@ -439,16 +437,14 @@ public class SendingAListAgain(RunningGateway gateway)
                 .Json.TryGetProperty("note", out _)
         );
         Assert.False((await municipality.Get(place)).IsStatus(200).Json.TryGetProperty("name", out _));
-        (await municipality.Post($"{place}/cancel", null)).IsStatus(200);
-        (await municipality.Delete(place)).IsStatus(204);
+        await municipality.Post($"{place}/cancel", null).IsStatus(200);
+        await municipality.Delete(place).IsStatus(204);
         var annes = (await editor.Get($"{there}/registrations")).Items.First().GetProperty("id").GetString();
-        (await municipality.Delete($"{there}/registrations/{annes}")).IsProblem(403, "registration.for_others");
-        (
-            await (await gateway.KeyFor(other, "editor")).Post(
+        await municipality.Delete($"{there}/registrations/{annes}").IsProblem(403, "registration.for_others");
+        await (await gateway.KeyFor(other, "editor")).Post(
                 $"{there}/registrations/list",
                 new { registrations = new[] { Row("1", "Erik") } }
-            )
-        ).IsProblem(403, "registration.for_others");
+            ).IsProblem(403, "registration.for_others");
         Assert.Equal(1, await Taken(there));
     }
 
@@ -509,7 +505,7 @@ public class SendingAListAgain(RunningGateway gateway)
                 again,
             };
         var sent = await Send(editor, there, Finn("012", false));
-        (await editor.Post($"{there}/registrations/{Of(sent[0], "id")}/cancel", null)).IsStatus(200);
+        await editor.Post($"{there}/registrations/{Of(sent[0], "id")}/cancel", null).IsStatus(200);
 
         Assert.Equal(["registration.other_id"], Codes(await Send(editor, there, Finn("12", false))));
         Assert.Equal(
@@ -591,7 +587,7 @@ public class SendingAListAgain(RunningGateway gateway)
         object[] rows = [Person("1", name, email), Person("2", "Ola Olsen", "b@example.org")];
 
         Assert.Equal([409, below], Statuses(await Send(editor, there, rows)));
-        (await editor.Patch($"{there}/registrations/{Of(first[0], "id")}", new { name })).IsStatus(200);
+        await editor.Patch($"{there}/registrations/{Of(first[0], "id")}", new { name }).IsStatus(200);
         Assert.Equal([200, 200], Statuses(await Send(editor, there, rows)));
     }
 
@@ -621,8 +617,7 @@ public class SendingAListAgain(RunningGateway gateway)
             (read.Text("email"), read.Text("phone"), read.Text("note"))
         );
 
-        (
-            await editor.Patch(
+        await editor.Patch(
                 place,
                 new
                 {
@@ -630,8 +625,7 @@ public class SendingAListAgain(RunningGateway gateway)
                     note = "Epilepsi",
                     food = "Uten gluten",
                 }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 
         var listed = Assert.Single((await municipality.Get($"{there}/registrations")).Items);
         Assert.Equal("22 33 44 55", listed.GetProperty("phone").GetString());
@@ -644,12 +638,10 @@ public class SendingAListAgain(RunningGateway gateway)
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
         var writer = await gateway.KeyFor(centre, "editor", "registrations.write");
         var first = await Send(writer, there, Row("1", "Eva Dahl"));
-        (await editor.Patch($"{there}/registrations/{Of(first[0], "id")}", new { note = "Rullestol" })).IsStatus(200);
+        await editor.Patch($"{there}/registrations/{Of(first[0], "id")}", new { note = "Rullestol" }).IsStatus(200);
 
         var rows = await Send(writer, there, Row("1", "Eva Dahl"), Row("1", "Feil Navn"));
-        var corrected = (
-            await writer.Patch($"{there}/registrations/{Of(first[0], "id")}", new { phone = "22334455" })
-        ).IsStatus(200);
+        var corrected = await writer.Patch($"{there}/registrations/{Of(first[0], "id")}", new { phone = "22334455" }).IsStatus(200);
 
         Assert.Equal([200, 409], Statuses(rows));
         Assert.Equal(("Eva Dahl", "22334455"), (Of(rows[0], "name"), corrected.Text("phone")));
@@ -683,7 +675,7 @@ public class SendingAListAgain(RunningGateway gateway)
         );
 
         Assert.Equal(Enumerable.Repeat("registration.damaged_cell", 6), Codes(rows));
-        (await editor.Patch(place, new { phone = "#I/T" })).IsProblem(422, "registration.damaged_cell");
+        await editor.Patch(place, new { phone = "#I/T" }).IsProblem(422, "registration.damaged_cell");
         Assert.Equal("91234507", (await editor.Get(place)).Text("phone"));
     }
 
@@ -695,7 +687,7 @@ public class SendingAListAgain(RunningGateway gateway)
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         using StringContent body = new($$"""{ "registrations": [{{row}}] }""", null, "application/json");
 
-        var refused = (await editor.Send("POST", $"{there}/registrations/list", body)).IsProblem(400, "body.invalid");
+        var refused = await editor.Send("POST", $"{there}/registrations/list", body).IsProblem(400, "body.invalid");
 
         Assert.Contains("$.registrations[0]", refused.Json.GetProperty("errors").ToString(), StringComparison.Ordinal);
     }
@@ -726,10 +718,8 @@ public class SendingAListAgain(RunningGateway gateway)
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var reader = await gateway.KeyFor(centre, "reader");
-        (
-            await reader.Post($"{there}/registrations/list", new { registrations = new[] { Row("1", "Anne") } })
-        ).IsProblem(403, "role.editor_required");
-        (await reader.Get($"{there}/registrations")).IsProblem(403, "role.editor_required");
-        (await reader.Get($"{there}/registrations.csv")).IsProblem(403, "role.editor_required");
+        await reader.Post($"{there}/registrations/list", new { registrations = new[] { Row("1", "Anne") } }).IsProblem(403, "role.editor_required");
+        await reader.Get($"{there}/registrations").IsProblem(403, "role.editor_required");
+        await reader.Get($"{there}/registrations.csv").IsProblem(403, "role.editor_required");
     }
 }

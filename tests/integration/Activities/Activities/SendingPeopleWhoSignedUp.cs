@@ -82,9 +82,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         Assert.Equal(1, (await File("")).AsSpan().Count("Jeg bruker rullestol"));
         Assert.Equal(1, (await File("?for=excel")).AsSpan().Count("Jeg bruker rullestol"));
 
-        Assert.True(
-            (await Grain(gateway, there).Cancel(new(link, gateway.Name("cancel"), ""), again, default)).Succeeded
-        );
+        await Grain(gateway, there).Cancel(new(link, gateway.Name("cancel"), ""), again, default).Succeeds();
         var one = await editor.Get($"{there}/registrations/{listed}");
         Assert.Equal(("registered", true), (one.Text("state"), Said(one.Json).GetProperty("cancelled").GetBoolean()));
         Assert.Equal(1, await Taken(there));
@@ -111,9 +109,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         // Their private link still works, and whoever signs off there stays away.
         var own = (await Grain(gateway, there).OwnRegistrations(link, default)).Value;
         Assert.Equal((first, "Allergisk"), (own.Single().Id, own.Single().Details!.Note));
-        Assert.True(
-            (await Grain(gateway, there).Cancel(new(link, gateway.Name("cancel"), ""), first, default)).Succeeded
-        );
+        await Grain(gateway, there).Cancel(new(link, gateway.Name("cancel"), ""), first, default).Succeeds();
         Assert.Equal(
             "cancelled",
             Assert.Single(await Send(editor, there, bea)).GetProperty("registration").GetProperty("state").GetString()
@@ -132,12 +128,12 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
             email = "bea@example.org",
         };
         var first = (await Send(editor, there, row)).Single().GetProperty("registration").GetProperty("id").GetString();
-        (await editor.Post($"{there}/registrations/{first}/cancel", null)).IsStatus(200);
+        await editor.Post($"{there}/registrations/{first}/cancel", null).IsStatus(200);
         Assert.Equal(200, (await Send(editor, there, row)).Single().GetProperty("status").GetInt32());
         Assert.Equal(0, await Taken(there));
 
         // One request for one person means that they come after all.
-        (await editor.Post($"{there}/registrations", row)).IsStatus(201);
+        await editor.Post($"{there}/registrations", row).IsStatus(201);
     }
 
     /// <summary>Each organisation has its own ids, and a partner must not learn who is registered.</summary>
@@ -195,7 +191,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
             (200, sent[1].GetProperty("registration").GetProperty("id").GetString()),
             (seen.GetProperty("status").GetInt32(), seen.GetProperty("registration").GetProperty("id").GetString())
         );
-        (await editor.Post($"{there}/registrations/{listed}/cancel", null)).IsStatus(200);
+        await editor.Post($"{there}/registrations/{listed}/cancel", null).IsStatus(200);
         Assert.Equal(2, await Taken(there));
         Assert.Equal(
             ["registered", "registered"],

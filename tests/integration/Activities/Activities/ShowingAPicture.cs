@@ -14,14 +14,12 @@ public class ShowingAPicture(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var picture = await Upload(centre);
-        var proposed = (await gateway.Operator.Post("/v1/activities", Plan(centre, picture))).IsStatus(201);
-        var confirmed = (
-            await gateway.Operator.Post(
+        var proposed = await gateway.Operator.Post("/v1/activities", Plan(centre, picture)).IsStatus(201);
+        var confirmed = await gateway.Operator.Post(
                 $"/v1/activities/{proposed.Text("id")}/confirm",
                 null,
                 ("If-Match", proposed.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.Equal(picture, confirmed.Text("picture"));
 
         foreach (
@@ -39,16 +37,13 @@ public class ShowingAPicture(RunningGateway gateway)
         }
 
         var profile = new { kind = "course", title = "Nytt navn" };
-        var renamed = (
-            await gateway.Operator.Patch(
+        var renamed = await gateway.Operator.Patch(
                 $"/v1/activities/{proposed.Text("id")}",
                 new { profile },
                 ("If-Match", confirmed.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.Equal(picture, renamed.Text("picture"));
-        var without = (
-            await gateway.Operator.Patch(
+        var without = await gateway.Operator.Patch(
                 $"/v1/activities/{proposed.Text("id")}",
                 new
                 {
@@ -60,8 +55,7 @@ public class ShowingAPicture(RunningGateway gateway)
                     },
                 },
                 ("If-Match", renamed.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.False(without.Json.TryGetProperty("picture", out _));
     }
 
@@ -70,7 +64,7 @@ public class ShowingAPicture(RunningGateway gateway)
     {
         var (centre, picture) = (await gateway.Centre(), await Upload(await gateway.Centre()));
         var editor = await gateway.KeyFor(centre, "editor");
-        (await editor.Post("/v1/activities", Plan(centre, picture))).IsProblem(422, "activity.no_such_picture");
+        await editor.Post("/v1/activities", Plan(centre, picture)).IsProblem(422, "activity.no_such_picture");
     }
 
     private static object Plan(string owner, string picture) =>

@@ -50,7 +50,7 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
         List<Listed> all = [];
         for (var next = address; next is not null; )
         {
-            var page = (await gateway.Public.Get(next)).IsStatus(200);
+            var page = await gateway.Public.Get(next).IsStatus(200);
             all.AddRange(page.Items.Select(it => it.Deserialize<Listed>(JsonSerializerOptions.Web)!));
             next = page.Json.GetProperty("next").GetString();
         }

@@ -49,9 +49,7 @@ public class AskingForTheAgenda(RunningGateway gateway)
             )
         ).IsStatus(201).Text("id");
 
-        var page = (
-            await gateway.Public.Get($"/v1/agenda?from=2099-12-31&to=2099-12-31&centre={centre}&place=hamr&lang=nn")
-        ).IsStatus(200);
+        var page = await gateway.Public.Get($"/v1/agenda?from=2099-12-31&to=2099-12-31&centre={centre}&place=hamr&lang=nn").IsStatus(200);
 
         Assert.Equal(("Hamar", true), (page.Text("place"), page.Json.GetProperty("guessed").GetBoolean()));
         var date = Assert.Single(page.Items);
@@ -70,7 +68,7 @@ public class AskingForTheAgenda(RunningGateway gateway)
             )
         );
         Assert.Equal("Storstua", date.GetProperty("place").GetProperty("venue").GetString());
-        (await gateway.Public.Get(date.GetProperty("page").GetString()!, ("Accept", "text/html"))).IsStatus(200);
+        await gateway.Public.Get(date.GetProperty("page").GetString()!, ("Accept", "text/html")).IsStatus(200);
     }
 
     [Theory]
@@ -83,13 +81,13 @@ public class AskingForTheAgenda(RunningGateway gateway)
     [InlineData("/v1/offerings/dates?from=9999-12-31", 422, "offerings.days")]
     [InlineData("/v1/offerings/dates?from=9997-12-31&to=9999-12-31", 422, "offerings.days")]
     public async Task an_invalid_date_range_gets_422_and_an_unknown_place_or_centre_404(string address, int status, string code) =>
-        (await gateway.Public.Get(address)).IsProblem(status, code);
+        await gateway.Public.Get(address).IsProblem(status, code);
 
     [Theory]
     [InlineData("0002-01-01")]
     [InlineData("9997-12-31")]
     public async Task the_earliest_and_latest_supported_dates_get_200(string day) =>
-        (await gateway.Public.Get($"/v1/agenda?from={day}&limit=1")).IsStatus(200);
+        await gateway.Public.Get($"/v1/agenda?from={day}&limit=1").IsStatus(200);
 
     [Fact]
     public async Task a_paused_offering_leaves_the_agenda_immediately()
@@ -121,7 +119,7 @@ public class AskingForTheAgenda(RunningGateway gateway)
         var address = $"/v1/agenda?from=2099-03-02&centre={centre}";
         Assert.Single((await gateway.Public.Get(address)).Items);
 
-        (await gateway.Operator.Post($"/v1/offerings/{offering}/pause", new { })).IsStatus(200);
+        await gateway.Operator.Post($"/v1/offerings/{offering}/pause", new { }).IsStatus(200);
 
         Assert.Empty((await gateway.Public.Get(address)).Items);
     }

@@ -170,7 +170,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var hours = new { visits = "walk-in", address = "Strogata 1, 2317 Hamar" };
-        (await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*"))).IsStatus(201);
+        await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*")).IsStatus(201);
         await gateway.Services.GetRequiredService<IGrainFactory>().HouseWatch.CatchUp(default);
         return centre;
     }
@@ -190,8 +190,8 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
             )
         );
         var path = $"/v1/activities/{created.IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
         using var ola = await gateway.SignUp(path, "Ola Hansen", "912 34 567");
         return ola.Path;
     }

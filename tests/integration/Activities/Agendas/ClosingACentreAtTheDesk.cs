@@ -58,7 +58,7 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
             var course = (await gateway.Public.Get($"/v1/agenda?from=2099-03-05&to=2099-03-05&centre={centre}"))
                 .Items.Single()
                 .GetProperty("activity");
-            (await gateway.Operator.Post($"/v1/activities/{course}/open", new { }, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Post($"/v1/activities/{course}/open", new { }, IfMatch.Any).IsStatus(200);
             await person.Open($"/pamelding/{course}");
             person.Shows("Ring før du kommer. Senteret er stengt. Oppussing");
         }
@@ -74,8 +74,7 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
     private async Task<(string Centre, Visitor Person)> Closed()
     {
         var centre = gateway.Name("centre");
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/centres/{centre}",
                 new
                 {
@@ -84,12 +83,10 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
                     place = "Hamar",
                 },
                 ("If-None-Match", "*")
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         foreach (var (title, day, town) in new[] { ("Kafé", "tue", "Hamar"), ("Nettgruppe", "wed", null) })
         {
-            (
-                await gateway.Operator.Post(
+            await gateway.Operator.Post(
                     "/v1/offerings",
                     new
                     {
@@ -109,12 +106,10 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
                             },
                         },
                     }
-                )
-            ).IsStatus(201);
+                ).IsStatus(201);
         }
 
-        var course = (
-            await gateway.Operator.Post(
+        var course = await gateway.Operator.Post(
                 "/v1/activities",
                 ExampleItems.Activity(
                     centre,
@@ -124,9 +119,8 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
                     seats: 8,
                     place: "Storstua"
                 )
-            )
-        ).IsStatus(201);
-        (await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, IfMatch.Any)).IsStatus(
+            ).IsStatus(201);
+        await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, IfMatch.Any).IsStatus(
             200
         );
 

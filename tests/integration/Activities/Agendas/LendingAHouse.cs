@@ -92,7 +92,7 @@ public class LendingAHouse(RunningGateway gateway)
         var id = await Activity(gateway, await gateway.Centre(), centre, listed: true);
         var change = new { to, reason = "Sykdom" };
 
-        (await gateway.Operator.Post($"/v1/activities/{id}/shape", change, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/shape", change, IfMatch.Any).IsStatus(200);
 
         using var host = await Visitor.For(gateway, centre);
         host.Shows(notice);
@@ -113,7 +113,7 @@ public class LendingAHouse(RunningGateway gateway)
             starts = "2099-03-08T19:00",
             reason = $"{Title} flytter",
         };
-        (await gateway.Operator.Post($"/v1/activities/{id}/shape", move, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/shape", move, IfMatch.Any).IsStatus(200);
 
         await host.Press("Det er i orden");
 
@@ -178,7 +178,7 @@ public class LendingAHouse(RunningGateway gateway)
         using var host = await Visitor.For(gateway, centre);
         await host.Press("Det er i orden");
 
-        (await gateway.Operator.Patch(path, new { price = "Gratis" }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(path, new { price = "Gratis" }, IfMatch.Any).IsStatus(200);
         await host.Open($"/desk/{centre}");
         host.ShowsNo(Title);
 
@@ -198,7 +198,7 @@ public class LendingAHouse(RunningGateway gateway)
 
         async Task Hears(Task<Reply> change, string text, string answer)
         {
-            (await change).IsStatus(200);
+            await change.IsStatus(200);
             await host.Open($"/desk/{centre}");
             host.Shows(text);
             await host.Press(answer);
@@ -210,11 +210,11 @@ public class LendingAHouse(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var path = $"/v1/offerings/{await Offering(gateway, await gateway.Centre(), centre)}";
-        (await gateway.Operator.Post($"{path}/pause", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{path}/pause", null, IfMatch.Any).IsStatus(200);
         using var host = await Visitor.For(gateway, centre);
         await host.Press("Greit");
 
-        (await gateway.Operator.Post($"{path}/end", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{path}/end", null, IfMatch.Any).IsStatus(200);
 
         await host.Open($"/desk/{centre}");
         host.Shows("ikke lenger være hos");
@@ -239,7 +239,7 @@ public class LendingAHouse(RunningGateway gateway)
         var id = await Offering(gateway, owner, centre);
         var editor = await gateway.KeyFor(owner, "editor");
 
-        (await editor.Post($"/v1/offerings/{id}/hosts/{centre}", new { agrees = true })).IsProblem(
+        await editor.Post($"/v1/offerings/{id}/hosts/{centre}", new { agrees = true }).IsProblem(
             403,
             "offering.not_the_host"
         );
@@ -266,7 +266,7 @@ public class LendingAHouse(RunningGateway gateway)
             )
         );
         var id = created.IsStatus(201).Text("id");
-        (await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         return id;
     }
 

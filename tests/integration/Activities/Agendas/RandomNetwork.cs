@@ -40,7 +40,7 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
                 place = town,
                 contact = new { address = $"Storgata 1, {town}", telephone = "62 50 00 00" },
             };
-            (await gateway.Operator.Put($"/v1/centres/{centre}", profile, ("If-None-Match", "*"))).IsStatus(201);
+            await gateway.Operator.Put($"/v1/centres/{centre}", profile, ("If-None-Match", "*")).IsStatus(201);
             Centres.Add(centre);
             await CloseOtherDays(centre, isFirst: true);
             for (var i = 0; i < offeringsOfEach; i++)
@@ -90,13 +90,11 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
             exceptions,
             @checked = Text(monday),
         };
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/centres/{centre}/hours",
                 hours,
                 (isFirst ? "If-None-Match" : "If-Match", "*")
-            )
-        ).IsStatus(isFirst ? 201 : 200);
+            ).IsStatus(isFirst ? 201 : 200);
     }
 
     private async Task Offering(string centre, string town, int number)
@@ -146,7 +144,7 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
         var days = Enumerable.Range(0, Days).OrderBy(_ => random.Next()).Select(monday.AddDays).ToArray();
         await Change(id, days[0], new { reason = "Sykdom" });
         await Change(id, days[1], new { });
-        (await Change(id, days[2], new { times = new[] { new { starts = "16:00", ends = "17:00" } } })).IsStatus(200);
+        await Change(id, days[2], new { times = new[] { new { starts = "16:00", ends = "17:00" } } }).IsStatus(200);
         foreach (var day in days[3..6])
         {
             if ((await Change(id, day, new { despiteClosing = true })).Status == 200)
@@ -178,8 +176,7 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
                 ends = $"{date}T19:00",
                 title = "Samling",
             });
-        var planned = (
-            await gateway.Operator.Post(
+        var planned = await gateway.Operator.Post(
                 "/v1/activities",
                 new
                 {
@@ -195,19 +192,16 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
                     pools = new { physical = new { capacity = One<int?>([null, 8]) } },
                     offering = shape == 4 ? Offerings.Last(it => it.Value.Centre == centre).Key : null,
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var there = $"/v1/activities/{planned.Text("id")}";
-        (await gateway.Operator.Post($"{there}/confirm", new { }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{there}/confirm", new { }, IfMatch.Any).IsStatus(200);
         if (random.Next(4) == 0)
         {
-            (
-                await gateway.Operator.Post(
+            await gateway.Operator.Post(
                     $"{there}/shape",
                     new { to = One(["cancelled", "postponed"]), reason = "For få" },
                     IfMatch.Any
-                )
-            ).IsStatus(200);
+                ).IsStatus(200);
         }
     }
 

@@ -33,7 +33,7 @@ public class WarningAboutACourse(RunningGateway gateway)
 
         await AssertOnSite(warning);
         string[] expected = [$"{day} ring-first centre-closed"];
-        var read = (await gateway.Public.Get(Course, ("If-None-Match", before.Header("ETag")!))).IsStatus(200);
+        var read = await gateway.Public.Get(Course, ("If-None-Match", before.Header("ETag")!)).IsStatus(200);
         var written = await gateway.Operator.Post($"{Course}/open", new { }, ("If-Match", read.Header("ETag")!));
         var listed = (await gateway.Public.Get($"/v1/activities?centre={centre}")).Items.Single();
         Assert.Equal(expected, Days(read.Json, "ringFirst"));
@@ -49,7 +49,7 @@ public class WarningAboutACourse(RunningGateway gateway)
     {
         await Publish();
 
-        (await gateway.Operator.Post($"{Course}/shape", new { to, reason = "Sykdom" }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{Course}/shape", new { to, reason = "Sykdom" }, IfMatch.Any).IsStatus(200);
 
         await AssertOnSite(warning);
         Assert.Equal(thursdays.Select(it => $"{it} cancelled {cause}"), await WarningsInSearchApi());
@@ -69,7 +69,7 @@ public class WarningAboutACourse(RunningGateway gateway)
                 days,
             };
 
-            (await gateway.Operator.Post($"{Course}/shape", move, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Post($"{Course}/shape", move, IfMatch.Any).IsStatus(200);
 
             await UntilAnnounced($"17.00–19.00; {day}. mars 2099 kl. 18.00–20.00; 19. mars");
         }
@@ -81,7 +81,7 @@ public class WarningAboutACourse(RunningGateway gateway)
         await Publish();
         var programme = ProgrammeOn([thursdays[0], "2099-03-11", thursdays[2]]);
 
-        (await gateway.Operator.Patch(Course, new { programme }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(Course, new { programme }, IfMatch.Any).IsStatus(200);
 
         await UntilAnnounced("; 11. mars 2099");
     }
@@ -149,7 +149,7 @@ public class WarningAboutACourse(RunningGateway gateway)
             )
         );
         id = proposed.IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"{Course}/confirm", new { }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{Course}/confirm", new { }, IfMatch.Any).IsStatus(200);
         await UntilAnnounced("Tid:");
     }
 

@@ -30,7 +30,7 @@ public class AnsweringAsNobody
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Asked(silo, clock, seats: 2);
-        Assert.True((await there.Answer(Of(1, "a"), null, Say(4, "Maten"), none)).Succeeded);
+        await there.Answer(Of(1, "a"), null, Say(4, "Maten"), none).Succeeds();
         Assert.True((await there.Answer(Of(1, "a"), null, Say(4, "Maten"), none)).Replayed);
         Assert.Equal("evaluation.answered", (await there.Answer(Of(1, "b"), null, Say(5, null), none)).Refusal?.Code);
         Assert.Equal(
@@ -92,11 +92,7 @@ public class AnsweringAsNobody
         var before = await EveryTable.With(silo.Get<IDatabase>(), hers.Value);
         for (var person = 1; person <= 4; person++)
         {
-            Assert.True(
-                (
-                    await there.Answer(Of(person, $"answer-{person}"), null, Say(person, $"Svar {person}"), none)
-                ).Succeeded
-            );
+            await there.Answer(Of(person, $"answer-{person}"), null, Say(person, $"Svar {person}"), none).Succeeds();
         }
 
         Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), Of(1, "").By.Person!.Value.Value));
@@ -113,7 +109,7 @@ public class AnsweringAsNobody
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Asked(silo, clock, seats: 1);
         var command = Of(1, "answer") with { Fingerprint = "digest of this" };
-        Assert.True((await there.Answer(command, null, Say(4, "Maten"), none)).Succeeded);
+        await there.Answer(command, null, Say(4, "Maten"), none).Succeeds();
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), command.Fingerprint));
         Assert.True((await there.Answer(command, null, Say(4, "Maten"), none)).Replayed);
         Assert.Equal(
@@ -135,16 +131,12 @@ public class AnsweringAsNobody
             foreach (var person in new[] { 1, 2, 3 })
             {
                 Assert.Equal("evaluation.no_results", (await there.Results(Editor(Sagatun), none)).Refusal?.Code);
-                Assert.True(
-                    (
-                        await there.Answer(
+                await there.Answer(
                             Of(person, $"answer-{person}"),
                             null,
                             Say(person + 2, person == 3 ? null : $"Svar {person}"),
                             none
-                        )
-                    ).Succeeded
-                );
+                        ).Succeeds();
             }
         }
 
@@ -161,9 +153,7 @@ public class AnsweringAsNobody
             Assert.Equal("evaluation.no_results", (await there.Results(Editor(Varres), none)).Refusal?.Code);
             Assert.Empty(await silo.Grains.EvaluationQueries.Compare(new("overall", new()), null, 10, none));
 
-            Assert.True(
-                (await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none)).Succeeded
-            );
+            await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
             Assert.Equal(3, (await there.Results(Caller.Public, none)).Value!.Answered);
             Assert.False((await there.Results(Editor(Varres), none)).Value!.IsFull);
             var compared = Assert.Single(
@@ -210,19 +200,19 @@ public class AnsweringAsNobody
     private static async Task<IEvaluationGrain> Asked(SiloHost silo, SetClock clock, int seats)
     {
         var there = silo.Grains.Activity(id);
-        Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), Conference, none)).Succeeded);
-        Assert.True((await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none)).Succeeded);
-        Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);
-        Assert.True((await there.Open(new(Editor(Sagatun), "open", ""), null, none)).Succeeded);
+        await there.Propose(new(Editor(Sagatun), "propose", ""), Conference, none).Succeeds();
+        await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         for (var person = 1; person <= seats; person++)
         {
-            Assert.True((await there.Register(Of(person, $"register-{person}"), Come(), none)).Succeeded);
+            await there.Register(Of(person, $"register-{person}"), Come(), none).Succeeds();
         }
 
         var evaluation = silo.Grains.Evaluation(id);
-        Assert.True((await evaluation.Plan(new(Editor(Sagatun), "plan", ""), 0, plan, none)).Succeeded);
+        await evaluation.Plan(new(Editor(Sagatun), "plan", ""), 0, plan, none).Succeeds();
         clock.Now = Ends.AddHours(1);
-        Assert.True((await there.Hold(new(Editor(Sagatun), "hold", ""), null, none)).Succeeded);
+        await there.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
         return evaluation;
     }
 }

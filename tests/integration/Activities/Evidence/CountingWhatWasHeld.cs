@@ -31,15 +31,15 @@ public class CountingWhatWasHeld
         Assert.Empty(await Counts(silo, all));
 
         clock.Now = Starts.AddHours(1);
-        Assert.True((await there.Attend(Does("one"), one, none)).Succeeded);
+        await there.Attend(Does("one"), one, none).Succeeds();
         Assert.Empty(await Counts(silo, all));
-        Assert.True((await there.Hold(Does("hold"), null, none)).Succeeded);
+        await there.Hold(Does("hold"), null, none).Succeeds();
         Assert.Equal(
             [(Kbt, 1L, new(4, 2), new(3, 0)), (Sagatun, 1L, new(4, 2), new(3, 0))],
             (await Counts(silo, all)).Select(it => (it.Centre, it.Joint, it.Taken, it.Attended))
         );
 
-        Assert.True((await there.Attend(Does("two"), two, none)).Succeeded);
+        await there.Attend(Does("two"), two, none).Succeeds();
         Assert.All(await Counts(silo, all), it =>
             Assert.Equal((1, new PeopleByMode(3, 2)), (it.Activities, it.Attended))
         );
@@ -60,10 +60,10 @@ public class CountingWhatWasHeld
             it => Assert.NotEqual(0, it.Attended)
         );
 
-        Assert.True((await there.HoldCounted(Does("counted"), null, new(70, null), none)).Succeeded);
+        await there.HoldCounted(Does("counted"), null, new(70, null), none).Succeeds();
         Assert.All(await Counts(silo, all), it => Assert.Equal(new PeopleByMode(70, 2), it.Attended));
 
-        Assert.True((await there.Leave(new(Editor(Kbt), "leave", ""), Kbt, none)).Succeeded);
+        await there.Leave(new(Editor(Kbt), "leave", ""), Kbt, none).Succeeds();
         Assert.Equal([(Sagatun, 0L)], (await Counts(silo, all)).Select(it => (it.Centre, it.Joint)));
     }
 
@@ -116,10 +116,10 @@ public class CountingWhatWasHeld
             Organisers = [Kbt, Varres],
             Pools = new(new(250, []), new(100, []), null),
         };
-        Assert.True((await there.Propose(Does("propose"), hybrid, none)).Succeeded);
-        Assert.True((await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none)).Succeeded);
-        Assert.True((await there.Confirm(Does("confirm"), null, none)).Succeeded);
-        Assert.True((await there.Open(Does("open"), null, none)).Succeeded);
+        await there.Propose(Does("propose"), hybrid, none).Succeeds();
+        await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await there.Confirm(Does("confirm"), null, none).Succeeds();
+        await there.Open(Does("open"), null, none).Succeeds();
     }
 
     private static async Task Held(SiloHost silo, string id, DateTimeOffset starts, ActivityKind kind)
@@ -131,9 +131,9 @@ public class CountingWhatWasHeld
             Time = new(new(starts, null), new(starts.AddHours(2), null), null),
             Organisers = [],
         };
-        Assert.True((await there.Propose(Does($"propose {id}"), activity, none)).Succeeded);
-        Assert.True((await there.Confirm(Does($"confirm {id}"), null, none)).Succeeded);
-        Assert.True((await there.Hold(Does($"hold {id}"), null, none)).Succeeded);
+        await there.Propose(Does($"propose {id}"), activity, none).Succeeds();
+        await there.Confirm(Does($"confirm {id}"), null, none).Succeeds();
+        await there.Hold(Does($"hold {id}"), null, none).Succeeds();
     }
 
     private static async Task<RegistrationId> Come(IActivityGrain there, int person, AttendanceMode mode, int party) =>

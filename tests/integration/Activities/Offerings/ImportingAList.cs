@@ -94,11 +94,11 @@ public class ImportingAList(RunningGateway gateway)
         var id = (await editor.Post(Checked, At("Torget 1"), key)).IsStatus(201).Text("id");
 
         Assert.Equal(id, (await editor.Post(Checked, At("Torget 1"), key)).IsStatus(201).Text("id"));
-        (await editor.Post(Checked, At("Torget 1 B"))).IsProblem(409, Duplicate);
-        (await stranger.Post(Checked, At("Torget 1"))).IsProblem(403, "offering.not_editor");
-        (await editor.Post($"/v1/offerings/{id}/end", null, IfMatch.Any)).IsStatus(200);
-        (await editor.Post(Checked, At("Torget 1"))).IsStatus(201);
-        (await editor.Post("/v1/offerings", At("Torget 1"))).IsStatus(201);
+        await editor.Post(Checked, At("Torget 1 B")).IsProblem(409, Duplicate);
+        await stranger.Post(Checked, At("Torget 1")).IsProblem(403, "offering.not_editor");
+        await editor.Post($"/v1/offerings/{id}/end", null, IfMatch.Any).IsStatus(200);
+        await editor.Post(Checked, At("Torget 1")).IsStatus(201);
+        await editor.Post("/v1/offerings", At("Torget 1")).IsStatus(201);
     }
 
     private static ListedOffering Row(string title, string address = "Storgata 5") =>

@@ -40,7 +40,7 @@ public class KnowingTheWeek
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var grains = silo.Grains;
         var offering = grains.Offering(new("off-aaaaaaaa"));
-        Assert.True((await offering.Create(Next(), new("kbt"), group, publish: true, none)).Succeeded);
+        await offering.Create(Next(), new("kbt"), group, publish: true, none).Succeeds();
         var dates = await Dates("elverum");
         Assert.Equal(23, dates.Length);
         Assert.DoesNotContain(dates, it =>
@@ -48,16 +48,14 @@ public class KnowingTheWeek
         );
         Assert.Equal([17, 16], new[] { dates[0], dates[^1] }.Select(it => it.Starts.UtcDateTime.Hour));
 
-        Assert.True(
-            (await offering.ChangeDate(Next(), new(new(2027, 3, 4), null, [], Reason: "Vinterferie"), none)).Succeeded
-        );
+        await offering.ChangeDate(Next(), new(new(2027, 3, 4), null, [], Reason: "Vinterferie"), none).Succeeds();
         var after = await Dates(null);
         Assert.Equal((23, "Vinterferie"), (after.Length, Assert.Single(after, it => it.IsCancelled).Reason));
         Assert.Equal(
             "offering.no_date",
             (await offering.ChangeDate(Next(), new(new(2027, 3, 3), null, []), none)).Refusal?.Code
         );
-        Assert.True((await offering.RestoreDate(Next(), new(2027, 3, 4), none)).Succeeded);
+        await offering.RestoreDate(Next(), new(2027, 3, 4), none).Succeeds();
         Assert.Equal(dates.Select(it => (it.Id, it.State)), (await Dates("Hamar")).Select(it => (it.Id, it.State)));
         Assert.Empty(await Dates("Bergen"));
 
@@ -71,7 +69,7 @@ public class KnowingTheWeek
         await using (var silo = await SiloHost.Start(database, with: clock.Set))
         {
             var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
-            Assert.True((await offering.Create(Next(), new("kbt"), group, publish: false, none)).Succeeded);
+            await offering.Create(Next(), new("kbt"), group, publish: false, none).Succeeds();
             Assert.Empty(await grains.OfferingQueries.List(Caller.Public, new("kbt"), null, 10, none));
             var editor = TestCaller.Editor(new("kbt"), new("per-aaaaaaaa"));
             Assert.Equal(
@@ -79,10 +77,8 @@ public class KnowingTheWeek
                 Assert.Single(await grains.OfferingQueries.List(editor, new("kbt"), null, 10, none)).Facts.FirstTime
             );
 
-            Assert.True(
-                (await offering.Change(Next(), group with { FirstTime = "Noen møter deg i døra." }, none)).Succeeded
-            );
-            Assert.True((await offering.Move(Next(), OfferingState.Published, none)).Succeeded);
+            await offering.Change(Next(), group with { FirstTime = "Noen møter deg i døra." }, none).Succeeds();
+            await offering.Move(Next(), OfferingState.Published, none).Succeeds();
             Assert.Equal(
                 "Noen møter deg i døra.",
                 Assert
@@ -107,11 +103,7 @@ public class KnowingTheWeek
         await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
-        Assert.True(
-            (
-                await offering.Create(Next(), new("kbt"), group with { Checked = new(2025, 1, 1) }, publish: true, none)
-            ).Succeeded
-        );
+        await offering.Create(Next(), new("kbt"), group with { Checked = new(2025, 1, 1) }, publish: true, none).Succeeds();
 
         Assert.Empty(await DatesOf(grains, null));
         Assert.Empty(
@@ -130,7 +122,7 @@ public class KnowingTheWeek
             (await grains.AgendaQueries.Calendar(new OfferingId("off-aaaaaaaa"), none)).Value!.State
         );
 
-        Assert.True((await offering.Check(Next(), none)).Succeeded);
+        await offering.Check(Next(), none).Succeeds();
         Assert.Single(await grains.AgendaQueries.Calendar(new OrganisationId("kbt"), none));
     }
 
@@ -149,11 +141,7 @@ public class KnowingTheWeek
                 .Refusal
                 ?.Code
         );
-        Assert.True(
-            (
-                await offering.Create(Next(), member[0], group with { MembersOf = [network] }, publish: true, none)
-            ).Succeeded
-        );
+        await offering.Create(Next(), member[0], group with { MembersOf = [network] }, publish: true, none).Succeeds();
 
         Assert.True(await Sees(member[1]));
         Assert.False(await Sees(stranger));

@@ -98,16 +98,12 @@ public class CorrectingMinutes
     private static async Task<IProceedingsGrain> Corrected(SiloHost silo, SetClock clock)
     {
         var (activity, there) = (silo.Grains.Activity(id), silo.Grains.Proceedings(id));
-        Assert.True(
-            (
-                await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference with { Organisers = [] }, none)
-            ).Succeeded
-        );
-        Assert.True((await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);
-        Assert.True((await activity.Open(new(Editor(Sagatun), "open", ""), null, none)).Succeeded);
-        Assert.True((await activity.Register(new(kari, "register", ""), Come(), none)).Succeeded);
+        await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference with { Organisers = [] }, none).Succeeds();
+        await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await activity.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activity.Register(new(kari, "register", ""), Come(), none).Succeeds();
         clock.Now = Ends.AddHours(1);
-        Assert.True((await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none)).Succeeded);
+        await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
         await Write(there, PartId.Minutes, 0, "Referat om Kari Navngitt", "Kari Navngitt fortalte.");
         await Write(there, PartId.Minutes, 1, "Referat", "En deltaker fortalte.");
         await Write(there, PartId.OfQuestion(1), 0, "Hva gir håp?", "");
@@ -117,12 +113,8 @@ public class CorrectingMinutes
     }
 
     private static async Task Report(SiloHost silo) =>
-        Assert.True((await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none)).Succeeded);
+        await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
 
     private static async Task Write(IProceedingsGrain there, PartId part, int basedOn, string title, string text) =>
-        Assert.True(
-            (
-                await there.Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)
-            ).Succeeded
-        );
+        await there.Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none).Succeeds();
 }

@@ -37,7 +37,7 @@ public class ReadingWhatCameOfIt
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (activity, there) = (await Opened(silo), silo.Grains.Proceedings(id));
-        Assert.True((await activity.Register(new(kari, "register", ""), Come(), none)).Succeeded);
+        await activity.Register(new(kari, "register", ""), Come(), none).Succeeds();
         Caller[] others = [per, Caller.Public, Editor(Bikuben), Editor(Varres)]; // varres is asked, and has not accepted
 
         Assert.All(await Minutes(there, [Editor(Sagatun), kari, .. others]), it =>
@@ -58,8 +58,8 @@ public class ReadingWhatCameOfIt
         Assert.Empty((await there.GroupWork(per, none)).Value);
 
         clock.Now = Ends.AddHours(1);
-        Assert.True((await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none)).Succeeded);
-        Assert.True((await activity.Report(new(Editor(Sagatun), "report", ""), null, none)).Succeeded);
+        await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
+        await activity.Report(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
         Assert.All(await Minutes(there, [Editor(Sagatun), kari, .. others]), it => Assert.True(it.Succeeded));
         Assert.Equal(
             "Mer enn vi tror.\n",
@@ -110,10 +110,10 @@ public class ReadingWhatCameOfIt
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (activity, there) = (await Opened(silo), silo.Grains.Proceedings(id));
-        Assert.True((await activity.Register(new(kari, "register", ""), Come(), none)).Succeeded);
+        await activity.Register(new(kari, "register", ""), Come(), none).Succeeds();
         await Write(there, PartId.Minutes, 0, "Referat", "Vi var enige om mye.");
         clock.Now = Ends.AddHours(1);
-        Assert.True((await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none)).Succeeded);
+        await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
         var read = (await there.Minutes(kari, none)).Value!;
         Assert.False(read.YouAgreed);
 
@@ -132,19 +132,15 @@ public class ReadingWhatCameOfIt
     private static async Task<IActivityGrain> Opened(SiloHost silo)
     {
         var there = silo.Grains.Activity(id);
-        Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), Conference, none)).Succeeded);
-        Assert.True((await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none)).Succeeded);
-        Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);
-        Assert.True((await there.Open(new(Editor(Sagatun), "open", ""), null, none)).Succeeded);
+        await there.Propose(new(Editor(Sagatun), "propose", ""), Conference, none).Succeeds();
+        await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         return there;
     }
 
     private static async Task Write(IProceedingsGrain there, PartId part, int basedOn, string title, string text) =>
-        Assert.True(
-            (
-                await there.Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)
-            ).Succeeded
-        );
+        await there.Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none).Succeeds();
 
     private static async Task<List<Outcome<MinutesView>>> Minutes(IProceedingsGrain there, IEnumerable<Caller> all)
     {

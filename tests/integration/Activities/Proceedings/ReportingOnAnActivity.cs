@@ -106,7 +106,7 @@ public class ReportingOnAnActivity
             Assert.Equal("report.not_found", (await there.Report(by, ActivityFileFormat.Html, none)).Refusal?.Code);
         }
 
-        Assert.True((await silo.Grains.Activity(id).Report(By(Sagatun, "report"), null, none)).Succeeded);
+        await silo.Grains.Activity(id).Report(By(Sagatun, "report"), null, none).Succeeds();
         foreach (var format in Enum.GetValues<ActivityFileFormat>())
         {
             var file = (await there.Report(Caller.Public, format, none)).Value!;
@@ -199,26 +199,22 @@ public class ReportingOnAnActivity
             silo.Grains.Proceedings(id),
             silo.Grains.Evaluation(id)
         );
-        Assert.True(
-            (await there.Propose(By(Sagatun, "propose"), Conference with { Organisers = [Kbt] }, none)).Succeeded
-        );
-        Assert.True((await there.Accept(By(Kbt, "accept"), Kbt, none)).Succeeded);
-        Assert.True((await there.Confirm(By(Sagatun, "confirm"), null, none)).Succeeded);
-        Assert.True((await there.Open(By(Sagatun, "open"), null, none)).Succeeded);
+        await there.Propose(By(Sagatun, "propose"), Conference with { Organisers = [Kbt] }, none).Succeeds();
+        await there.Accept(By(Kbt, "accept"), Kbt, none).Succeeds();
+        await there.Confirm(By(Sagatun, "confirm"), null, none).Succeeds();
+        await there.Open(By(Sagatun, "open"), null, none).Succeeds();
         for (var person = 1; person <= 3; person++)
         {
-            Assert.True((await there.Register(Of(person, $"come-{person}"), Come(), none)).Succeeded);
+            await there.Register(Of(person, $"come-{person}"), Come(), none).Succeeds();
         }
 
-        Assert.True(
-            (await there.Reshape(By(Sagatun, "digital"), null, To(ActivityShape.Digital), false, none)).Succeeded
-        );
+        await there.Reshape(By(Sagatun, "digital"), null, To(ActivityShape.Digital), false, none).Succeeds();
         EvaluationPlan plan = new(
             [new("overall", null, null, []), new("best", null, null, [])],
             new(Ends.AddDays(1), null),
             3
         );
-        Assert.True((await asked.Plan(By(Sagatun, "plan"), 0, plan, none)).Succeeded);
+        await asked.Plan(By(Sagatun, "plan"), 0, plan, none).Succeeds();
         clock.Now = Ends.AddHours(1);
         for (var person = 1; person <= 3; person++)
         {
@@ -226,39 +222,31 @@ public class ReportingOnAnActivity
                 person == 1
                     ? [new("overall", 3, null), new("best", null, "Pausene")]
                     : [new("overall", person + 2, null)];
-            Assert.True((await asked.Answer(Of(person, $"answer-{person}"), null, answers, none)).Succeeded);
+            await asked.Answer(Of(person, $"answer-{person}"), null, answers, none).Succeeds();
         }
 
         foreach (var registration in (await there.Registrations(Editor(Sagatun), null, null, 2, none)).Value)
         {
-            Assert.True((await there.Attend(By(Sagatun, $"there-{registration.Id}"), registration.Id, none)).Succeeded);
+            await there.Attend(By(Sagatun, $"there-{registration.Id}"), registration.Id, none).Succeeds();
         }
 
-        Assert.True((await there.Hold(By(Sagatun, "hold"), null, none)).Succeeded);
-        Assert.True((await asked.Close(By(Sagatun, "close"), none)).Succeeded);
-        Assert.True(
-            (
-                await written.Write(
+        await there.Hold(By(Sagatun, "hold"), null, none).Succeeds();
+        await asked.Close(By(Sagatun, "close"), none).Succeeds();
+        await written.Write(
                     By(Sagatun, "q"),
                     PartId.OfQuestion(1),
                     0,
                     new("Hva er mulig hos oss?", "Mye, **sammen**."),
                     none
-                )
-            ).Succeeded
-        );
-        Assert.True(
-            (
-                await written.Write(
+                ).Succeeds();
+        await written.Write(
                     By(Sagatun, "t"),
                     PartId.OfTable(1, 3),
                     0,
                     new("Bord 3", "Husmøter der alle bestemmer."),
                     none
-                )
-            ).Succeeded
-        );
+                ).Succeeds();
         var minutes = await written.Write(By(Sagatun, "m"), PartId.Minutes, 0, new("Referat", "Vi var enige."), none);
-        Assert.True((await written.Agree(Of(1, "agree"), minutes.Value!.Part.Hash, none)).Succeeded);
+        await written.Agree(Of(1, "agree"), minutes.Value!.Part.Hash, none).Succeeds();
     }
 }

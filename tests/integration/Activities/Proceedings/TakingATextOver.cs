@@ -111,9 +111,9 @@ public class TakingATextOver
         );
 
         clock.Now = Ends.AddHours(1);
-        Assert.True((await silo.Grains.Activity(id).Hold(By(Sagatun, "hold"), null, none)).Succeeded);
-        Assert.True((await silo.Grains.Activity(id).Report(By(Sagatun, "report"), null, none)).Succeeded);
-        Assert.True((await update.Draft(By(Bikuben, "late"), draft, none)).Succeeded);
+        await silo.Grains.Activity(id).Hold(By(Sagatun, "hold"), null, none).Succeeds();
+        await silo.Grains.Activity(id).Report(By(Sagatun, "report"), null, none).Succeeds();
+        await update.Draft(By(Bikuben, "late"), draft, none).Succeeds();
     }
 
     [Theory, OnDatabases]
@@ -145,14 +145,10 @@ public class TakingATextOver
     private static async Task<(PartView First, PartView Second)> Written(SiloHost silo)
     {
         var activity = silo.Grains.Activity(id);
-        Assert.True(
-            (await activity.Propose(By(Sagatun, "propose"), Conference with { Organisers = [] }, none)).Succeeded
-        );
-        Assert.True((await activity.Confirm(By(Sagatun, "confirm"), null, none)).Succeeded);
+        await activity.Propose(By(Sagatun, "propose"), Conference with { Organisers = [] }, none).Succeeds();
+        await activity.Confirm(By(Sagatun, "confirm"), null, none).Succeeds();
         var there = silo.Grains.Proceedings(id);
-        Assert.True(
-            (await there.Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig?", ""), none)).Succeeded
-        );
+        await there.Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig?", ""), none).Succeeds();
         var first = await there.Write(By(Sagatun, "t1"), table, 0, new("Bord 2", "Husmøter der alle bestemmer."), none);
         var second = await there.Write(By(Sagatun, "t2"), table, 1, new("Bord 2", "Husmøter hver uke."), none);
         return (first.Value!, second.Value!);
@@ -161,16 +157,12 @@ public class TakingATextOver
     private static async Task Begun(IConsultationGrain there, SectionText[] sections)
     {
         ConsultationProfile profile = new("NOU", "Departementet", null, [], []);
-        Assert.True(
-            (
-                await there.Discover(
+        await there.Discover(
                     By(Sagatun, "discover"),
                     new(Sagatun, profile, new(Noon.AddDays(90), null), PlanRule.Usual),
                     none
-                )
-            ).Succeeded
-        );
-        Assert.True((await there.Open(By(Sagatun, "open-it"), none)).Succeeded);
+                ).Succeeds();
+        await there.Open(By(Sagatun, "open-it"), none).Succeeds();
         var begun = await there.BeginResponse(
             By(Sagatun, "begin"),
             new(Sagatun, [Kbt], "nb", new(1, [], IfMissed.SubmitForSigners), false, [.. sections]),

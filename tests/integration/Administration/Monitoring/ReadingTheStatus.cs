@@ -24,7 +24,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     {
         var centre = await gateway.Centre();
 
-        var reply = (await gateway.Operator.Get("/v1/status")).IsStatus(200);
+        var reply = await gateway.Operator.Get("/v1/status").IsStatus(200);
 
         var silo = Assert.Single(reply.Json.GetProperty("silos").EnumerateArray());
         Assert.Equal("active", silo.GetProperty("state").GetString());
@@ -57,7 +57,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     public async Task the_status_needs_an_operator_key_and_a_status_scope_is_enough()
     {
         Assert.Equal(401, (await gateway.Public.Get("/v1/status")).Status);
-        (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get("/v1/status")).IsProblem(
+        await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get("/v1/status").IsProblem(
             403,
             "status.not_operator"
         );
@@ -72,8 +72,8 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
             }
         );
         var monitoring = gateway.Public.With(key.IsStatus(201).Text("key"));
-        (await monitoring.Get("/v1/status")).IsStatus(200);
-        (await monitoring.Get("/v1/keys")).IsStatus(403);
+        await monitoring.Get("/v1/status").IsStatus(200);
+        await monitoring.Get("/v1/keys").IsStatus(403);
     }
 
     [Theory, OnDatabases]

@@ -36,7 +36,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         visitor.Shows("Disken er full");
         Assert.Equal("full", await StateOf("disk"));
         await Waiting.Until(async () => (await gateway.Public.Get("/health/ready")).Status == 200);
-        (await gateway.Public.Get("/health/overall")).IsProblem(503, "service.unavailable");
+        await gateway.Public.Get("/health/overall").IsProblem(503, "service.unavailable");
         var trouble = (await gateway.Operator.Get("/v1/status")).Json.GetProperty("troubles")[0];
         Assert.Equal("disk-full", trouble.GetProperty("kind").GetString());
         Assert.True(trouble.GetProperty("urgent").GetBoolean());

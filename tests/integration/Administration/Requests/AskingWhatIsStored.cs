@@ -199,8 +199,8 @@ public class AskingWhatIsStored(RunningGateway gateway)
         )
             .IsStatus(201)
             .Text("id");
-        (await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
-        (await editor.Post($"/v1/activities/{activity}/open", null, IfMatch.Any)).IsStatus(200);
+        await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await editor.Post($"/v1/activities/{activity}/open", null, IfMatch.Any).IsStatus(200);
         object details = contact.Contains('@', StringComparison.Ordinal)
             ? new
             {

@@ -21,16 +21,12 @@ public class ForgettingFormerColleagues
         await Register(silo, "per-stay0000", "Trofast", isColleague: true);
         await Register(silo, "per-guest000", "Ventende", isColleague: false);
         var colleague = TestCaller.Editor(Sagatun, new PersonId("per-gone0000"));
-        Assert.True(
-            (
-                await silo.Grains.Attention.ChooseMail(
+        await silo.Grains.Attention.ChooseMail(
                     colleague,
                     Sagatun,
                     new(MailPace.Daily, "Tidligere@example.org", "nb"),
                     default
-                )
-            ).Succeeded
-        );
+                ).Succeeds();
         Assert.Equal(["attention", "person"], await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
 
         await silo.Grains.Person(new("per-gone0000")).Revoke(new(Caller.System, "revoke", ""), Sagatun, default);
@@ -50,14 +46,10 @@ public class ForgettingFormerColleagues
     private static async Task Register(SiloHost silo, string id, string name, bool isColleague)
     {
         var person = silo.Grains.Person(new PersonId(id));
-        Assert.True(
-            (await person.Register(new(Caller.System, $"register-{id}", ""), new(name, null), default)).Succeeded
-        );
+        await person.Register(new(Caller.System, $"register-{id}", ""), new(name, null), default).Succeeds();
         if (isColleague)
         {
-            Assert.True(
-                (await person.Grant(new(Caller.System, $"grant-{id}", ""), Sagatun, Role.Editor, default)).Succeeded
-            );
+            await person.Grant(new(Caller.System, $"grant-{id}", ""), Sagatun, Role.Editor, default).Succeeds();
         }
     }
 }

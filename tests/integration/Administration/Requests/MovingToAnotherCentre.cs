@@ -38,9 +38,7 @@ public class MovingToAnotherCentre
         await using var silo = await SiloHost.Start(database);
         await Employ(silo);
         var key = silo.Grains.ApiKey(new("key-moving0000"));
-        Assert.True(
-            (await key.Issue(ByOperator("key"), new("Evas", Sagatun, Role.Editor, eva, [], null), default)).Succeeded
-        );
+        await key.Issue(ByOperator("key"), new("Evas", Sagatun, Role.Editor, eva, [], null), default).Succeeds();
         await Leave(silo);
         await KeepAsEarlierReleasesDid(silo);
         await Type(silo, Kbt, "Sjøvettreglene");
@@ -55,13 +53,13 @@ public class MovingToAnotherCentre
     private static async Task Employ(SiloHost silo)
     {
         var person = silo.Grains.Person(eva);
-        Assert.True((await person.Register(ByOperator("register"), new("Eva", null), default)).Succeeded);
-        Assert.True((await person.Grant(ByOperator("first"), Sagatun, Role.Editor, default)).Succeeded);
-        Assert.True((await person.Grant(ByOperator("second"), Kbt, Role.Editor, default)).Succeeded);
+        await person.Register(ByOperator("register"), new("Eva", null), default).Succeeds();
+        await person.Grant(ByOperator("first"), Sagatun, Role.Editor, default).Succeeds();
+        await person.Grant(ByOperator("second"), Kbt, Role.Editor, default).Succeeds();
     }
 
     private static async Task Leave(SiloHost silo) =>
-        Assert.True((await silo.Grains.Person(eva).Revoke(ByOperator("leave"), Sagatun, default)).Succeeded);
+        await silo.Grains.Person(eva).Revoke(ByOperator("leave"), Sagatun, default).Succeeds();
 
     /// <summary>They kept a text when the role ended.</summary>
     private static Task KeepAsEarlierReleasesDid(SiloHost silo)

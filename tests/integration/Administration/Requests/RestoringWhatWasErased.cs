@@ -82,9 +82,7 @@ public class RestoringWhatWasErased
         {
             registration = await Write(silo.Grains);
             var colleague = TestCaller.Editor(Sagatun, Colleague);
-            Assert.True(
-                (await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), Come(), default)).Succeeded
-            );
+            await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), Come(), default).Succeeds();
             await Note(silo, "");
             await silo.Get<ErasureLog>().WriteMissingEntries(default);
             await Note(silo, "Snakk med Holberg");
@@ -94,9 +92,7 @@ public class RestoringWhatWasErased
         await using (var silo = await SiloHost.Start(database))
         {
             await Note(silo, "");
-            Assert.True(
-                (await silo.Grains.Person(Colleague).Erase(new(Caller.System, "erase-person", ""), default)).Succeeded
-            );
+            await silo.Grains.Person(Colleague).Erase(new(Caller.System, "erase-person", ""), default).Succeeds();
             await silo.Get<ErasureLog>().WriteMissingEntries(default);
         }
 
@@ -112,18 +108,14 @@ public class RestoringWhatWasErased
         }
 
         async Task Note(SiloHost silo, string note) =>
-            Assert.True(
-                (
-                    await silo
+            await silo
                         .Grains.Activity(Course)
                         .Correct(
                             new(Editor(Sagatun), Guid.NewGuid().ToString(), ""),
                             registration,
                             new(null, null, null, note, null) { Answers = new(note, null, note) },
                             default
-                        )
-                ).Succeeded
-            );
+                        ).Succeeds();
     }
 
     private static string[] Lines(FreshDatabase database) =>

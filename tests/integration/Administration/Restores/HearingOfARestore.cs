@@ -45,11 +45,9 @@ public class HearingOfARestore
 
         await server.Restore(TimeSpan.FromHours(3));
 
-        var restored = (await server.Gateway.Operator.Get(offering, ("If-None-Match", lost.Tag!))).IsStatus(200);
-        (await server.Gateway.Operator.Get(offering, ("If-None-Match", restored.Tag!))).IsStatus(304);
-        (
-            await server.Gateway.Operator.Patch(offering, new { price = "30 kroner" }, ("If-Match", restored.Tag!))
-        ).IsStatus(200);
+        var restored = await server.Gateway.Operator.Get(offering, ("If-None-Match", lost.Tag!)).IsStatus(200);
+        await server.Gateway.Operator.Get(offering, ("If-None-Match", restored.Tag!)).IsStatus(304);
+        await server.Gateway.Operator.Patch(offering, new { price = "30 kroner" }, ("If-Match", restored.Tag!)).IsStatus(200);
         Assert.Equal("Spør oss om prisen", restored.Text("price"));
         Assert.Contains("Vaffeltreff", await server.Text("/v1/agenda?place=hamar"), StringComparison.Ordinal);
         foreach (var (calendar, before) in calendars.Zip(sequences))

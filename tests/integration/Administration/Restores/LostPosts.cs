@@ -44,7 +44,7 @@ internal sealed class LostPosts(RestartedServer server, string owner)
         Assert.Equal("created", (await Mirror("deleted")).Text("result"));
         foreach (var (list, query) in uploads)
         {
-            (await Upload(list, query)).IsStatus(410);
+            await Upload(list, query).IsStatus(410);
         }
     }
 

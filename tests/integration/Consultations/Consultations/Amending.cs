@@ -27,17 +27,13 @@ public class Amending
             await Propose(there, "mer tid", "god tid")
         );
 
-        Assert.True(
-            (
-                await there.WriteSection(
+        await there.WriteSection(
                     Does(centres[1]),
                     1,
                     1,
                     new("En", Text.Replace("støtter", "avviser", StringComparison.Ordinal), null),
                     none
-                )
-            ).Succeeded
-        );
+                ).Succeeds();
         var preview = (await there.Amendment(Editor(centres[0]), beside, none)).Value!.IfAccepted;
         Assert.StartsWith("Vi avviser", preview[0].Text, StringComparison.Ordinal);
         var outdated = await there.AcceptPreviewedAmendment(Does(centres[0]), beside, version: 1, none);
@@ -82,7 +78,7 @@ public class Amending
         var there = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
         var inTheWay = await Propose(there, "støtter", "liker");
         SectionText narrowed = new("En", Text.Replace("støtter", "avviser", StringComparison.Ordinal), [centres[1]]);
-        Assert.True((await there.WriteSection(Does(centres[0]), 1, 1, narrowed, none)).Succeeded);
+        await there.WriteSection(Does(centres[0]), 1, 1, narrowed, none).Succeeds();
 
         Assert.Equal(
             "amendment.collides",
@@ -94,7 +90,7 @@ public class Amending
         );
         Command byReader = new(Editor(centres[1]) with { Role = Role.Reader }, "reader", "");
         Assert.Equal("role.editor_required", (await there.AcceptAmendment(byReader, inTheWay, none)).Refusal?.Code);
-        Assert.True((await there.Abandon(Does(centres[0]), "Ble for sent", none)).Succeeded);
+        await there.Abandon(Does(centres[0]), "Ble for sent", none).Succeeds();
         Assert.Equal(
             "response.not_discussed",
             (await there.AcceptAmendment(Does(centres[1]), inTheWay, none)).Refusal?.Code
@@ -114,7 +110,7 @@ public class Amending
             await Propose(there, "Vi takker", "", insertAtEnd: " mye");
             foreach (var one in new[] { first, second })
             {
-                Assert.True((await there.AcceptAmendment(Does(centres[0]), one, none)).Succeeded);
+                await there.AcceptAmendment(Does(centres[0]), one, none).Succeeds();
             }
 
             texts.Add(await Now(there));
@@ -177,9 +173,7 @@ public class Amending
         foreach (var centre in centres)
         {
             Command byOperator = new(Caller.System, Guid.NewGuid().ToString(), "");
-            Assert.True(
-                (
-                    await grains
+            await grains
                         .Centre(centre)
                         .Put(
                             byOperator,
@@ -195,23 +189,17 @@ public class Amending
                                 null
                             ),
                             none
-                        )
-                ).Succeeded
-            );
+                        ).Succeeds();
         }
 
         var there = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
-        Assert.True(
-            (
-                await there.Discover(
+        await there.Discover(
                     Does(centres[0]),
                     new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                     none
-                )
-            ).Succeeded
-        );
-        Assert.True((await there.Open(Does(centres[0]), none)).Succeeded);
+                ).Succeeds();
+        await there.Open(Does(centres[0]), none).Succeeds();
         NewResponse response = new(
             centres[0],
             [.. centres],
@@ -220,7 +208,7 @@ public class Amending
             false,
             [new("En", Text, null)]
         );
-        Assert.True((await there.BeginResponse(Does(centres[0]), response, none)).Succeeded);
+        await there.BeginResponse(Does(centres[0]), response, none).Succeeds();
         return there;
     }
 

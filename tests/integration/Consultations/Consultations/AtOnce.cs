@@ -53,9 +53,7 @@ public class AtOnce
         await using var silo = await SiloHost.Start(database);
         await Begin(silo.Grains);
         var grain = silo.Grains.Consultation(id);
-        Assert.True(
-            (await grain.WriteSection(Does(centres[1]), 1, 1, new("En", "Begynnelsen. Deres.", null), none)).Succeeded
-        );
+        await grain.WriteSection(Does(centres[1]), 1, 1, new("En", "Begynnelsen. Deres.", null), none).Succeeds();
 
         var refused = (
             await grain.WriteSection(Does(centres[2]), 1, 1, new("En", "Min. Begynnelsen.", null), none)
@@ -79,14 +77,10 @@ public class AtOnce
         await grain.Freeze(Does(centres[0]), none);
         var signing = (await grain.BeginSigning(Does(centres[0]), none)).Value!;
         GivenVerdict sign = new(Verdict.Sign, [], null, [new(1, signing.Sections[0].Hash)]);
-        Assert.True((await grain.Judge(Does(centres[1]), centres[1], sign, none)).Succeeded);
-        Assert.True(
-            (
-                await grain.Judge(Does(centres[2]), centres[2], new(Verdict.Dissent, [], "Vi er uenige.", []), none)
-            ).Succeeded
-        );
-        Assert.True((await grain.Reopen(Does(centres[0]), "Feil tall", none)).Succeeded);
-        Assert.True((await grain.WriteSection(Does(centres[0]), 1, 1, new("En", "Slutten.", null), none)).Succeeded);
+        await grain.Judge(Does(centres[1]), centres[1], sign, none).Succeeds();
+        await grain.Judge(Does(centres[2]), centres[2], new(Verdict.Dissent, [], "Vi er uenige.", []), none).Succeeds();
+        await grain.Reopen(Does(centres[0]), "Feil tall", none).Succeeds();
+        await grain.WriteSection(Does(centres[0]), 1, 1, new("En", "Slutten.", null), none).Succeeds();
 
         var seen = (await grain.Response(Editor(centres[0]), none)).Value!;
         Assert.Equal([1], seen.Verdicts.Single(it => it.Centre == centres[1]).LapsedSections.AsEnumerable());
@@ -110,9 +104,7 @@ public class AtOnce
     {
         foreach (var centre in centres)
         {
-            Assert.True(
-                (
-                    await grains
+            await grains
                         .Centre(centre)
                         .Put(
                             ByOperator(),
@@ -128,23 +120,17 @@ public class AtOnce
                                 null
                             ),
                             none
-                        )
-                ).Succeeded
-            );
+                        ).Succeeds();
         }
 
         var grain = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
-        Assert.True(
-            (
-                await grain.Discover(
+        await grain.Discover(
                     Does(centres[0]),
                     new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                     none
-                )
-            ).Succeeded
-        );
-        Assert.True((await grain.Open(Does(centres[0]), none)).Succeeded);
+                ).Succeeds();
+        await grain.Open(Does(centres[0]), none).Succeeds();
         NewResponse response = new(
             centres[0],
             [.. centres],
@@ -153,7 +139,7 @@ public class AtOnce
             false,
             [new("En", "Begynnelsen.", null)]
         );
-        Assert.True((await grain.BeginResponse(Does(centres[0]), response, none)).Succeeded);
+        await grain.BeginResponse(Does(centres[0]), response, none).Succeeds();
     }
 
     /// <summary>Edits until each sentence is in; gives how often somebody else had been faster.</summary>

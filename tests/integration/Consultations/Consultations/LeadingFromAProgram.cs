@@ -36,7 +36,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task one_request_starts_signing_and_each_caller_sees_its_own_allowed_operations()
     {
-        var begun = (await Begin(Draft)).IsStatus(201);
+        var begun = await Begin(Draft).IsStatus(201);
 
         Assert.Equal("signing", begun.Text("state"));
         Assert.Equal("open", (await lead.Get(consultation)).Text("state"));
@@ -56,7 +56,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task starting_with_hidden_verdicts_gets_422_and_leaves_the_consultation_unopened()
     {
-        (await Begin(Draft, hidesVerdicts: true)).IsProblem(422, "response.verdicts_cannot_be_hidden");
+        await Begin(Draft, hidesVerdicts: true).IsProblem(422, "response.verdicts_cannot_be_hidden");
 
         Assert.Equal("discovered", (await lead.Get(consultation)).Text("state"));
     }
@@ -65,18 +65,18 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     [InlineData("Ring oss på 22 33 44 55."), InlineData("Skriv til kari@example.org.")]
     public async Task a_draft_with_personal_data_reaches_no_party_until_a_person_confirms_and_signing_begins(string text)
     {
-        var begun = (await Begin(text)).IsStatus(201);
+        var begun = await Begin(text).IsStatus(201);
         Assert.Equal("drafting", begun.Text("state"));
         Assert.DoesNotContain("beginSigning", Allowed(begun));
-        (await lead.Post($"{Response}/signing", null)).IsProblem(409, "response.findings_open");
+        await lead.Post($"{Response}/signing", null).IsProblem(409, "response.findings_open");
 
         var finding = Assert.Single((await lead.Get($"{Response}/findings")).Items).GetProperty("id");
         var person = await gateway.PersonFor(leadId, "editor");
-        (await person.Post($"{Response}/findings/{finding}/confirm", null)).IsStatus(200);
+        await person.Post($"{Response}/findings/{finding}/confirm", null).IsStatus(200);
         Assert.Empty(await TasksOfParty());
         Assert.Contains("beginSigning", Allowed(await lead.Get(Response)));
 
-        (await lead.Post($"{Response}/signing", null)).IsStatus(200);
+        await lead.Post($"{Response}/signing", null).IsStatus(200);
         Assert.Equal(["response.signature"], await TasksOfParty());
     }
 
@@ -116,7 +116,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         await Begin(Draft, kind);
         await Answer(lead, leadId, "sign");
         await Answer(party, partyId, verdict, statement, except);
-        (await lead.Post($"{Response}/submit", new { channel = "post", format = "html" })).IsStatus(201);
+        await lead.Post($"{Response}/submit", new { channel = "post", format = "html" }).IsStatus(201);
 
         Assert.Equal(isPrinted, await Shows($"{consultation}/submission/file", statement));
         Assert.Equal(isPrinted, await Shows($"{consultation}/submission", statement));
@@ -135,8 +135,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
             Assert.False(await Shows(list, statement));
         }
 
-        (
-            await lead.Post(
+        await lead.Post(
                 $"{Response}/redactions",
                 new
                 {
@@ -144,8 +143,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
                     centre = partyId,
                     reason = "Et navn",
                 }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.False(await Shows($"{consultation}/submission", "\"text\""));
     }
 
@@ -180,8 +178,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     {
         var sections = (await leader.Get(Response)).Json.GetProperty("sections").EnumerateArray();
         var read = sections.Select(it => new { section = it.GetProperty("number"), hash = it.GetProperty("hash") });
-        return (
-            await leader.Put(
+        return await leader.Put(
                 $"{Response}/verdicts/{centre}",
                 new
                 {
@@ -190,8 +187,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
                     except,
                     read,
                 }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
     }
 
     private async Task<IEnumerable<string>> TasksOfParty()

@@ -188,16 +188,12 @@ public class ManyCentresAtOnce
         Assert.Null(await BeginSigning(there));
         foreach (var centre in centres)
         {
-            Assert.True(
-                (
-                    await there.Judge(
+            await there.Judge(
                         Does(Leader(centre)),
                         centre,
                         Signs((await there.Response(Leader(centre), none)).Value!),
                         none
-                    )
-                ).Succeeded
-            );
+                    ).Succeeds();
         }
 
         return (
@@ -229,24 +225,18 @@ public class ManyCentresAtOnce
     {
         foreach (var centre in centres)
         {
-            Assert.True(
-                (
-                    await grains
+            await grains
                         .Centre(centre)
                         .Put(
                             Does(Caller.System),
                             new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null),
                             none
-                        )
-                ).Succeeded
-            );
+                        ).Succeeds();
         }
 
         var there = grains.Consultation(id);
         var kbt = Leader(centres[0]);
-        Assert.True(
-            (
-                await there.Discover(
+        await there.Discover(
                     Does(kbt),
                     new(
                         centres[0],
@@ -255,10 +245,8 @@ public class ManyCentresAtOnce
                         PlanRule.Usual
                     ),
                     none
-                )
-            ).Succeeded
-        );
-        Assert.True((await there.Open(Does(kbt), none)).Succeeded);
+                ).Succeeds();
+        await there.Open(Does(kbt), none).Succeeds();
         NewResponse response = new(
             centres[0],
             [.. centres],
@@ -267,7 +255,7 @@ public class ManyCentresAtOnce
             false,
             [new("En", "Vi mener dette.", null), new("To", "Og dette.", null), new("Tre", "Sist dette.", null)]
         );
-        Assert.True((await there.BeginResponse(Does(kbt), response, none)).Succeeded);
+        await there.BeginResponse(Does(kbt), response, none).Succeeds();
     }
 
     private static GivenVerdict Signs(ResponseView read) =>

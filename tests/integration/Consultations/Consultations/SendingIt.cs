@@ -84,7 +84,7 @@ public class SendingIt
         await using var silo = await SiloHost.Start(database);
         await Ready(silo.Grains);
         var grain = silo.Grains.Consultation(id);
-        Assert.True((await grain.Submit(Does(kbt), sent with { Format = ResponseFormat.Markdown }, none)).Succeeded);
+        await grain.Submit(Does(kbt), sent with { Format = ResponseFormat.Markdown }, none).Succeeds();
         var text = Encoding.UTF8.GetString((await grain.SubmittedFile(Caller.Public, none)).Value!.Content.AsSpan());
         foreach (var section in (await grain.Response(Editor(kbt), none)).Value!.Sections)
         {
@@ -140,16 +140,12 @@ public class SendingIt
         await Centres(silo.Grains);
         var grain = silo.Grains.Consultation(id);
         Moment deadline = new(due, null);
-        Assert.True(
-            (
-                await grain.Discover(
+        await grain.Discover(
                     Does(kbt),
                     new(kbt, new("NOU 2026: 1", "Departementet", null, [], []), deadline, new(0, 0, 0, [])),
                     none
-                )
-            ).Succeeded
-        );
-        Assert.True((await grain.Open(Does(kbt), none)).Succeeded);
+                ).Succeeds();
+        await grain.Open(Does(kbt), none).Succeeds();
         NewResponse response = new(
             kbt,
             [kbt, varres, bikuben],
@@ -158,22 +154,18 @@ public class SendingIt
             false,
             [new("En", "Vi støtter forslaget.", null)]
         );
-        Assert.True((await grain.BeginResponse(Does(kbt), response, none)).Succeeded);
-        Assert.True((await grain.Freeze(Does(kbt), none)).Succeeded);
+        await grain.BeginResponse(Does(kbt), response, none).Succeeds();
+        await grain.Freeze(Does(kbt), none).Succeeds();
         var signing = await grain.BeginSigning(Does(kbt), none);
         Assert.True(signing.Succeeded);
         var read = signing.Value.Sections.Select(it => new ReadSection(it.Number, it.Hash)).ToArray();
-        Assert.True((await grain.Judge(Does(varres), varres, new(Verdict.Sign, [], null, [.. read]), none)).Succeeded);
-        Assert.True(
-            (
-                await grain.Judge(
+        await grain.Judge(Does(varres), varres, new(Verdict.Sign, [], null, [.. read]), none).Succeeds();
+        await grain.Judge(
                     Does(bikuben),
                     bikuben,
                     new(Verdict.Dissent, [], "Vi er helt uenige i dette.", []),
                     none
-                )
-            ).Succeeded
-        );
+                ).Succeeds();
         clock.Now = due.AddSeconds(1);
         await Waiting.Until(async () => (await grain.Response(Editor(kbt), none)).Value!.ForSignersOnly);
 
@@ -244,7 +236,7 @@ public class SendingIt
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
         await Ready(silo.Grains);
-        Assert.True((await silo.Grains.Consultation(id).Submit(Does(kbt), sent, none)).Succeeded);
+        await silo.Grains.Consultation(id).Submit(Does(kbt), sent, none).Succeeds();
         var all = (await silo.Grains.CentreQueries.Notices(Editor(bikuben), bikuben, null, 100, none)).Value;
         Assert.Equal(
             ["response.begun", "response.frozen", "response.signing", "response.ready", "response.submitted"],
@@ -306,16 +298,12 @@ public class SendingIt
         await Centres(grains);
         var grain = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
-        Assert.True(
-            (
-                await grain.Discover(
+        await grain.Discover(
                     Does(kbt),
                     new(kbt, profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                     none
-                )
-            ).Succeeded
-        );
-        Assert.True((await grain.Open(Does(kbt), none)).Succeeded);
+                ).Succeeds();
+        await grain.Open(Does(kbt), none).Succeeds();
         NewResponse response = new(
             kbt,
             [kbt, varres, bikuben],
@@ -324,22 +312,18 @@ public class SendingIt
             false,
             [new("En", "Vi støtter forslaget.", null), new("To", "Vi har innvendinger.", null)]
         );
-        Assert.True((await grain.BeginResponse(Does(kbt), response, none)).Succeeded);
-        Assert.True((await grain.Freeze(Does(kbt), none)).Succeeded);
+        await grain.BeginResponse(Does(kbt), response, none).Succeeds();
+        await grain.Freeze(Does(kbt), none).Succeeds();
         var read = (await grain.BeginSigning(Does(kbt), none))
             .Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))
             .ToArray();
-        Assert.True((await grain.Judge(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none)).Succeeded);
-        Assert.True(
-            (
-                await grain.Judge(
+        await grain.Judge(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none).Succeeds();
+        await grain.Judge(
                     Does(varres),
                     varres,
                     new(Verdict.SignExcept, [2], "Ikke denne delen.", [read[0]]),
                     none
-                )
-            ).Succeeded
-        );
+                ).Succeeds();
         Assert.Equal(
             ResponseState.Ready,
             (
@@ -359,9 +343,7 @@ public class SendingIt
     {
         foreach (var centre in new[] { kbt, varres, bikuben, sagatun })
         {
-            Assert.True(
-                (
-                    await grains
+            await grains
                         .Centre(centre)
                         .Put(
                             new(Caller.System, $"centre-{centre}", ""),
@@ -377,9 +359,7 @@ public class SendingIt
                                 null
                             ),
                             none
-                        )
-                ).Succeeded
-            );
+                        ).Succeeds();
         }
     }
 

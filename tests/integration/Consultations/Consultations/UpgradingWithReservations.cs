@@ -41,8 +41,7 @@ public sealed class UpgradingWithReservations
         var consultation = ExampleItems.Consultation(lead, "Ny lov", deadline: "2099-03-01T23:59");
         var response = $"{(await client.Post("/v1/consultations", consultation)).Header("Location")}/response";
         var sections = new[] { new { title = "Svar", text = "Vi støtter forslaget." } };
-        (
-            await client.Post(
+        await client.Post(
                 response,
                 new
                 {
@@ -51,13 +50,11 @@ public sealed class UpgradingWithReservations
                     leadFinishes = true,
                     sections,
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var read = new[] { new { section = 1, hash = (await client.Get($"{response}/sections/1")).Text("hash") } };
         foreach (var centre in centres)
         {
-            (
-                await client.Put(
+            await client.Put(
                     $"{response}/verdicts/{centre}",
                     new
                     {
@@ -65,12 +62,11 @@ public sealed class UpgradingWithReservations
                         text = "Mer tid.",
                         read,
                     }
-                )
-            ).IsStatus(200);
+                ).IsStatus(200);
         }
 
-        (await client.Put($"{response}/verdicts/{lead}", new { verdict = "sign", read })).IsStatus(200);
-        (await client.Post($"{response}/submit", new { channel = "post", format = "html" })).IsStatus(201);
+        await client.Put($"{response}/verdicts/{lead}", new { verdict = "sign", read }).IsStatus(200);
+        await client.Post($"{response}/submit", new { channel = "post", format = "html" }).IsStatus(201);
     }
 
     private static Task<bool> MigrateAgain(IDatabase database) =>

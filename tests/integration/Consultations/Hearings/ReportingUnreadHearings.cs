@@ -18,7 +18,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
         gateway.Announce("01.03.2099");
         await gateway.Operator.Put(network, new { kind = "national", name = "Nettverket" }, ("If-None-Match", "*"));
         var members = new[] { new { member = await gateway.Centre("regional"), role = "coordinator" } };
-        (await gateway.Operator.Put($"{network}/members:sync", new { members })).IsStatus(200);
+        await gateway.Operator.Put($"{network}/members:sync", new { members }).IsStatus(200);
     }
 
     public Task DisposeAsync() => Task.CompletedTask;

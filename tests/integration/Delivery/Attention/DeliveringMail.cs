@@ -97,11 +97,7 @@ public class DeliveringMail
 
         // All of them have seats, so each gets what the organisers write, and one reminder on the day before.
         post.Sent.Clear();
-        Assert.True(
-            (
-                await later.Grains.Activity(id).SendMessage(new(Editor(Sagatun), "warm", ""), "Ta med varme klær", none)
-            ).Succeeded
-        );
+        await later.Grains.Activity(id).SendMessage(new(Editor(Sagatun), "warm", ""), "Ta med varme klær", none).Succeeds();
         await Round(later);
         Assert.Equal(
             all,
@@ -167,8 +163,8 @@ public class DeliveringMail
             "Lokalet er opptatt"
         );
         ShapeChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
-        Assert.True((await there.Reshape(new(by, "move", ""), null, moved, false, none)).Succeeded);
-        Assert.True((await there.Reshape(new(by, "cancel", ""), null, cancelled, false, none)).Succeeded);
+        await there.Reshape(new(by, "move", ""), null, moved, false, none).Succeeds();
+        await there.Reshape(new(by, "cancel", ""), null, cancelled, false, none).Succeeds();
 
         await Round(silo);
         post.Refused.Clear();
@@ -193,11 +189,7 @@ public class DeliveringMail
         clock.Now = Starts.AddDays(-4);
         await Round(silo);
         ShapeChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
-        Assert.True(
-            (
-                await silo.Grains.Activity(id).Reshape(new(Editor(Sagatun), "cancel", ""), null, cancelled, false, none)
-            ).Succeeded
-        );
+        await silo.Grains.Activity(id).Reshape(new(Editor(Sagatun), "cancel", ""), null, cancelled, false, none).Succeeds();
         await Round(silo);
 
         clock.Now += TimeSpan.FromMinutes(20);
@@ -326,7 +318,7 @@ public class DeliveringMail
         await SignUp(silo, Eva);
         await Round(silo);
         post.Refused[Eva] = fault;
-        Assert.True((await silo.Grains.Activity(id).Cancel(new(Editor(Sagatun), "cancel", ""), ola, none)).Succeeded);
+        await silo.Grains.Activity(id).Cancel(new(Editor(Sagatun), "cancel", ""), ola, none).Succeeds();
         await Round(silo);
     }
 
@@ -394,9 +386,9 @@ public class DeliveringMail
             Pools = new(new(seats, []), null, null),
             Time = new(new(Starts, null), new(Ends, null), null),
         };
-        Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none)).Succeeded);
-        Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);
-        Assert.True((await there.Open(new(Editor(Sagatun), "open", ""), null, none)).Succeeded);
+        await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
+        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         return silo;
     }
 

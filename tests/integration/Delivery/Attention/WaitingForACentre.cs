@@ -12,25 +12,21 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     public async Task an_invitation_to_co_publish_is_a_task_until_answered()
     {
         var owner = await Gateway.Centre();
-        var draft = (
-            await Gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(owner, "Åpen dag", invite: [Centre]))
-        ).IsStatus(201);
+        var draft = await Gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(owner, "Åpen dag", invite: [Centre])).IsStatus(201);
         var update = draft.Text("id");
         Assert.Equal(("update.invited", "Åpen dag", update), Said(Assert.Single(await Waiting()), "update"));
 
-        (await Gateway.Operator.Post($"/v1/updates/{update}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
+        await Gateway.Operator.Post($"/v1/updates/{update}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
         Assert.Equal(("update.invited", "Åpen dag", update), Said(Assert.Single(await Waiting()), "update"));
 
-        (await Editor.Post($"/v1/updates/{update}/consents/{Centre}", new { answer = "accept" })).IsStatus(200);
+        await Editor.Post($"/v1/updates/{update}/consents/{Centre}", new { answer = "accept" }).IsStatus(200);
         Assert.Empty(await Waiting());
     }
 
     [Fact]
     public async Task drafts_held_items_and_failing_sources_are_listed_as_tasks_across_pages()
     {
-        var draft = (
-            await Editor.Post("/v1/updates", ExampleItems.Update(Centre, "Nytt tilbud", body: "Kommer snart."))
-        ).IsStatus(201);
+        var draft = await Editor.Post("/v1/updates", ExampleItems.Update(Centre, "Nytt tilbud", body: "Kommer snart.")).IsStatus(201);
         await Polled(await Registered(Feed(Item("1", "Kafé på torsdag", Story)), held: true));
         var broken = await Registered(null, "/broken");
         for (var i = 0; i < 3; i++)
@@ -41,7 +37,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
         List<JsonElement> all = [];
         for (var next = $"/v1/centres/{Centre}/waiting?limit=1"; next is not null; )
         {
-            var page = (await Editor.Get(next)).IsStatus(200);
+            var page = await Editor.Get(next).IsStatus(200);
             all.Add(Assert.Single(page.Items));
             next = page.Json.TryGetProperty("next", out var address) ? address.GetString() : null;
         }
@@ -61,8 +57,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
         foreach (var (title, days) in new[] { ("Senere", 20), ("Snart", 10) })
         {
             var starts = TestClock.Now.AddDays(days);
-            (
-                await Gateway.Operator.Post(
+            await Gateway.Operator.Post(
                     "/v1/activities",
                     ExampleItems.Activity(
                         owner,
@@ -73,8 +68,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
                         seats: 10,
                         organisers: [Centre]
                     )
-                )
-            ).IsStatus(201);
+                ).IsStatus(201);
         }
 
         Assert.Equal(["Snart", "Senere"], (await Waiting()).Select(it => it.GetProperty("title").GetString()));
@@ -82,7 +76,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
 
     [Fact]
     public async Task another_centre_gets_403_for_the_task_list() =>
-        (await (await Gateway.KeyFor(await Gateway.Centre(), "leader")).Get($"/v1/centres/{Centre}/waiting")).IsProblem(
+        await (await Gateway.KeyFor(await Gateway.Centre(), "leader")).Get($"/v1/centres/{Centre}/waiting").IsProblem(
             403,
             "notice.not_your_centre"
         );

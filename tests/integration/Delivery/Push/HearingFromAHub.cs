@@ -24,16 +24,14 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     {
         var other = await Gateway.Centre();
         var topic = $"{Gateway.Public.Http.BaseAddress}feeds/centres/{other}.atom";
-        (await Editor.Post($"/v1/sources/{await Registered(topic)}/poll", null)).IsStatus(200);
+        await Editor.Post($"/v1/sources/{await Registered(topic)}/poll", null).IsStatus(200);
         var published = await RunningGateway.Published(Gateway.Operator, other, "Kafé på torsdag");
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på torsdag"]));
-        (
-            await Gateway.Operator.Patch(
+        await Gateway.Operator.Patch(
                 $"/v1/updates/{published.Text("id")}",
                 new { texts = ExampleItems.InBokmal("Kafé på fredag", "Vi flytter den.") },
                 ("If-Match", published.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på fredag"]));
     }
 
@@ -52,7 +50,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
             (200, "abc&d=<e>", "text/plain; charset=utf-8"),
             (reply.Status, Encoding.UTF8.GetString(reply.Body), reply.Header("Content-Type"))
         );
-        (await Editor.Post($"/v1/sources/{source}/poll", null)).IsStatus(200);
+        await Editor.Post($"/v1/sources/{source}/poll", null).IsStatus(200);
         Assert.Single(_asked);
     }
 
@@ -66,19 +64,17 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     public async Task a_verification_with_another_mode_or_topic_gets_404(string mode, string? topic)
     {
         var (_, form) = await Offered();
-        (await Hub.Get(Question(form, mode, topic ?? Topic))).IsProblem(404, "hub.not_asked");
+        await Hub.Get(Question(form, mode, topic ?? Topic)).IsProblem(404, "hub.not_asked");
     }
 
     [Fact]
     public async Task an_unknown_callback_url_gets_404_for_verification_and_410_for_delivery()
     {
         var (source, form) = await Offered();
-        (
-            await Hub.Get(
+        await Hub.Get(
                 Question(form, "subscribe", Topic)
                     .Replace(form["hub.callback"][^10..], "aaaaaaaaaa", StringComparison.Ordinal)
-            )
-        ).IsProblem(404, "hub.not_asked");
+            ).IsProblem(404, "hub.not_asked");
         foreach (
             var address in new[]
             {
@@ -88,10 +84,8 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
             }
         )
         {
-            (
-                await Hub.Get($"{address}?hub.mode=subscribe&hub.topic={Uri.EscapeDataString(Topic)}&hub.challenge=x")
-            ).IsProblem(404, "hub.not_asked");
-            (await Hub.Send("POST", address, new StringContent("x"))).IsProblem(410, "hub.unwanted");
+            await Hub.Get($"{address}?hub.mode=subscribe&hub.topic={Uri.EscapeDataString(Topic)}&hub.challenge=x").IsProblem(404, "hub.not_asked");
+            await Hub.Send("POST", address, new StringContent("x")).IsProblem(410, "hub.unwanted");
         }
     }
 
@@ -127,7 +121,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         (string, string)[] headers = method is null
             ? []
             : [("X-Hub-Signature", $"{(method == "wrong" ? "sha256" : method)}={Convert.ToHexStringLower(signature)}")];
-        (await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, content, headers)).IsStatus(204);
+        await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, content, headers).IsStatus(204);
         // what came before it was taken in by then, or never is
         await Tells(form, Feed("Kurs i høst").Replace("example.org/0", "example.org/kurs", StringComparison.Ordinal));
         await Waiting.Until(async () => (await Titles()).Contains("Kurs i høst"));
@@ -154,14 +148,12 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
 
         using ByteArrayContent content = new(sent.ToArray());
         content.Headers.ContentEncoding.Add(coding);
-        (
-            await Hub.Send(
+        await Hub.Send(
                 "POST",
                 new Uri(form["hub.callback"]).AbsolutePath,
                 content,
                 ("X-Hub-Signature", Signature(form, isSignedAsSent ? sent.ToArray() : document))
-            )
-        ).IsStatus(204);
+            ).IsStatus(204);
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på torsdag"]));
     }
 
@@ -183,7 +175,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         await Tells(form, Feed("Kafé på torsdag"));
         Assert.Empty(await Titles());
         answered.SetResult();
-        (await poll).IsStatus(200);
+        await poll.IsStatus(200);
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på torsdag"]));
     }
 
@@ -206,7 +198,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         }
 
         Elsewhere.Answers("/feed", "200 OK", Encoding.UTF8.GetBytes(GivenFeeds.Rss(Item(2) + Item(1) + Item(0))));
-        (await Editor.Post($"/v1/sources/{source}/poll", null)).IsStatus(200);
+        await Editor.Post($"/v1/sources/{source}/poll", null).IsStatus(200);
         var items = (await Gateway.Public.Get($"/v1/feeds/centres/{Centre}"))
             .Items.Select(it => (it.GetProperty("title").GetString()!, it.GetProperty("revision").GetInt32()))
             .Order();
@@ -219,12 +211,12 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         var (source, form) = await Offered();
         await Hub.Get(Question(form, "subscribe", Topic));
         var tag = (await Editor.Get($"/v1/sources/{source}")).Tag!;
-        (await Editor.Patch($"/v1/sources/{source}", new { stopped = true }, ("If-Match", tag))).IsStatus(200);
-        (await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, new StringContent("x"))).IsProblem(
+        await Editor.Patch($"/v1/sources/{source}", new { stopped = true }, ("If-Match", tag)).IsStatus(200);
+        await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, new StringContent("x")).IsProblem(
             410,
             "hub.unwanted"
         );
-        (await Hub.Get(Question(form, "subscribe", Topic))).IsProblem(404, "hub.not_asked");
+        await Hub.Get(Question(form, "subscribe", Topic)).IsProblem(404, "hub.not_asked");
     }
 
     [Fact]
@@ -236,7 +228,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         await Tells(form, Feed("Kafé på torsdag"));
         await Waiting.Until(async () => await Next(source) - first > TimeSpan.FromHours(4));
         Serve(Feed("Kafé på torsdag", "Kurs i høst"));
-        (await Editor.Post($"/v1/sources/{source}/poll", null)).IsStatus(200);
+        await Editor.Post($"/v1/sources/{source}/poll", null).IsStatus(200);
         Assert.Equal(2, (await Titles()).Length);
         Assert.True(await Next(source) - first < TimeSpan.FromHours(2));
     }
@@ -245,14 +237,12 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     {
         var body = Encoding.UTF8.GetBytes(feed);
         using ByteArrayContent content = new(body);
-        (
-            await Hub.Send(
+        await Hub.Send(
                 "POST",
                 new Uri(form["hub.callback"]).AbsolutePath,
                 content,
                 ("X-Hub-Signature", Signature(form, body))
-            )
-        ).IsStatus(204);
+            ).IsStatus(204);
     }
 
     private static string Signature(Dictionary<string, string> form, byte[] body) =>
@@ -280,7 +270,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         });
         Serve(Feed());
         var source = await Registered(Elsewhere.At("/feed").AbsoluteUri);
-        (await Editor.Post($"/v1/sources/{source}/poll", null)).IsStatus(200);
+        await Editor.Post($"/v1/sources/{source}/poll", null).IsStatus(200);
         return (source, Assert.Single(_asked));
     }
 

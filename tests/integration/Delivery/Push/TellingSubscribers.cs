@@ -62,9 +62,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         there.IsStatus(200);
         await Has(3);
         var shown = await gateway.Public.Http.GetByteArrayAsync(Topic);
-        (
-            await gateway.Operator.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", there.Tag!))
-        ).IsStatus(200);
+        await gateway.Operator.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", there.Tag!)).IsStatus(200);
         await Has(4);
         var had = _subscriber.Has.ToArray();
         Assert.Equal(
@@ -330,7 +328,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         InlineData("{site}feeds/joint.atom#x")
     ]
     public async Task subscribing_to_an_unknown_topic_url_gets_404(string? topic) =>
-        (await Sends("hub.topic", topic)).IsProblem(404, "hub.topic_unknown");
+        await Sends("hub.topic", topic).IsProblem(404, "hub.topic_unknown");
 
     [Theory]
     [InlineData("hub.mode", "publish", "hub.mode_unknown"), InlineData("hub.mode", null, "hub.mode_unknown")]
@@ -351,15 +349,15 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     ]
     [InlineData("hub.secret", "200", "hub.secret_too_long")]
     public async Task an_invalid_mode_callback_lease_or_secret_gets_422_with_its_code(string field, string? value, string code) =>
-        (await Sends(field, field == "hub.secret" ? new('x', 200) : value)).IsProblem(422, code);
+        await Sends(field, field == "hub.secret" ? new('x', 200) : value).IsProblem(422, code);
 
     /// <summary>One that is there already may renew, one may leave, and who has another server is not concerned.</summary>
     [Fact]
     public async Task a_callback_host_over_its_subscription_limit_gets_429()
     {
         await Fill("crowd.example.org");
-        (await Sends("hub.callback", "https://crowd.example.org/another")).IsProblem(429, "hub.too_many");
-        (await Sends("hub.callback", "https://CROWD.example.org:8443/another")).IsProblem(429, "hub.too_many");
+        await Sends("hub.callback", "https://crowd.example.org/another").IsProblem(429, "hub.too_many");
+        await Sends("hub.callback", "https://CROWD.example.org:8443/another").IsProblem(429, "hub.too_many");
         await Asks("subscribe", "https://crowd.example.org/1");
         await Asks("unsubscribe", "https://crowd.example.org/another");
         await Asks("subscribe");
@@ -405,7 +403,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
 
     [Fact]
     public async Task a_json_request_to_the_hub_gets_415() =>
-        (await Asker.Post("/websub", new { mode = "subscribe" })).IsProblem(415, "hub.media_type");
+        await Asker.Post("/websub", new { mode = "subscribe" }).IsProblem(415, "hub.media_type");
 
     private async Task<string> Asks(
         string mode,
@@ -433,7 +431,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         }
 
         using FormUrlEncodedContent content = new(form);
-        (await Asker.Send("POST", "/websub", content)).IsStatus(202);
+        await Asker.Send("POST", "/websub", content).IsStatus(202);
         return callback;
     }
 

@@ -33,17 +33,13 @@ public class RandomWebhooks
             for (var i = 0; i < 3; i++)
             {
                 addresses.Add(receiver.Address());
-                Assert.True(
-                    (
-                        await silo
+                await silo
                             .Grains.Webhook(new($"whk-bbbbbbbbbbb{(char)('b' + i)}"))
                             .Register(
                                 new(system, $"register-{i}", ""),
                                 new(null, addresses[i], [], "https://example.org/v1/changes"),
                                 none
-                            )
-                    ).Succeeded
-                );
+                            ).Succeeds();
             }
 
             receiver.Answers = _ => Task.FromResult(Chosen(chance));
@@ -60,17 +56,13 @@ public class RandomWebhooks
                         break;
                     default:
                         var centre = $"centre-{chance.Next(4)}";
-                        Assert.True(
-                            (
-                                await silo
+                        await silo
                                     .Grains.Centre(new(centre))
                                     .Put(
                                         new(system, $"change-{step}", ""),
                                         new(CentreKind.Regional, $"Navn {step}", null, null, null, null, [], [], null),
                                         none
-                                    )
-                            ).Succeeded
-                        );
+                                    ).Succeeds();
                         break;
                 }
             }

@@ -177,7 +177,7 @@ public class TellingByTheSchedule
 
         // Told again at somebody's wish, it has what waits for it told as well, though the clock stands still.
         receiver.Answers = _ => Task.FromResult(204);
-        Assert.True((await silo.Grains.Webhook(id).Replay(editor, (await All(silo))[1].Id, none)).Succeeded);
+        await silo.Grains.Webhook(id).Replay(editor, (await All(silo))[1].Id, none).Succeeds();
         await Waiting.Until(() => receiver.Told.Count == 2);
         Assert.Equal(receiver.Told.Select(it => it.Seq).Order(), receiver.Told.Select(it => it.Seq));
     }
@@ -193,9 +193,7 @@ public class TellingByTheSchedule
         await Registered(silo, receiver);
         await Changes(silo, "En");
         await Waiting.Until(async () => (await Only(silo)).Attempts == 1);
-        Assert.True(
-            (await silo.Grains.Webhook(id).Change(new(editor, "disable", ""), new(null, null, true), none)).Succeeded
-        );
+        await silo.Grains.Webhook(id).Change(new(editor, "disable", ""), new(null, null, true), none).Succeeds();
         clock.Now = begin + TimeSpan.FromDays(29);
         Assert.Equal(DeliveryState.Pending, (await Only(silo)).State);
         clock.Now = begin + TimeSpan.FromDays(31);
@@ -292,9 +290,7 @@ public class TellingByTheSchedule
     private static async Task Registered(SiloHost silo, Receiver receiver)
     {
         await Changes(silo, "Før");
-        Assert.True(
-            (
-                await silo
+        await silo
                     .Grains.Webhook(id)
                     .Register(
                         new(editor, "register", ""),
@@ -305,23 +301,17 @@ public class TellingByTheSchedule
                             "https://example.org/v1/changes"
                         ),
                         none
-                    )
-            ).Succeeded
-        );
+                    ).Succeeds();
     }
 
     private static async Task Changes(SiloHost silo, string name, string centre = "kbt") =>
-        Assert.True(
-            (
-                await silo
+        await silo
                     .Grains.Centre(new(centre))
                     .Put(
                         new(Caller.System, $"centre-{name}", ""),
                         new(CentreKind.Regional, name, null, null, null, null, [], [], null),
                         none
-                    )
-            ).Succeeded
-        );
+                    ).Succeeds();
 
     private static async Task<DeliveryView> Only(SiloHost silo) =>
         (await All(silo)).SingleOrDefault()

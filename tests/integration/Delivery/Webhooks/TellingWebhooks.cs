@@ -29,9 +29,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         var here = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
         var published = await RunningGateway.Published(_editor, _centre, "Kafé på torsdag");
         var id = published.Text("id");
-        (
-            await _editor.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))
-        ).IsStatus(200);
+        await _editor.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!)).IsStatus(200);
         await Waiting.Until(() => Of(id).Length >= 2);
 
         var told = Of(id);
@@ -83,7 +81,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     public async Task test_and_change_deliveries_match_the_openapi_schema_and_examples()
     {
         var (there, _) = await Registered();
-        (await _editor.Post($"{there}/test", null)).IsStatus(200);
+        await _editor.Post($"{there}/test", null).IsStatus(200);
         var id = (await RunningGateway.Published(_editor, _centre, "Kafé")).Text("id");
         await Waiting.Until(() => Of(id).Length > 0);
 
@@ -159,13 +157,11 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         await RunningGateway.Published(_editor, _centre, "Før");
         await Registered(types: ["update.withdrawn"]);
         var published = await RunningGateway.Published(_editor, _centre, "Etter");
-        (
-            await _editor.Post(
+        await _editor.Post(
                 $"/v1/updates/{published.Text("id")}/withdraw",
                 new { reason = "feil" },
                 ("If-Match", published.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await Waiting.Until(() => Of(published.Text("id")).Length > 0);
         Assert.All(_receiver.Tried, it => Assert.Equal("update.withdrawn", it.Data.GetProperty("type").GetString()));
     }
@@ -183,14 +179,12 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
                     : 204
             );
         var there = await _editor.Get($"/v1/updates/{first}");
-        there = (await _editor.Post($"/v1/updates/{first}/publish", null, ("If-Match", there.Tag!))).IsStatus(200);
-        (
-            await _editor.Patch(
+        there = await _editor.Post($"/v1/updates/{first}/publish", null, ("If-Match", there.Tag!)).IsStatus(200);
+        await _editor.Patch(
                 $"/v1/updates/{first}",
                 new { texts = ExampleItems.InBokmal("Fremdeles den første", "") },
                 ("If-Match", there.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         var second = (await RunningGateway.Published(_editor, _centre, "Den andre")).Text("id");
         await Waiting.Until(() => Of(second).Length == 1);
         Assert.Empty(Of(first));
@@ -213,9 +207,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         var published = await RunningGateway.Published(_editor, _centre, "Feil");
         var id = published.Text("id");
         await Waiting.Until(() => _receiver.Tried.Any(it => it.Status == 400));
-        (
-            await _editor.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))
-        ).IsStatus(200);
+        await _editor.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!)).IsStatus(200);
 
         await Waiting.Until(async () =>
             (await Deliveries(there)).All(it => it.GetProperty("state").GetString() != "pending") && Of(id).Length == 1
@@ -244,7 +236,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         Assert.All(await Deliveries(there), it => Assert.True(it.GetProperty("next").GetDateTimeOffset() >= until));
 
         _receiver.Answers = _ => Task.FromResult(204);
-        (await _editor.Post($"{there}/test", null)).IsStatus(200);
+        await _editor.Post($"{there}/test", null).IsStatus(200);
         await Waiting.Until(() => Of(id).Length == 1);
         Assert.Equal(before.Tag, (await _editor.Get(there)).Tag);
     }
@@ -253,8 +245,8 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     public async Task two_webhooks_with_one_url_are_cross_referenced_and_each_delivery_names_its_webhook()
     {
         var url = _receiver.Address();
-        var one = (await _editor.Post("/v1/webhooks", new { url, types = new[] { "update.published" } })).IsStatus(201);
-        var two = (await _editor.Post("/v1/webhooks", new { url, types = new[] { "update.published" } })).IsStatus(201);
+        var one = await _editor.Post("/v1/webhooks", new { url, types = new[] { "update.published" } }).IsStatus(201);
+        var two = await _editor.Post("/v1/webhooks", new { url, types = new[] { "update.published" } }).IsStatus(201);
         Assert.False(one.Json.TryGetProperty("sameUrl", out _));
         Assert.Equal([one.Text("id")], two.Json.GetProperty("sameUrl").EnumerateArray().Select(it => it.GetString()!));
 
@@ -272,9 +264,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     public async Task a_rotation_signs_with_both_secrets_during_the_overlap_and_reads_show_no_secret()
     {
         var (there, before) = await Registered();
-        var rotated = (
-            await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))
-        ).IsStatus(200);
+        var rotated = await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again")).IsStatus(200);
         var after = rotated.Text("secret");
         Assert.NotEqual(before, after);
         Assert.Equal(
@@ -283,16 +273,16 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
                 "secret"
             )
         );
-        (await _editor.Post($"{there}/test", null)).IsStatus(200);
+        await _editor.Post($"{there}/test", null).IsStatus(200);
         var both = Assert.Single(_receiver.Told);
         Assert.Equal((1, 1), (both.SignedWith(before), both.SignedWith(after)));
 
-        (await _editor.Post($"{there}/rotate", null)).IsProblem(409, "webhook.is_rotated"); // the first one was promised its hour
+        await _editor.Post($"{there}/rotate", null).IsProblem(409, "webhook.is_rotated"); // the first one was promised its hour
         var last = (await _editor.Post($"{there}/rotate", new { overlapHours = 0 })).Text("secret");
-        (await _editor.Post($"{there}/test", null)).IsStatus(200);
+        await _editor.Post($"{there}/test", null).IsStatus(200);
         var one = _receiver.Told.Last();
         Assert.Equal((0, 0, 1), (one.SignedWith(before), one.SignedWith(after), one.SignedWith(last)));
-        (await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))).IsProblem(
+        await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again")).IsProblem(
             410,
             "webhook.secret_gone"
         );
@@ -314,11 +304,11 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal(there, $"/v1/webhooks/{notice.GetProperty("webhook").GetString()}");
         var tried = _receiver.Tried.Count;
         await RunningGateway.Published(_editor, _centre, "Mer");
-        (await _editor.Post($"{there}/replay", new { since = 0 })).IsProblem(409, "webhook.is_disabled");
+        await _editor.Post($"{there}/replay", new { since = 0 }).IsProblem(409, "webhook.is_disabled");
 
         // It is told again of what comes after it was enabled.
         _receiver.Answers = _ => Task.FromResult(204);
-        (await _editor.Patch(there, new { disabled = false }, ("If-Match", (await _editor.Get(there)).Tag!))).IsStatus(
+        await _editor.Patch(there, new { disabled = false }, ("If-Match", (await _editor.Get(there)).Tag!)).IsStatus(
             200
         );
         var next = (await RunningGateway.Published(_editor, _centre, "Enda mer")).Text("id");
@@ -332,7 +322,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         var (there, _) = await Registered();
         await using var elsewhere = await Receiver.Start();
         (_receiver.Answers, _receiver.Location) = (_ => Task.FromResult(status), elsewhere.Address());
-        var trial = (await _editor.Post($"{there}/test", null)).IsStatus(200);
+        var trial = await _editor.Post($"{there}/test", null).IsStatus(200);
         Assert.Equal(
             ("failed", "redirect", status),
             (trial.Text("state"), trial.Text("error"), trial.Json.GetProperty("status").GetInt32())
@@ -351,7 +341,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     public async Task a_delivery_to_a_private_address_is_refused(string address)
     {
         var (there, _) = await Registered(address);
-        var trial = (await _editor.Post($"{there}/test", null)).IsStatus(200);
+        var trial = await _editor.Post($"{there}/test", null).IsStatus(200);
         Assert.Equal(("failed", "inside"), (trial.Text("state"), trial.Text("error")));
     }
 
@@ -367,10 +357,8 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     ]
     public async Task an_invalid_webhook_url_gets_422_and_an_unknown_event_type_400(string address, string code)
     {
-        (await _editor.Post("/v1/webhooks", new { url = address })).IsProblem(422, code);
-        (
-            await _editor.Post("/v1/webhooks", new { url = _receiver.Address(), types = new[] { "update.nothing" } })
-        ).IsStatus(400);
+        await _editor.Post("/v1/webhooks", new { url = address }).IsProblem(422, code);
+        await _editor.Post("/v1/webhooks", new { url = _receiver.Address(), types = new[] { "update.nothing" } }).IsStatus(400);
     }
 
     /// <summary>The request that made the last one is answered as before.</summary>
@@ -385,13 +373,13 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
             );
         for (var i = 1; i <= 100; i++)
         {
-            (await Register(i)).IsStatus(201);
+            await Register(i).IsStatus(201);
         }
 
-        (await Register(101)).IsProblem(409, "webhook.too_many");
-        var last = (await Register(100)).IsStatus(201);
-        (await _editor.Delete($"/v1/webhooks/{last.Text("id")}")).IsStatus(204);
-        (await Register(102)).IsStatus(201);
+        await Register(101).IsProblem(409, "webhook.too_many");
+        var last = await Register(100).IsStatus(201);
+        await _editor.Delete($"/v1/webhooks/{last.Text("id")}").IsStatus(204);
+        await Register(102).IsStatus(201);
     }
 
     [Fact]
@@ -401,22 +389,22 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         var other = await gateway.KeyFor(await gateway.Centre(), "leader");
         foreach (var path in new[] { there, $"{there}/deliveries" })
         {
-            (await other.Get(path)).IsProblem(404, "webhook.not_found");
+            await other.Get(path).IsProblem(404, "webhook.not_found");
         }
 
-        (await other.Get($"/v1/webhooks?organisation={_centre}")).IsProblem(403, "webhook.not_yours");
-        (await other.Post("/v1/webhooks", new { url = _receiver.Address(), organisation = _centre })).IsProblem(
+        await other.Get($"/v1/webhooks?organisation={_centre}").IsProblem(403, "webhook.not_yours");
+        await other.Post("/v1/webhooks", new { url = _receiver.Address(), organisation = _centre }).IsProblem(
             403,
             "webhook.not_yours"
         );
         foreach (var act in new[] { "rotate", "test" })
         {
-            (await other.Post($"{there}/{act}", null)).IsProblem(404, "webhook.not_found");
+            await other.Post($"{there}/{act}", null).IsProblem(404, "webhook.not_found");
         }
 
         var reader = await gateway.KeyFor(_centre, "reader");
-        (await reader.Get(there)).IsStatus(200);
-        (await reader.Post($"{there}/rotate", null)).IsProblem(403, "role.editor_required");
+        await reader.Get(there).IsStatus(200);
+        await reader.Post($"{there}/rotate", null).IsProblem(403, "role.editor_required");
         Assert.DoesNotContain(_receiver.Tried, it =>
             it.Event.GetProperty("type").GetString() == "no.recoveryknutepunkt.webhook.test.v1"
         );
@@ -434,18 +422,18 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
 
         await Waiting.Until(() => ids.All(it => Of(it).Length == 1));
         var first = ids.Select(it => Of(it).Single()).ToArray();
-        (await _editor.Post($"{there}/deliveries/{first[1].Id}/replay", null)).IsStatus(200);
+        await _editor.Post($"{there}/deliveries/{first[1].Id}/replay", null).IsStatus(200);
         await Waiting.Until(() => Of(ids[1]).Length == 2);
         Assert.Equal((first[1].Id, Body(first[1])), (Of(ids[1])[1].Id, Body(Of(ids[1])[1])));
 
-        (await _editor.Post($"{there}/replay", new { since = first[0].Seq })).IsStatus(200);
+        await _editor.Post($"{there}/replay", new { since = first[0].Seq }).IsStatus(200);
         await Waiting.Until(() => Of(ids[1]).Length == 3 && Of(ids[2]).Length == 2);
         Assert.Single(Of(ids[0]));
-        (await _editor.Post($"{there}/replay", new { since = 9_000_000_000_000 })).IsProblem(
+        await _editor.Post($"{there}/replay", new { since = 9_000_000_000_000 }).IsProblem(
             422,
             "webhook.position_ahead"
         );
-        (await _editor.Post($"{there}/deliveries/chg-1-999999999/replay", null)).IsProblem(
+        await _editor.Post($"{there}/deliveries/chg-1-999999999/replay", null).IsProblem(
             404,
             "webhook.delivery_not_found"
         );
@@ -470,7 +458,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         List<string> pages = [];
         for (var next = $"{there}/deliveries?limit=1"; next is not null; )
         {
-            var page = (await _editor.Get(next)).IsStatus(200);
+            var page = await _editor.Get(next).IsStatus(200);
             pages.AddRange(page.Items.Select(it => it.GetProperty("id").GetString()!));
             next = page.Json.GetProperty("next").GetString();
         }
@@ -479,8 +467,8 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         Assert.All((await _editor.Get($"{there}/deliveries?state=pending")).Items, it =>
             Assert.Equal((400, "status"), (it.GetProperty("status").GetInt32(), it.GetProperty("error").GetString()))
         );
-        (await _editor.Delete(there)).IsStatus(204);
-        (await _editor.Get(there)).IsProblem(404, "webhook.not_found");
+        await _editor.Delete(there).IsStatus(204);
+        await _editor.Get(there).IsProblem(404, "webhook.not_found");
     }
 
     private static string Body(Delivered delivered) => Convert.ToBase64String(delivered.Body);
@@ -490,9 +478,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
 
     private async Task<(string There, string Secret)> Registered(string? address = null, string[]? types = null)
     {
-        var reply = (
-            await _editor.Post("/v1/webhooks", new { url = address ?? _receiver.Address(), types = types ?? [] })
-        ).IsStatus(201);
+        var reply = await _editor.Post("/v1/webhooks", new { url = address ?? _receiver.Address(), types = types ?? [] }).IsStatus(201);
         return ($"/v1/webhooks/{reply.Text("id")}", reply.Text("secret"));
     }
 }

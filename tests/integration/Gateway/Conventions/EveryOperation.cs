@@ -82,8 +82,8 @@ public class EveryOperation(RunningGateway gateway)
 
         var draft = await RunningGateway.Draft(gateway.Operator, await gateway.Centre());
         var path = $"/v1/updates/{draft.Text("id")}";
-        (await gateway.Operator.Get(path, accept)).IsProblem(406, "accept.unsupported");
-        (await gateway.Operator.Delete(path, accept, ("If-Match", draft.Tag!))).IsStatus(204);
+        await gateway.Operator.Get(path, accept).IsProblem(406, "accept.unsupported");
+        await gateway.Operator.Delete(path, accept, ("If-Match", draft.Tag!)).IsStatus(204);
     }
 
     [Fact]

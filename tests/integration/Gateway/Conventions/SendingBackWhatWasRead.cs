@@ -56,13 +56,13 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
             "Ta med matpakke.",
             (await Send(gateway.Operator, "PATCH", path, edited, headers)).IsStatus(200).Text("summary")
         );
-        (await gateway.Operator.Patch(path, new { url = "https://example.org/kurs" }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(path, new { url = "https://example.org/kurs" }, IfMatch.Any).IsStatus(200);
 
         Assert.Equal(
             "true",
             (await Send(gateway.Operator, "PATCH", path, edited, headers)).IsStatus(200).Header("Idempotency-Replayed")
         );
-        (await Send(gateway.Operator, "PATCH", path, edited, ("If-Match", read.Tag!))).IsProblem(
+        await Send(gateway.Operator, "PATCH", path, edited, ("If-Match", read.Tag!)).IsProblem(
             412,
             "precondition.failed"
         );
@@ -74,26 +74,26 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
         var (path, read) = await ConfirmedActivity();
         Task<Reply> Patch(string body) => Send(gateway.Operator, "PATCH", path, body, ("If-Match", read.Tag!));
 
-        (await Patch(Edit(read, "place", null))).IsProblem(422, "patch.null");
-        (await Patch(Edit(read, "organisers", JsonNode.Parse("""[{ "id": "other" }]""")))).IsProblem(
+        await Patch(Edit(read, "place", null)).IsProblem(422, "patch.null");
+        await Patch(Edit(read, "organisers", JsonNode.Parse("""[{ "id": "other" }]"""))).IsProblem(
             400,
             "body.invalid"
         );
-        (await Patch(Edit(read, "pools", JsonNode.Parse("""{ "physical": { "capasity": 30 } }""")))).IsProblem(
+        await Patch(Edit(read, "pools", JsonNode.Parse("""{ "physical": { "capasity": 30 } }"""))).IsProblem(
             400,
             "body.invalid"
         );
-        (await Patch(Edit(read, "state", "cancelled"))).IsProblem(400, "body.invalid");
-        (await Patch("""{ "state": "cancelled" }""")).IsProblem(400, "body.invalid");
-        (await Patch("""{ "summary": null }""")).IsProblem(422, "patch.null");
-        (await Patch("""{ "id": "\ud800", "title": "Kurs" }""")).IsProblem(400, "body.invalid");
-        (await Patch("""{ "id": "x", "title": "Kurs", "title": "Tur" }""")).IsProblem(400, "body.invalid");
+        await Patch(Edit(read, "state", "cancelled")).IsProblem(400, "body.invalid");
+        await Patch("""{ "state": "cancelled" }""").IsProblem(400, "body.invalid");
+        await Patch("""{ "summary": null }""").IsProblem(422, "patch.null");
+        await Patch("""{ "id": "\ud800", "title": "Kurs" }""").IsProblem(400, "body.invalid");
+        await Patch("""{ "id": "x", "title": "Kurs", "title": "Tur" }""").IsProblem(400, "body.invalid");
         Assert.Equal(read.Tag, (await gateway.Operator.Get(path)).Tag);
     }
 
     private static async Task<List<string>> Faults(Client client, Operation operation, string method, string path)
     {
-        var before = (await client.Get(path)).IsStatus(200);
+        var before = await client.Get(path).IsStatus(200);
         (string, string)[] headers =
             operation.Precondition == PreconditionRule.Optional ? [] : [("If-Match", before.Tag!)];
         var misspelt = await Send(client, method, path, Edit(before, "misspelt", 1), headers);
@@ -124,8 +124,7 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
 
     private async Task<(string Path, Reply Read)> ConfirmedActivity()
     {
-        var created = (
-            await gateway.Operator.Post(
+        var created = await gateway.Operator.Post(
                 "/v1/activities",
                 ExampleItems.Activity(
                     await gateway.Centre(),
@@ -134,10 +133,9 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
                     seats: 20,
                     place: "Hamar"
                 )
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var path = $"/v1/activities/{created.Text("id")}";
-        (await gateway.Operator.Post($"{path}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{path}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
         return (path, await gateway.Operator.Get(path));
     }
 

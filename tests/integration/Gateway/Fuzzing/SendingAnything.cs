@@ -123,7 +123,7 @@ public class SendingAnything
             $"seed {Trials.Seed}\n{string.Join('\n', failures.Select(it => $"{it.Key}\n  {it.Value}"))}\n{string.Join('\n', logged.Distinct().Take(10))}"
         );
         Assert.True(taken > 0, "nothing was carried out, not even what was right: so nothing was tried");
-        (await gateway.Operator.Get("/v1/audit/verify")).IsStatus(200);
+        await gateway.Operator.Get("/v1/audit/verify").IsStatus(200);
     }
 
     private static void Learn(Corpus corpus, Reply reply)
@@ -148,12 +148,10 @@ public class SendingAnything
                 return number;
             }
 
-            (await gateway.Public.Get("/v1/feeds/joint").WaitAsync(patience, CancellationToken.None)).IsStatus(200);
-            (
-                await gateway
+            await gateway.Public.Get("/v1/feeds/joint").WaitAsync(patience, CancellationToken.None).IsStatus(200);
+            await gateway
                     .Operator.Post("/v1/persons", new { name = "Kari" })
-                    .WaitAsync(patience, CancellationToken.None)
-            ).IsStatus(201);
+                    .WaitAsync(patience, CancellationToken.None).IsStatus(201);
             await Task.Delay(50, CancellationToken.None);
         }
     }

@@ -16,11 +16,11 @@ public class ForgingAToken(RunningGateway gateway)
     private static long In(int seconds) => TestClock.Now.AddSeconds(seconds).ToUnixTimeSeconds();
 
     private async Task Holds(string token) =>
-        (await gateway.Public.With(token).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
+        await gateway.Public.With(token).Get("/v1/centres").IsProblem(403, "auth.not_linked");
 
     private async Task Refused(string token, string because)
     {
-        var reply = (await gateway.Public.With(token).Get("/v1/centres")).IsProblem(401, "auth.invalid_token");
+        var reply = await gateway.Public.With(token).Get("/v1/centres").IsProblem(401, "auth.invalid_token");
         Assert.Contains(because, reply.Text("detail"), StringComparison.Ordinal);
         Assert.Contains("invalid_token", reply.Header("WWW-Authenticate"), StringComparison.Ordinal);
     }

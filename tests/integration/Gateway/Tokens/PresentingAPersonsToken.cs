@@ -21,7 +21,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     private async Task<(string Person, Client Invited)> Invited(string centre, string role)
     {
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
-        (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role }).IsStatus(200);
         var key = await gateway.Operator.Post(
             "/v1/keys",
             new
@@ -41,12 +41,10 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var subject = gateway.Name("subject");
-        (await As(subject).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
+        await As(subject).Get("/v1/centres").IsProblem(403, "auth.not_linked");
 
         var (person, invited) = await Invited(centre, "editor");
-        var linked = (
-            await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })
-        ).IsStatus(201);
+        var linked = await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
         Assert.Equal("staff", linked.Json.GetProperty("identities")[0].GetProperty("issuer").GetString());
 
         var published = await RunningGateway.Published(As(subject), centre);
@@ -57,8 +55,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
                 .GetProperty("person")
                 .GetString()
         );
-        (
-            await As(subject)
+        await As(subject)
                 .Post(
                     "/v1/keys",
                     new
@@ -67,8 +64,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
                         organisation = centre,
                         role = "reader",
                     }
-                )
-        ).IsProblem(403, "key.not_leader");
+                ).IsProblem(403, "key.not_leader");
     }
 
     [Fact]
@@ -77,17 +73,17 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var centre = await gateway.Centre();
         var subject = gateway.Name("subject");
         var (person, invited) = await Invited(centre, "editor");
-        (await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsStatus(201);
-        (await As(subject).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
+        await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
+        await As(subject).Get($"/v1/centres/{centre}/staff").IsStatus(200);
 
-        (await gateway.Operator.Delete($"/v1/centres/{centre}/staff/{person}")).IsStatus(204);
-        (await As(subject).Get("/v1/centres")).IsProblem(403, "auth.acts_for_nobody");
-        (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).IsStatus(200);
-        (await As(subject).Get("/v1/centres")).IsStatus(200);
+        await gateway.Operator.Delete($"/v1/centres/{centre}/staff/{person}").IsStatus(204);
+        await As(subject).Get("/v1/centres").IsProblem(403, "auth.acts_for_nobody");
+        await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" }).IsStatus(200);
+        await As(subject).Get("/v1/centres").IsStatus(200);
 
-        (await gateway.Operator.Delete($"/v1/persons/{person}/identities/staff")).IsStatus(204);
-        (await gateway.Operator.Delete($"/v1/persons/{person}/identities/staff")).IsStatus(204);
-        (await As(subject).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
+        await gateway.Operator.Delete($"/v1/persons/{person}/identities/staff").IsStatus(204);
+        await gateway.Operator.Delete($"/v1/persons/{person}/identities/staff").IsStatus(204);
+        await As(subject).Get("/v1/centres").IsProblem(403, "auth.not_linked");
     }
 
     [Fact]
@@ -98,30 +94,29 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var (kari, invited) = await Invited(centre, "editor");
         var (per, another) = await Invited(centre, "editor");
 
-        (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(mine) })).IsStatus(201);
-        (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(mine) })).IsStatus(201);
-        (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })).IsProblem(
+        await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(mine) }).IsStatus(201);
+        await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(mine) }).IsStatus(201);
+        await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) }).IsProblem(
             409,
             "identity.exists"
         );
-        (await another.Post($"/v1/persons/{per}/identities", new { token = TokenOf(mine) })).IsProblem(
+        await another.Post($"/v1/persons/{per}/identities", new { token = TokenOf(mine) }).IsProblem(
             409,
             "identity.taken"
         );
-        (await another.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })).IsProblem(
+        await another.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) }).IsProblem(
             404,
             "person.not_found"
         );
-        (await gateway.Operator.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })).IsProblem(
+        await gateway.Operator.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) }).IsProblem(
             403,
             "identity.not_oneself"
         );
-        (await invited.Post($"/v1/persons/{kari}/identities", new { token = "a.b.c" })).IsProblem(
+        await invited.Post($"/v1/persons/{kari}/identities", new { token = "a.b.c" }).IsProblem(
             422,
             "identity.token"
         );
-        (
-            await invited.Post(
+        await invited.Post(
                 $"/v1/persons/{kari}/identities",
                 new
                 {
@@ -134,9 +129,8 @@ public class PresentingAPersonsToken(RunningGateway gateway)
                         }
                     ),
                 }
-            )
-        ).IsProblem(422, "identity.not_a_person");
-        (await As(others).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
+            ).IsProblem(422, "identity.not_a_person");
+        await As(others).Get("/v1/centres").IsProblem(403, "auth.not_linked");
     }
 
     [Fact]
@@ -156,18 +150,16 @@ public class PresentingAPersonsToken(RunningGateway gateway)
                 scopes = new[] { "identities.write" },
             }
         );
-        (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(here) })).IsStatus(201);
-        (
-            await gateway
+        await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(here) }).IsStatus(201);
+        await gateway
                 .Public.With(again.Text("key"))
-                .Post($"/v1/persons/{kari}/identities", new { token = TokenOf(there) })
-        ).IsStatus(201);
-        (await As(here).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
-        (await As(there).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
+                .Post($"/v1/persons/{kari}/identities", new { token = TokenOf(there) }).IsStatus(201);
+        await As(here).Get($"/v1/centres/{centre}/staff").IsStatus(200);
+        await As(there).Get($"/v1/centres/{centre}/staff").IsStatus(200);
 
-        (await gateway.Operator.Delete($"/v1/persons/{kari}/identities/staff")).IsStatus(204);
-        (await As(here).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
-        (await As(there).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
+        await gateway.Operator.Delete($"/v1/persons/{kari}/identities/staff").IsStatus(204);
+        await As(here).Get("/v1/centres").IsProblem(403, "auth.not_linked");
+        await As(there).Get("/v1/centres").IsProblem(403, "auth.not_linked");
     }
 
     [Fact]
@@ -192,7 +184,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var centre = await gateway.Centre();
         var subject = gateway.Name("subject");
         var (kari, invited) = await Invited(centre, "editor");
-        (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(subject) })).IsStatus(201);
+        await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(subject) }).IsStatus(201);
         Assert.Equal(
             [],
             (await gateway.Operator.Post($"/v1/persons/{kari}/erase", null))
@@ -201,10 +193,10 @@ public class PresentingAPersonsToken(RunningGateway gateway)
                 .EnumerateArray()
                 .ToArray()
         );
-        (await As(subject).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
+        await As(subject).Get("/v1/centres").IsProblem(403, "auth.not_linked");
 
         var (per, again) = await Invited(centre, "reader");
-        (await again.Post($"/v1/persons/{per}/identities", new { token = TokenOf(subject) })).IsStatus(201);
+        await again.Post($"/v1/persons/{per}/identities", new { token = TokenOf(subject) }).IsStatus(201);
     }
 
     [Fact]
@@ -213,22 +205,22 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var (here, there, elsewhere) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var subject = gateway.Name("subject");
         var (person, invited) = await Invited(here, "editor");
-        (await gateway.Operator.Put($"/v1/centres/{there}/staff/{person}", new { role = "leader" })).IsStatus(200);
-        (await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsProblem(
+        await gateway.Operator.Put($"/v1/centres/{there}/staff/{person}", new { role = "leader" }).IsStatus(200);
+        await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsProblem(
             403,
             "person.acts_elsewhere"
         );
-        (await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsStatus(
+        await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(
             201
         );
 
-        var problem = (await As(subject).Get("/v1/centres")).IsProblem(403, "auth.acting_for");
+        var problem = await As(subject).Get("/v1/centres").IsProblem(403, "auth.acting_for");
         Assert.Contains($"{here}, {there}", problem.Text("detail"), StringComparison.Ordinal);
-        (await As(subject).Get("/v1/keys", ("Acting-For", here))).IsProblem(403, "key.not_leader");
-        (await As(subject).Get("/v1/keys", ("Acting-For", there))).IsStatus(200);
-        (await As(subject).Get("/v1/keys", ("Acting-For", elsewhere))).IsProblem(403, "auth.not_acting_there");
-        (await As(subject).Get("/v1/keys", ("Acting-For", "No slug"))).IsProblem(403, "auth.not_acting_there");
-        (await invited.Get("/v1/centres", ("Acting-For", elsewhere))).IsProblem(403, "auth.not_acting_there");
+        await As(subject).Get("/v1/keys", ("Acting-For", here)).IsProblem(403, "key.not_leader");
+        await As(subject).Get("/v1/keys", ("Acting-For", there)).IsStatus(200);
+        await As(subject).Get("/v1/keys", ("Acting-For", elsewhere)).IsProblem(403, "auth.not_acting_there");
+        await As(subject).Get("/v1/keys", ("Acting-For", "No slug")).IsProblem(403, "auth.not_acting_there");
+        await invited.Get("/v1/centres", ("Acting-For", elsewhere)).IsProblem(403, "auth.not_acting_there");
     }
 
     [Fact]
@@ -237,8 +229,8 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var centre = await gateway.Centre();
         var subject = gateway.Name("somebody-very-special");
         var (person, invited) = await Invited(centre, "editor");
-        (await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsStatus(201);
-        (await As(subject).Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "1"))).IsStatus(201);
+        await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
+        await As(subject).Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "1")).IsStatus(201);
         Assert.Empty(
             await Silo.EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), subject, PlainHash(subject))
         );
@@ -250,7 +242,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var centre = await gateway.Centre();
         var subject = gateway.Name("subject");
         var (person, invited) = await Invited(centre, "editor");
-        (await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsStatus(201);
+        await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
         await gateway
             .Services.GetRequiredService<IEventStore>()
             .Write(
@@ -258,10 +250,10 @@ public class PresentingAPersonsToken(RunningGateway gateway)
                 TestClock.Now,
                 CancellationToken.None
             );
-        (await As(subject).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
+        await As(subject).Get($"/v1/centres/{centre}/staff").IsStatus(200);
 
         await gateway.Services.GetRequiredService<Identities>().RehashPlainIdentities(CancellationToken.None);
-        (await As(subject).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
+        await As(subject).Get($"/v1/centres/{centre}/staff").IsStatus(200);
         Assert.Empty(await Silo.EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), PlainHash(subject)));
     }
 

@@ -24,12 +24,10 @@ internal sealed record Common(
     private static async Task<Common> Create(RunningGateway gateway)
     {
         var (network, centre) = (await gateway.Network(), await gateway.Centre());
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new { members = new[] { new { member = centre, role = "coordinator" } } }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         var open = await gateway.Operator.Post(
             "/v1/updates",
             new
@@ -52,13 +50,11 @@ internal sealed record Common(
         );
         foreach (var draft in new[] { open, inside })
         {
-            (
-                await gateway.Operator.Post(
+            await gateway.Operator.Post(
                     $"/v1/updates/{draft.IsStatus(201).Text("id")}/publish",
                     null,
                     ("If-Match", draft.Tag!)
-                )
-            ).IsStatus(200);
+                ).IsStatus(200);
         }
 
         foreach (
@@ -72,13 +68,11 @@ internal sealed record Common(
         {
             for (var i = 0; i < 51; i++)
             {
-                (
-                    await gateway.Operator.Put(
+                await gateway.Operator.Put(
                         $"/v1/feeds/{feed}/pins/{update.Text("id")}",
                         new { until = "2099-01-01T09:00" }
-                    )
-                ).IsStatus(200);
-                (await gateway.Operator.Delete($"/v1/feeds/{feed}/pins/{update.Text("id")}")).IsStatus(204);
+                    ).IsStatus(200);
+                await gateway.Operator.Delete($"/v1/feeds/{feed}/pins/{update.Text("id")}").IsStatus(204);
             }
         }
 

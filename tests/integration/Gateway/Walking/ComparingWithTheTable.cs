@@ -53,9 +53,9 @@ public class ComparingWithTheTable(RunningGateway gateway)
         Assert.All(walks, walker =>
             Assert.Equal(ApiConcepts.Operations.All.Select(it => it.Name).Except(ofHubs).Order(), walker.Tried.Order())
         );
-        (await gateway.Public.Get("/health/live")).IsStatus(200);
-        (await gateway.Public.Get("/health/ready")).IsStatus(200);
-        (await gateway.Public.Get("/health/overall")).IsStatus(200);
+        await gateway.Public.Get("/health/live").IsStatus(200);
+        await gateway.Public.Get("/health/ready").IsStatus(200);
+        await gateway.Public.Get("/health/overall").IsStatus(200);
         Assert.Empty(
             gateway.Description.Operations.Select(it => it.Name).Except(gateway.Description.Succeeded).Except(ofHubs)
         );

@@ -151,8 +151,8 @@ internal sealed partial class Story
             pools = new { digital = new { } },
         };
         var there = $"/v1/activities/{(await gateway.Operator.Post("/v1/activities", plan)).IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
         var place = $"{there}/registrations";
         var seat = (await two.Post(place, new { mode = "digital" })).IsStatus(201).Text("id");
         await Post(place, new { mode = "digital" }, self: three); // who walks has a seat too, where they can have one: those agree who took part
@@ -211,7 +211,7 @@ internal sealed partial class Story
             }
         )
         {
-            (await gateway.Operator.Put($"{there}/{part}", text, ("If-Match", "\"1\""))).IsStatus(200);
+            await gateway.Operator.Put($"{there}/{part}", text, ("If-Match", "\"1\"")).IsStatus(200);
             await Post($"{there}/{part}/redactions", new { version = 1, reason = NameThere });
         }
     }
@@ -256,15 +256,11 @@ internal sealed partial class Story
             .Json.GetProperty("codes");
         var answers = new[] { new { key = "useful", value = 4 }, new { key = "travel", value = 1 } };
         await Post($"{there}/evaluation/answers", new { code = codes[0], answers });
-        (
-            await gateway.Public.Post($"{there}/evaluation/answers", new { code = codes[1], answers = answers[..1] })
-        ).IsStatus(200);
-        (
-            await participant.Post(
+        await gateway.Public.Post($"{there}/evaluation/answers", new { code = codes[1], answers = answers[..1] }).IsStatus(200);
+        await participant.Post(
                 $"{there}/evaluation/answers",
                 new { answers = new[] { new { key = "useful", value = 4 } } }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await Post($"{there}/evaluation/close");
         await Post($"{there}/evaluation/redactions", new { reason = NameThere });
     }

@@ -39,7 +39,7 @@ internal sealed partial class Story
     private async Task RecordYes(string network)
     {
         var member = await gateway.Member();
-        (await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member })).IsStatus(201);
+        await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member }).IsStatus(201);
         await Post($"/v1/networks/{network}/members/{member}/record-yes", new { takesPart = true });
     }
 }

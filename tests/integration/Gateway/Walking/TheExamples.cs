@@ -33,7 +33,7 @@ public class TheExamples
                 textInNynorsk = "Heile døgnet.",
             };
             object[] entries = [new { words = new[] { "rus", "alkohol" }, leadsTo = new[] { telephone } }];
-            (await gateway.Operator.Put("/v1/help-words", new { entries }, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Put("/v1/help-words", new { entries }, IfMatch.Any).IsStatus(200);
             RecordedExamples examples = new(gateway.Description);
             await new Story(
                 gateway,

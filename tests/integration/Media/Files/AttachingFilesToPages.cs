@@ -32,7 +32,7 @@ public class AttachingFilesToPages(RunningGateway gateway)
         Assert.Equal($"/sider/{page}", editor.Address);
         editor.Shows("vedtekter.pdf PDF, 0,1 MB");
         var url = editor.Page.QuerySelector(".files a")!.GetAttribute("href")!;
-        (await gateway.Public.Get(url)).IsStatus(200);
+        await gateway.Public.Get(url).IsStatus(200);
 
         var newer = Papers.Pdf("Nye vedtekter om myrull");
         await editor.Open($"/desk/{centre}/sider/{page}");
@@ -55,7 +55,7 @@ public class AttachingFilesToPages(RunningGateway gateway)
             ("uten-fil", new[] { editor.Page.QuerySelector("[name=uten-fil]")!.GetAttribute("value")! })
         );
         Assert.Null(editor.Page.QuerySelector(".files"));
-        (await gateway.Public.Get(url)).IsProblem(404, "file.not_found");
+        await gateway.Public.Get(url).IsProblem(404, "file.not_found");
     }
 
     [Fact]
@@ -90,24 +90,24 @@ public class AttachingFilesToPages(RunningGateway gateway)
         var newer = await Upload(centre, "b.pdf", $"&replaces={file}");
         object Said(params string[] files) => new { texts = ExampleItems.InBokmal("Side", "Tekst."), files };
         var foreign = await Upload(await gateway.Centre(), "c.pdf");
-        (await editor.Put(page, Said(foreign), ("If-None-Match", "*"))).IsProblem(422, "page.no_such_file");
-        (await editor.Put(page, Said(file, newer), ("If-None-Match", "*"))).IsProblem(422, "page.file_twice");
-        (await stranger.Put(page, Said(), ("If-None-Match", "*"))).IsProblem(403, "page.not_editor");
+        await editor.Put(page, Said(foreign), ("If-None-Match", "*")).IsProblem(422, "page.no_such_file");
+        await editor.Put(page, Said(file, newer), ("If-None-Match", "*")).IsProblem(422, "page.file_twice");
+        await stranger.Put(page, Said(), ("If-None-Match", "*")).IsProblem(403, "page.not_editor");
 
-        (await editor.Put(page, Said(file), ("If-None-Match", "*"))).IsStatus(201);
-        (await editor.Put(page, new { texts = ExampleItems.InBokmal("Side", "Ny.") }, IfMatch.Any)).IsStatus(200);
-        var now = (await gateway.Public.Get(page)).IsStatus(200);
+        await editor.Put(page, Said(file), ("If-None-Match", "*")).IsStatus(201);
+        await editor.Put(page, new { texts = ExampleItems.InBokmal("Side", "Ny.") }, IfMatch.Any).IsStatus(200);
+        var now = await gateway.Public.Get(page).IsStatus(200);
         Assert.Equal([file], now.Json.GetProperty("files").EnumerateArray().Select(it => it.GetString()));
         Assert.Contains(
             $"\"files\":[\"{file}\"]",
             Encoding.UTF8.GetString((await gateway.Public.Get("/v1/pages?limit=100")).Body),
             StringComparison.Ordinal
         );
-        (await gateway.Operator.Delete($"/v1/files/{file}")).IsProblem(409, "file.is_shown");
+        await gateway.Operator.Delete($"/v1/files/{file}").IsProblem(409, "file.is_shown");
 
-        (await editor.Put(page, Said(newer), ("If-Match", now.Tag!))).IsStatus(200);
+        await editor.Put(page, Said(newer), ("If-Match", now.Tag!)).IsStatus(200);
         Assert.Equal(404, (await editor.Get($"/v1/files/{file}")).Status);
-        (await gateway.Public.Get($"/v1/files/{newer}")).IsStatus(200);
+        await gateway.Public.Get($"/v1/files/{newer}").IsStatus(200);
         Assert.Equal(204, (await editor.Delete(page)).Status);
         Assert.Equal(404, (await editor.Get($"/v1/files/{newer}")).Status);
     }
@@ -118,19 +118,15 @@ public class AttachingFilesToPages(RunningGateway gateway)
     private async Task<string> Coordinator()
     {
         var (centre, national) = (await gateway.Centre(), gateway.Name("nasjonalt"));
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/networks/{national}",
                 new { kind = "national", name = national },
                 ("If-None-Match", "*")
-            )
-        ).IsStatus(201);
-        (
-            await gateway.Operator.Put(
+            ).IsStatus(201);
+        await gateway.Operator.Put(
                 $"/v1/networks/{national}/members:sync",
                 new { members = new[] { new { member = centre, role = "coordinator" } } }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         return centre;
     }
 

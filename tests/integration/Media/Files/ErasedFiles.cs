@@ -30,34 +30,22 @@ internal static class ErasedFiles
         await Store(silo, newest.Value, Newest, Content()[..10], old);
         await Store(silo, ofPage.Value, OfPage, Content());
         UpdateDraft draft = new(Sagatun, new([text], [], [], []), []) { Files = [old], Publish = true };
-        Assert.True((await silo.Grains.Update(update).Draft(By("files-draft"), draft, default)).Succeeded);
-        Assert.True(
-            (
-                await silo
+        await silo.Grains.Update(update).Draft(By("files-draft"), draft, default).Succeeds();
+        await silo
                     .Grains.Update(update)
-                    .Revise(By("files-new"), new(null, null, null, null, null) { Files = [newest] }, default)
-            ).Succeeded
-        );
-        Assert.True(
-            (
-                await silo
+                    .Revise(By("files-new"), new(null, null, null, null, null) { Files = [newest] }, default).Succeeds();
+        await silo
                     .Grains.Page(page)
-                    .Revise(new(Caller.System, "files-page", ""), new([text], [ofPage]), default)
-            ).Succeeded
-        );
+                    .Revise(new(Caller.System, "files-page", ""), new([text], [ofPage]), default).Succeeds();
         Assert.Equal(page.Value, Assert.Single(await Found(silo, OfPage)));
     }
 
     public static async Task Erase(SiloHost silo)
     {
         UpdateChange change = new(null, null, null, null, null) { ErasesOldFiles = true };
-        Assert.True((await silo.Grains.Update(update).Revise(By("files-erase"), change, default)).Succeeded);
+        await silo.Grains.Update(update).Revise(By("files-erase"), change, default).Succeeds();
         PageChange without = new([text], [], ErasesEarlier: true);
-        Assert.True(
-            (
-                await silo.Grains.Page(page).Revise(new(Caller.System, "files-erase-page", ""), without, default)
-            ).Succeeded
-        );
+        await silo.Grains.Page(page).Revise(new(Caller.System, "files-erase-page", ""), without, default).Succeeds();
     }
 
     /// <summary>Their names, texts and bytes are nowhere, and the newest version is where the old one was.</summary>

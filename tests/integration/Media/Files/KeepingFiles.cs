@@ -30,9 +30,7 @@ public class KeepingFiles
         await using (var silo = await SiloHost.Start(database))
         {
             first = await Store(silo, "fil-oooooooooooo", Secret, content);
-            Assert.True(
-                (
-                    await silo
+            await silo
                         .Grains.Update(update)
                         .Draft(
                             By("draft"),
@@ -42,9 +40,7 @@ public class KeepingFiles
                                 Publish = true,
                             },
                             none
-                        )
-                ).Succeeded
-            );
+                        ).Succeeds();
             await BackupCommands.CreateBackup(Settings(database), backup, withSecrets: true, _ => { });
             second = await Store(silo, "fil-tttttttttttt", "Hestehov", content[..10], first);
             Assert.NotEmpty(await EveryTable.With(silo.Get<IDatabase>(), Secret));
@@ -136,7 +132,7 @@ public class KeepingFiles
             (buffer, stop) => stream.ReadAtLeastAsync(buffer, buffer.Length, false, stop),
             none
         );
-        Assert.True((await silo.Grains.File(new(id)).Store(By(id), file.ToDraft(Sagatun, replaces), none)).Succeeded);
+        await silo.Grains.File(new(id)).Store(By(id), file.ToDraft(Sagatun, replaces), none).Succeeds();
         return new(id);
     }
 

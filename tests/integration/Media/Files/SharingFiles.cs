@@ -19,7 +19,7 @@ public class SharingFiles(RunningGateway gateway)
         var file = await Upload(centre, first, "Årsrapport 2026.pdf");
         var (printed, exact) = (file.Text("url"), file.Text("versionUrl"));
         Assert.EndsWith("/arsrapport-2026.pdf", printed, StringComparison.Ordinal);
-        (await gateway.Public.Get(printed)).IsProblem(404, "file.not_found");
+        await gateway.Public.Get(printed).IsProblem(404, "file.not_found");
         var update = await Publish(centre, file.Text("id"));
         var last = first;
         for (var number = 2; number <= 4; number++)
@@ -27,22 +27,20 @@ public class SharingFiles(RunningGateway gateway)
             last = Papers.Pdf($"Utgave {number}");
             file = await Upload(centre, last, $"rapport-{number}.pdf", $"&replaces={file.Text("id")}");
             Assert.Equal(first, (await gateway.Public.Get(exact)).IsStatus(200).Body);
-            update = (
-                await gateway.Operator.Patch(
+            update = await gateway.Operator.Patch(
                     $"/v1/updates/{update.Text("id")}",
                     new { files = new[] { file.Text("id") } },
                     ("If-Match", update.Tag!)
-                )
-            ).IsStatus(200);
+                ).IsStatus(200);
         }
 
-        var now = (await gateway.Public.Get(printed)).IsStatus(200);
+        var now = await gateway.Public.Get(printed).IsStatus(200);
 
         Assert.Equal(last, now.Body);
         Assert.Equal("public, no-cache", now.Header("Cache-Control"));
         Assert.Contains("rapport-4.pdf", now.Header("Content-Disposition"), StringComparison.Ordinal);
         Assert.Equal(4, update.Json.GetProperty("revision").GetInt32());
-        var old = (await gateway.Public.Get(exact)).IsStatus(200);
+        var old = await gateway.Public.Get(exact).IsStatus(200);
         Assert.Equal(first, old.Body);
         Assert.Contains("gammel versjon 1", old.Header("Content-Disposition"), StringComparison.Ordinal);
         Assert.Contains("latest-version", old.Header("Link"), StringComparison.Ordinal);
@@ -63,21 +61,19 @@ public class SharingFiles(RunningGateway gateway)
         var update = await Publish(centre, old.Text("id"));
         var corrected = await Upload(centre, Papers.Pdf("En deltaker"), "rapport.pdf", $"&replaces={old.Text("id")}");
 
-        update = (
-            await gateway.Operator.Patch(
+        update = await gateway.Operator.Patch(
                 $"/v1/updates/{update.Text("id")}",
                 new { files = new[] { corrected.Text("id") }, eraseOldFiles = true },
                 ("If-Match", update.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 
-        (await gateway.Public.Get(old.Text("versionUrl"))).IsProblem(404, "file.not_found");
+        await gateway.Public.Get(old.Text("versionUrl")).IsProblem(404, "file.not_found");
         Assert.Contains(
             "rapport.pdf",
             (await gateway.Public.Get(old.Text("url"))).IsStatus(200).Header("Content-Disposition"),
             StringComparison.Ordinal
         );
-        var before = (await gateway.Public.Get($"/v1/updates/{update.Text("id")}/revisions/1")).IsStatus(200);
+        var before = await gateway.Public.Get($"/v1/updates/{update.Text("id")}/revisions/1").IsStatus(200);
         Assert.DoesNotContain("Kari", Encoding.UTF8.GetString(before.Body), StringComparison.Ordinal);
         Assert.Equal("rapport.pdf", update.Json.GetProperty("files")[0].GetProperty("name").GetString());
     }
@@ -96,13 +92,11 @@ public class SharingFiles(RunningGateway gateway)
         var update = await Draft(centre, pdf.Text("id"), word.Text("id"));
         Assert.Empty((await gateway.Public.Get("/v1/search?q=fl%C3%B8yelsblomst")).Items);
 
-        (
-            await gateway.Operator.Post($"/v1/updates/{update.Text("id")}/publish", null, ("If-Match", update.Tag!))
-        ).IsStatus(200);
+        await gateway.Operator.Post($"/v1/updates/{update.Text("id")}/publish", null, ("If-Match", update.Tag!)).IsStatus(200);
 
         foreach (var wanted in new[] { "fløyelsblomst", "tungvektsperler" })
         {
-            var found = (await gateway.Public.Get($"/v1/search?q={Uri.EscapeDataString(wanted)}")).IsStatus(200);
+            var found = await gateway.Public.Get($"/v1/search?q={Uri.EscapeDataString(wanted)}").IsStatus(200);
             Assert.Equal(update.Text("id"), Assert.Single(found.Items).GetProperty("id").GetString());
         }
     }
@@ -111,27 +105,25 @@ public class SharingFiles(RunningGateway gateway)
     public async Task an_empty_oversized_or_mistyped_file_is_refused_with_its_problem_code()
     {
         var centre = await gateway.Centre();
-        (await Send(centre, "<html><script>alert(1)</script>%PDF-"u8.ToArray(), "rapport.pdf")).IsProblem(
+        await Send(centre, "<html><script>alert(1)</script>%PDF-"u8.ToArray(), "rapport.pdf").IsProblem(
             422,
             "file.other_kind"
         );
-        (await Send(centre, [], "rapport.pdf")).IsProblem(422, "file.empty");
-        (await Send(centre, Papers.Pdf("Hei"), "rapport.exe")).IsProblem(422, "file.unknown_kind");
-        (await Send(centre, new byte[FileIntake.Largest + 1], "rapport.pdf", "", ("Expect", "100-continue"))).IsProblem(
+        await Send(centre, [], "rapport.pdf").IsProblem(422, "file.empty");
+        await Send(centre, Papers.Pdf("Hei"), "rapport.exe").IsProblem(422, "file.unknown_kind");
+        await Send(centre, new byte[FileIntake.Largest + 1], "rapport.pdf", "", ("Expect", "100-continue")).IsProblem(
             413,
             "file.too_large"
         );
-        (await Send(centre, Papers.Pdf("Hei"), "rapport.pdf", "&replaces=fil-aaaaaaaaaaaa")).IsProblem(
+        await Send(centre, Papers.Pdf("Hei"), "rapport.pdf", "&replaces=fil-aaaaaaaaaaaa").IsProblem(
             422,
             "file.nothing_to_replace"
         );
-        (
-            await (await gateway.KeyFor(centre, "reader")).Send(
+        await (await gateway.KeyFor(centre, "reader")).Send(
                 "POST",
                 $"/v1/files?owner={centre}&name=a.pdf",
                 Body(Papers.Pdf("Hei"))
-            )
-        ).IsProblem(403, "file.not_editor");
+            ).IsProblem(403, "file.not_editor");
     }
 
     [Fact]
@@ -141,31 +133,29 @@ public class SharingFiles(RunningGateway gateway)
         var long_ = Papers.Pdf("Lang").Concat(new byte[700_000].Select((_, i) => (byte)(i % 251))).ToArray();
         var file = await Upload(centre, long_, "lang.pdf");
         await Publish(centre, file.Text("id"));
-        var whole = (await gateway.Public.Get(file.Text("url"))).IsStatus(200);
+        var whole = await gateway.Public.Get(file.Text("url")).IsStatus(200);
         Assert.Equal(long_, whole.Body);
 
         (string, string)[] middle = [("Range", "bytes=262000-524999"), ("If-Range", whole.Tag!)];
-        var part = (await gateway.Public.Get(file.Text("url"), middle)).IsStatus(206);
+        var part = await gateway.Public.Get(file.Text("url"), middle).IsStatus(206);
         Assert.Equal(long_[262_000..525_000], part.Body);
         Assert.Equal($"bytes 262000-524999/{long_.Length}", part.Header("Content-Range"));
         Assert.Equal(
             long_[^10..],
             (await gateway.Public.Get(file.Text("url"), ("Range", "bytes=-10"))).IsStatus(206).Body
         );
-        (await gateway.Public.Get(file.Text("url"), ("Range", $"bytes={long_.Length}-"))).IsStatus(416);
+        await gateway.Public.Get(file.Text("url"), ("Range", $"bytes={long_.Length}-")).IsStatus(416);
         Assert.Equal(
             long_,
             (await gateway.Public.Get(file.Text("url"), ("Range", $"bytes=0-{long.MaxValue}"))).IsStatus(206).Body
         );
-        (await gateway.Public.Get(file.Text("url"), ("Range", "bytes=100-"), ("If-Match", whole.Tag!))).IsStatus(206);
-        (
-            await gateway.Public.Get(
+        await gateway.Public.Get(file.Text("url"), ("Range", "bytes=100-"), ("If-Match", whole.Tag!)).IsStatus(206);
+        await gateway.Public.Get(
                 file.Text("url"),
                 ("Range", "bytes=100-"),
                 ("If-Match", "\"of-an-earlier-version\"")
-            )
-        ).IsStatus(412);
-        (await gateway.Public.Get(file.Text("url"), ("If-None-Match", whole.Tag!))).IsStatus(304);
+            ).IsStatus(412);
+        await gateway.Public.Get(file.Text("url"), ("If-None-Match", whole.Tag!)).IsStatus(304);
         Assert.Contains("sandbox", whole.Header("Content-Security-Policy"), StringComparison.Ordinal);
         Assert.Equal("nosniff", whole.Header("X-Content-Type-Options"));
     }
@@ -238,8 +228,7 @@ public class SharingFiles(RunningGateway gateway)
     public async Task a_podcasts_audio_is_an_enclosure_in_rss_atom_and_json_feeds()
     {
         var centre = await gateway.Centre();
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -258,8 +247,7 @@ public class SharingFiles(RunningGateway gateway)
                         },
                     },
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         async Task<string> Feed(string format) =>
             Encoding.UTF8.GetString((await gateway.Public.Get($"/feeds/centres/{centre}.{format}")).IsStatus(200).Body);
 
@@ -295,11 +283,10 @@ public class SharingFiles(RunningGateway gateway)
         );
 
     private async Task<Reply> Upload(string centre, byte[] file, string name, string more = "") =>
-        (await Send(centre, file, name, more)).IsStatus(201);
+        await Send(centre, file, name, more).IsStatus(201);
 
     private async Task<Reply> Draft(string owner, params string[] files) =>
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -307,14 +294,11 @@ public class SharingFiles(RunningGateway gateway)
                     texts = ExampleItems.InBokmal("Ny rapport", "Les den."),
                     files,
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
     private async Task<Reply> Publish(string owner, params string[] files)
     {
         var draft = await Draft(owner, files);
-        return (
-            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
-        ).IsStatus(200);
+        return await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
     }
 }

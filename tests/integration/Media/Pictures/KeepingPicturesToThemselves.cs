@@ -13,15 +13,15 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         await Draft(centre, picture);
         var end = await gateway.Public.ToTheEnd("/v1/changes");
 
-        (await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "En deltaker på gruppemøte" })).IsStatus(
+        await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "En deltaker på gruppemøte" }).IsStatus(
             200
         );
 
         Assert.DoesNotContain((await gateway.Public.Get(end)).Items, it => it.GetProperty("id").GetString() == picture);
         foreach (var by in new[] { gateway.Public, await gateway.KeyFor(await gateway.Centre(), "leader") })
         {
-            (await by.Get($"/v1/pictures/{picture}")).IsProblem(404, "picture.not_found");
-            (await by.Get(File(picture))).IsProblem(404, "picture.not_found");
+            await by.Get($"/v1/pictures/{picture}").IsProblem(404, "picture.not_found");
+            await by.Get(File(picture)).IsProblem(404, "picture.not_found");
         }
 
         var owner = await gateway.KeyFor(centre, "reader");
@@ -36,8 +36,8 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         var asked = await gateway.Centre();
         await Draft(centre, picture, new[] { asked });
 
-        (await (await gateway.KeyFor(asked, "reader")).Get(File(picture))).IsStatus(200);
-        (await gateway.Public.Get(File(picture))).IsStatus(404);
+        await (await gateway.KeyFor(asked, "reader")).Get(File(picture)).IsStatus(200);
+        await gateway.Public.Get(File(picture)).IsStatus(404);
     }
 
     [Fact]
@@ -46,31 +46,28 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         var (centre, picture) = await Uploaded();
         var draft = await Draft(centre, picture);
         var update = await Publish(draft);
-        var shown = (await gateway.Public.Get(File(picture))).IsStatus(200);
+        var shown = await gateway.Public.Get(File(picture)).IsStatus(200);
         Assert.Equal("public, no-cache", shown.Header("Cache-Control"));
         Assert.Equal(304, (await gateway.Public.Get(File(picture), ("If-None-Match", shown.Tag!))).Status);
         await Profile(centre, picture);
 
-        (
-            await gateway.Operator.Patch(
+        await gateway.Operator.Patch(
                 $"/v1/updates/{update.Text("id")}",
                 new { picture = "" },
                 ("If-Match", update.Tag!)
-            )
-        ).IsStatus(200);
-        (await gateway.Public.Get(File(picture))).IsStatus(200);
+            ).IsStatus(200);
+        await gateway.Public.Get(File(picture)).IsStatus(200);
         await Profile(centre, "");
 
-        (await gateway.Public.Get(File(picture), ("If-None-Match", shown.Tag!))).IsStatus(404);
-        (await gateway.Public.Get($"/v1/pictures/{picture}")).IsStatus(404);
+        await gateway.Public.Get(File(picture), ("If-None-Match", shown.Tag!)).IsStatus(404);
+        await gateway.Public.Get($"/v1/pictures/{picture}").IsStatus(404);
     }
 
     [Fact]
     public async Task an_activitys_picture_becomes_public_when_the_activity_is_confirmed()
     {
         var (centre, picture) = await Uploaded();
-        var activity = (
-            await gateway.Operator.Post(
+        var activity = await gateway.Operator.Post(
                 "/v1/activities",
                 ExampleItems.Activity(
                     centre,
@@ -82,19 +79,16 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
                     place: "Oslo",
                     picture: picture
                 )
-            )
-        ).IsStatus(201);
-        (await gateway.Public.Get(File(picture))).IsStatus(404);
+            ).IsStatus(201);
+        await gateway.Public.Get(File(picture)).IsStatus(404);
 
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"/v1/activities/{activity.Text("id")}/confirm",
                 new { announce = false },
                 ("If-Match", activity.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 
-        (await gateway.Public.Get(File(picture))).IsStatus(200);
+        await gateway.Public.Get(File(picture)).IsStatus(200);
     }
 
     [Fact]
@@ -104,15 +98,15 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         await Publish(await Draft(centre, picture));
         foreach (var width in new[] { 480, 960, 1600 })
         {
-            (await gateway.Public.Get(File(picture, width))).IsStatus(200);
+            await gateway.Public.Get(File(picture, width)).IsStatus(200);
         }
 
         var end = await gateway.Public.ToTheEnd("/v1/changes");
-        (await gateway.Operator.Delete($"/v1/pictures/{picture}")).IsStatus(204);
+        await gateway.Operator.Delete($"/v1/pictures/{picture}").IsStatus(204);
 
         foreach (var width in new[] { 480, 960, 1600 })
         {
-            (await gateway.Public.Get(File(picture, width))).IsStatus(404);
+            await gateway.Public.Get(File(picture, width)).IsStatus(404);
         }
 
         Assert.Contains((await gateway.Public.Get(end)).Items, it =>
@@ -137,14 +131,14 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
             Assert.Contains("Kari Navngitt", await Body(page), StringComparison.Ordinal);
         }
 
-        (await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "En deltaker" })).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "En deltaker" }).IsStatus(200);
         foreach (var page in pages)
         {
             Assert.Contains("En deltaker", await Body(page), StringComparison.Ordinal);
             Assert.DoesNotContain("Kari Navngitt", await Body(page), StringComparison.Ordinal);
         }
 
-        (await gateway.Operator.Delete($"/v1/pictures/{picture}")).IsStatus(204);
+        await gateway.Operator.Delete($"/v1/pictures/{picture}").IsStatus(204);
         foreach (var page in pages)
         {
             Assert.DoesNotContain("En deltaker", await Body(page), StringComparison.Ordinal);
@@ -157,14 +151,12 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         var (centre, picture) = await Uploaded();
         var (one, _) = (await Publish(await Draft(centre, picture)), await Publish(await Draft(centre, picture)));
 
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"/v1/updates/{one.Text("id")}/redactions",
                 new { revision = 1, reason = "Et navn" }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 
-        (await gateway.Public.Get(File(picture))).IsStatus(200);
+        await gateway.Public.Get(File(picture)).IsStatus(200);
     }
 
     [Fact]
@@ -174,15 +166,12 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         var (network, other) = (await gateway.Network(), await gateway.Centre());
         foreach (var member in new[] { centre, other })
         {
-            (
-                await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member, role = "member" })
-            ).IsStatus(201);
-            (await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/accept", null)).IsStatus(200);
+            await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member, role = "member" }).IsStatus(201);
+            await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/accept", null).IsStatus(200);
         }
 
         await Publish(
-            (
-                await gateway.Operator.Post(
+            await gateway.Operator.Post(
                     "/v1/updates",
                     new
                     {
@@ -192,12 +181,11 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
                         audience = "members",
                         networks = new[] { network },
                     }
-                )
-            ).IsStatus(201)
+                ).IsStatus(201)
         );
         var end = await gateway.Public.ToTheEnd("/v1/changes");
 
-        (await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "Innad" })).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "Innad" }).IsStatus(200);
 
         Assert.DoesNotContain((await gateway.Public.Get(end)).Items, it => it.GetProperty("id").GetString() == picture);
         var reader = await gateway.KeyFor(other, "reader");
@@ -205,8 +193,8 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
             "picture.described",
             (await reader.Get($"/v1/changes/networks/{network}/members")).Items.Last().GetProperty("type").GetString()
         );
-        (await reader.Get($"/v1/pictures/{picture}")).IsStatus(200);
-        (await gateway.Public.Get($"/v1/pictures/{picture}")).IsStatus(404);
+        await reader.Get($"/v1/pictures/{picture}").IsStatus(200);
+        await gateway.Public.Get($"/v1/pictures/{picture}").IsStatus(404);
         Assert.Equal(
             "no-cache, private",
             (await gateway.Public.Get(File(picture))).IsStatus(200).Header("Cache-Control")
@@ -233,8 +221,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     }
 
     private async Task<Reply> Draft(string owner, string picture, string[]? inviteCentres = null) =>
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -243,17 +230,13 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
                     picture,
                     inviteCentres = inviteCentres ?? [],
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
     private async Task<Reply> Publish(Reply draft) =>
-        (
-            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
-        ).IsStatus(200);
+        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
 
     private async Task Profile(string centre, string picture) =>
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/centres/{centre}",
                 new
                 {
@@ -262,6 +245,5 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
                     picture,
                 },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 }

@@ -21,7 +21,7 @@ public class RememberingWhatShowsAPicture
         await using var silo = await SiloHost.Start(database);
         var there = silo.Grains.Picture(picture);
         async Task<PictureAudience> Audience() => (await silo.Grains.PictureQueries.Audiences([picture], none))[0];
-        Assert.True((await there.Store(By("store"), Sagatun, new("Kari"), [new(480, 360, [1, 2, 3])], none)).Succeeded);
+        await there.Store(By("store"), Sagatun, new("Kari"), [new(480, 360, [1, 2, 3])], none).Succeeds();
         Assert.Equal(PictureAudience.Nobody, await Audience());
 
         IUpdateGrain[] items =
@@ -34,30 +34,28 @@ public class RememberingWhatShowsAPicture
                 async (grain, i) =>
                 {
                     UpdateDraft draft = new(Sagatun, new([new("nb", "Bål", "Kom.")], [], [], [], Picture: picture), []);
-                    Assert.True((await grain.Draft(By($"draft-{i}"), draft, none)).Succeeded);
+                    await grain.Draft(By($"draft-{i}"), draft, none).Succeeds();
                 }
             )
         );
         Assert.Equal(PictureAudience.Staff, await Audience());
         await Task.WhenAll(
-            items.Select(async (it, i) => Assert.True((await it.Publish(By($"publish-{i}"), none)).Succeeded))
+            items.Select(async (it, i) => await it.Publish(By($"publish-{i}"), none).Succeeds())
         );
         Assert.Equal(PictureAudience.Everybody, await Audience());
-        Assert.True((await there.Describe(By("describe"), new("En deltaker"), none)).Succeeded);
+        await there.Describe(By("describe"), new("En deltaker"), none).Succeeds();
         Assert.Equal("picture.described", await LastChange(silo));
 
-        Assert.True(
-            (await items[0].Revise(By("take"), new(null, null, null, null, null, HasNoPicture: true), none)).Succeeded
-        );
-        Assert.True((await there.RemoveUnused(By("unused-1"), none)).Succeeded);
+        await items[0].Revise(By("take"), new(null, null, null, null, null, HasNoPicture: true), none).Succeeds();
+        await there.RemoveUnused(By("unused-1"), none).Succeeds();
         Assert.Equal(PictureAudience.Everybody, await Audience());
-        Assert.True((await items[1].Withdraw(By("withdraw"), "Feil", none)).Succeeded);
+        await items[1].Withdraw(By("withdraw"), "Feil", none).Succeeds();
         Assert.Equal(PictureAudience.Staff, await Audience());
 
         await silo.Get<ReadModelRebuild>().Rebuild(none);
 
         Assert.Equal(PictureAudience.Staff, await Audience());
-        Assert.True((await there.Remove(By("remove"), none)).Succeeded);
+        await there.Remove(By("remove"), none).Succeeds();
         Assert.Equal(PictureAudience.Nobody, await Audience());
         Assert.Equal("picture.removed", await LastChange(silo)); // those who saw it may have a copy
     }

@@ -32,7 +32,7 @@ public sealed class SendingBackPictures(RunningGateway gateway)
             body["picture"] = lead is [var letter] ? ids[letter] : none;
             body["pictures"] = JsonSerializer.SerializeToNode(list.Select(it => new { id = ids[it] }));
 
-            (await gateway.Operator.Write(method, path, body)).IsStatus(expected is null ? 422 : 200);
+            await gateway.Operator.Write(method, path, body).IsStatus(expected is null ? 422 : 200);
             Assert.Equal(expected ?? stored, await Shown(path));
 
             await gateway.Operator.Write(method, path, body);

@@ -15,7 +15,7 @@ public class ShowingAGallery(RunningGateway gateway)
         {
             var (centre, update, ids) = await Published(on, "Navngitt");
             var path = $"/v1/updates/{update}";
-            (await on.Operator.Patch(path, new { pictures = Captioned(ids, "Rettet") }, IfMatch.Any)).IsStatus(200);
+            await on.Operator.Patch(path, new { pictures = Captioned(ids, "Rettet") }, IfMatch.Any).IsStatus(200);
             var feed = $"/feeds/centres/{centre}";
             string[] outputs =
             [
@@ -38,8 +38,8 @@ public class ShowingAGallery(RunningGateway gateway)
             Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(on, $"{feed}.rss"));
             Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(on, $"{feed}.atom"));
             Assert.Contains(update, await Body(on, "/nn"), StringComparison.Ordinal);
-            (await on.Public.Get($"/pictures/{ids[2]}-480.jpg")).IsStatus(200);
-            (await on.Operator.Delete($"/v1/pictures/{ids[0]}")).IsStatus(204);
+            await on.Public.Get($"/pictures/{ids[2]}-480.jpg").IsStatus(200);
+            await on.Operator.Delete($"/v1/pictures/{ids[0]}").IsStatus(204);
 
             Assert.Equal(ids[1], (await on.Public.Get(path)).Text("picture"));
             Assert.Equal(["", "Navngitt1", "Navngitt2"], Captions(await on.Public.Get($"{path}/revisions/1")));
@@ -48,10 +48,10 @@ public class ShowingAGallery(RunningGateway gateway)
                 Assert.Matches($"(?s)^(?!.*({ids[0]}|Rettet0)).*Rettet1.*Rettet2", await Body(on, output));
             }
 
-            (await on.Operator.Post($"{path}/redactions", new { revision = 2, reason = "Navn" }, IfMatch.Any)).IsStatus(
+            await on.Operator.Post($"{path}/redactions", new { revision = 2, reason = "Navn" }, IfMatch.Any).IsStatus(
                 200
             );
-            (await on.Operator.Get($"/v1/pictures/{ids[2]}")).IsStatus(404);
+            await on.Operator.Get($"/v1/pictures/{ids[2]}").IsStatus(404);
             var tables = await EveryTable.Contents((IDatabase)on.Services.GetService(typeof(IDatabase))!);
             Assert.All(tables, it => Assert.DoesNotMatch("Navngitt0|Rettet[012]", it.Text));
         });
@@ -65,9 +65,8 @@ public class ShowingAGallery(RunningGateway gateway)
         var same = await Patch(new { pictures = Captioned(ids, "B"), picture = ids[0] });
         Assert.Equal(1, same.Json.GetProperty("revision").GetInt32());
         var reordered = Captioned([ids[1], ids[0]], "B");
-        (await Patch(new { pictures = reordered, picture = ids[2] })).IsProblem(422, "update.pictures_ambiguous");
-        (
-            await gateway.Operator.Post(
+        await Patch(new { pictures = reordered, picture = ids[2] }).IsProblem(422, "update.pictures_ambiguous");
+        await gateway.Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -76,8 +75,7 @@ public class ShowingAGallery(RunningGateway gateway)
                     pictures = reordered,
                     picture = ids[2],
                 }
-            )
-        ).IsStatus(400);
+            ).IsStatus(400);
         Assert.Equal(["", "B1", "B2"], Captions(await Patch(new { picture = await Upload(gateway, centre) })));
         Assert.Equal(["B1", "B2"], Captions(await Patch(new { picture = "" })));
         Assert.Equal(
@@ -86,7 +84,7 @@ public class ShowingAGallery(RunningGateway gateway)
         );
         Assert.Equal(["B2"], Captions(await Patch(new { picture = ids[2] })));
         Assert.Contains("Tekst: Styret", await Body(gateway, $"/nyheter/{update}"), StringComparison.Ordinal);
-        (await gateway.Public.Get($"/pictures/{ids[1]}-480.jpg")).IsStatus(404);
+        await gateway.Public.Get($"/pictures/{ids[1]}-480.jpg").IsStatus(404);
 
         var foreign = await Upload(gateway, await gateway.Centre());
         Assert.Equal(
@@ -116,8 +114,8 @@ public class ShowingAGallery(RunningGateway gateway)
             }
         )
         {
-            (await gateway.Operator.Post($"{path}/consents/{other}", new { answer = "accept" })).IsStatus(200);
-            (await gateway.Operator.Patch(path, change, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Post($"{path}/consents/{other}", new { answer = "accept" }).IsStatus(200);
+            await gateway.Operator.Patch(path, change, IfMatch.Any).IsStatus(200);
             Assert.Empty((await gateway.Public.Get($"/v1/feeds/centres/{other}")).Items);
         }
     }
@@ -153,14 +151,14 @@ public class ShowingAGallery(RunningGateway gateway)
             Assert.Equal("picture.no_such_logo", (await leader.Patch(path, new { logo }, IfMatch.Any)).Text("code"));
         }
 
-        var profile = (await gateway.Operator.Patch(path, new { logo }, IfMatch.Any)).IsStatus(200);
+        var profile = await gateway.Operator.Patch(path, new { logo }, IfMatch.Any).IsStatus(200);
         Assert.Equal(
             logo,
             (await gateway.Operator.Put(path, new { kind = profile.Text("kind"), name = id }, IfMatch.Any)).Text("logo")
         );
-        (await gateway.Public.Get($"/pictures/{logo}-480.jpg")).IsStatus(200);
-        (await gateway.Operator.Patch(path, new { logo = "" }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Public.Get($"/pictures/{logo}-480.jpg")).IsStatus(404);
+        await gateway.Public.Get($"/pictures/{logo}-480.jpg").IsStatus(200);
+        await gateway.Operator.Patch(path, new { logo = "" }, IfMatch.Any).IsStatus(200);
+        await gateway.Public.Get($"/pictures/{logo}-480.jpg").IsStatus(404);
     }
 
     internal static IEnumerable<string> Captions(Reply update) =>

@@ -76,13 +76,11 @@ public class ShowingPictures(RunningGateway gateway)
             ("If-Match", update.Tag!)
         );
         Assert.Equal((other, 2), (replaced.Text("picture"), replaced.Json.GetProperty("revision").GetInt32()));
-        var without = (
-            await gateway.Operator.Patch(
+        var without = await gateway.Operator.Patch(
                 $"/v1/updates/{update.Text("id")}",
                 new { picture = "" },
                 ("If-Match", replaced.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.False(without.Json.TryGetProperty("picture", out _));
     }
 
@@ -143,8 +141,7 @@ public class ShowingPictures(RunningGateway gateway)
         );
         var redactions = $"/v1/updates/{update.Text("id")}/redactions";
 
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 redactions,
                 new
                 {
@@ -152,11 +149,9 @@ public class ShowingPictures(RunningGateway gateway)
                     languages = new[] { "nb" },
                     reason = "Et navn",
                 }
-            )
-        ).IsStatus(200);
-        (await gateway.Public.Get($"/v1/pictures/{picture}")).IsStatus(200);
-        (
-            await gateway.Operator.Post(
+            ).IsStatus(200);
+        await gateway.Public.Get($"/v1/pictures/{picture}").IsStatus(200);
+        await gateway.Operator.Post(
                 redactions,
                 new
                 {
@@ -164,9 +159,8 @@ public class ShowingPictures(RunningGateway gateway)
                     languages = new[] { "nn" },
                     reason = "Et navn",
                 }
-            )
-        ).IsStatus(200);
-        (await gateway.Public.Get($"/v1/pictures/{picture}")).IsStatus(404);
+            ).IsStatus(200);
+        await gateway.Public.Get($"/v1/pictures/{picture}").IsStatus(404);
     }
 
     [Fact]
@@ -196,11 +190,11 @@ public class ShowingPictures(RunningGateway gateway)
                     picture = of,
                 }
             );
-            (await gateway.Operator.Delete($"/v1/updates/{draft.Text("id")}", IfMatch.Any)).IsStatus(204);
+            await gateway.Operator.Delete($"/v1/updates/{draft.Text("id")}", IfMatch.Any).IsStatus(204);
         }
 
-        (await gateway.Public.Get($"/pictures/{picture}-960.jpg")).IsStatus(200);
-        (await gateway.Public.Get($"/v1/pictures/{alone}")).IsStatus(404);
+        await gateway.Public.Get($"/pictures/{picture}-960.jpg").IsStatus(200);
+        await gateway.Public.Get($"/v1/pictures/{alone}").IsStatus(404);
         Assert.Equal(picture, (await gateway.Public.Get($"/v1/updates/{update.Text("id")}")).Text("picture"));
     }
 
@@ -209,8 +203,7 @@ public class ShowingPictures(RunningGateway gateway)
     {
         var (_, picture) = await Uploaded("Ett");
         var other = await gateway.Centre();
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -218,10 +211,8 @@ public class ShowingPictures(RunningGateway gateway)
                     texts = Texts(),
                     picture,
                 }
-            )
-        ).IsProblem(422, "update.no_such_picture");
-        (
-            await gateway.Operator.Put(
+            ).IsProblem(422, "update.no_such_picture");
+        await gateway.Operator.Put(
                 $"/v1/centres/{other}",
                 new
                 {
@@ -230,31 +221,28 @@ public class ShowingPictures(RunningGateway gateway)
                     picture,
                 },
                 IfMatch.Any
-            )
-        ).IsProblem(422, "centre.no_such_picture");
+            ).IsProblem(422, "centre.no_such_picture");
     }
 
     [Fact]
     public async Task an_unreadable_oversized_or_mistyped_picture_is_refused_with_its_problem_code()
     {
         var centre = await gateway.Centre();
-        (await Send($"/v1/pictures?owner={centre}", Drawings.Png(8, 6), "image/png")).IsProblem(400, "query.invalid");
-        (await Send($"/v1/pictures?owner={centre}&alt=", Encoding.UTF8.GetBytes("Hei"), "image/jpeg")).IsProblem(
+        await Send($"/v1/pictures?owner={centre}", Drawings.Png(8, 6), "image/png").IsProblem(400, "query.invalid");
+        await Send($"/v1/pictures?owner={centre}&alt=", Encoding.UTF8.GetBytes("Hei"), "image/jpeg").IsProblem(
             422,
             "picture.unreadable"
         );
-        (await Send($"/v1/pictures?owner={centre}&alt=", Drawings.Png(8, 6), "text/plain")).IsProblem(
+        await Send($"/v1/pictures?owner={centre}&alt=", Drawings.Png(8, 6), "text/plain").IsProblem(
             415,
             "body.media_type"
         );
-        (
-            await Send(
+        await Send(
                 $"/v1/pictures?owner={centre}&alt=",
                 new byte[16 * 1024 * 1024],
                 "image/jpeg",
                 ("Expect", "100-continue")
-            )
-        ).IsProblem(413, "body.too_large");
+            ).IsProblem(413, "body.too_large");
     }
 
     private static object[] Texts() => ExampleItems.InBokmal("Rundt bålet", "Vi møttes.");
@@ -266,13 +254,11 @@ public class ShowingPictures(RunningGateway gateway)
     }
 
     private async Task<Reply> Upload(string centre, string alt) =>
-        (
-            await Send(
+        await Send(
                 $"/v1/pictures?owner={centre}&alt={Uri.EscapeDataString(alt)}&focusY=40",
                 Drawings.Jpeg(1000, 200),
                 "image/jpeg"
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
     private Task<Reply> Send(string path, byte[] file, string type, params (string, string)[] headers)
     {
@@ -282,9 +268,7 @@ public class ShowingPictures(RunningGateway gateway)
     }
 
     private async Task<Reply> Publish(Reply draft) =>
-        (
-            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
-        ).IsStatus(200);
+        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
 
     private async Task<string> Body(string address) =>
         Encoding.UTF8.GetString((await gateway.Public.Get(address, browser)).IsStatus(200).Body);

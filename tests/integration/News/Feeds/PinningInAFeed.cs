@@ -83,7 +83,7 @@ public class PinningInAFeed(RunningGateway gateway)
         var there = $"/v1/updates/{draft.Text("id")}";
         await editor.Post($"{there}/publish", null, ("If-Match", draft.Tag!));
         var (pin, feed) = ($"/v1/feeds/centres/{other}/pins/{draft.Text("id")}", $"/v1/feeds/centres/{other}");
-        (await invited.Put(pin, later)).IsProblem(404, "feed.no_entry");
+        await invited.Put(pin, later).IsProblem(404, "feed.no_entry");
         await invited.Post($"{there}/consents/{other}", new { answer = "accept" });
         Assert.Equal(200, (await invited.Put(pin, later)).Status);
         await invited.Post($"{there}/consents/{other}", new { answer = "withdraw" });
@@ -103,25 +103,25 @@ public class PinningInAFeed(RunningGateway gateway)
             await gateway.KeyFor(await gateway.Centre(), "leader")
         );
         var pin = $"/v1/feeds/centres/{centre}/pins/{updates[0]}";
-        (await gateway.Public.Put(pin, later)).IsProblem(401, "auth.required");
-        (await stranger.Put(pin, later)).IsProblem(403, "feed.not_yours");
-        (await stranger.Delete(pin)).IsProblem(403, "feed.not_yours");
-        (await reader.Put(pin, later)).IsProblem(403, "role.editor_required");
-        (await editor.Put($"/v1/feeds/all/pins/{updates[0]}", later)).IsProblem(403, "feed.not_operator");
-        (await editor.Put($"/v1/feeds/topics/hope/pins/{updates[0]}", later)).IsProblem(403, "feed.not_operator");
-        (await (await gateway.KeyFor(centre, "editor", "updates.write")).Put(pin, later)).IsProblem(
+        await gateway.Public.Put(pin, later).IsProblem(401, "auth.required");
+        await stranger.Put(pin, later).IsProblem(403, "feed.not_yours");
+        await stranger.Delete(pin).IsProblem(403, "feed.not_yours");
+        await reader.Put(pin, later).IsProblem(403, "role.editor_required");
+        await editor.Put($"/v1/feeds/all/pins/{updates[0]}", later).IsProblem(403, "feed.not_operator");
+        await editor.Put($"/v1/feeds/topics/hope/pins/{updates[0]}", later).IsProblem(403, "feed.not_operator");
+        await (await gateway.KeyFor(centre, "editor", "updates.write")).Put(pin, later).IsProblem(
             403,
             "auth.out_of_scope"
         );
         Assert.Equal(200, (await (await gateway.KeyFor(centre, "editor", "feeds.pin")).Put(pin, later)).Status);
         Assert.Equal(204, (await gateway.Operator.Delete(pin)).Status);
-        (await editor.Put($"/v1/feeds/centres/nobody/pins/{updates[0]}", later)).IsProblem(404, "feed.not_found");
-        (await gateway.Operator.Put($"/v1/feeds/centres/nobody/pins/{updates[0]}", later)).IsProblem(
+        await editor.Put($"/v1/feeds/centres/nobody/pins/{updates[0]}", later).IsProblem(404, "feed.not_found");
+        await gateway.Operator.Put($"/v1/feeds/centres/nobody/pins/{updates[0]}", later).IsProblem(
             404,
             "feed.not_found"
         );
-        (await gateway.Operator.Put($"/v1/feeds/nothing/pins/{updates[0]}", later)).IsProblem(404, "feed.not_found");
-        (await editor.Put($"/v1/feeds/centres/{centre}/pins/x", later)).IsProblem(400, "id.invalid");
+        await gateway.Operator.Put($"/v1/feeds/nothing/pins/{updates[0]}", later).IsProblem(404, "feed.not_found");
+        await editor.Put($"/v1/feeds/centres/{centre}/pins/x", later).IsProblem(400, "id.invalid");
     }
 
     [Fact]
@@ -149,14 +149,14 @@ public class PinningInAFeed(RunningGateway gateway)
         await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
         var feed = $"/v1/feeds/networks/{network}/members";
         var pin = $"{feed}/pins/{draft.Text("id")}";
-        (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Put(pin, later)).IsProblem(
+        await (await gateway.KeyFor(await gateway.Centre(), "leader")).Put(pin, later).IsProblem(
             404,
             "feed.not_found"
         );
-        (await colleague.Put(pin, later)).IsProblem(403, "feed.not_yours");
+        await colleague.Put(pin, later).IsProblem(403, "feed.not_yours");
         Assert.Equal(200, (await editor.Put(pin, later)).Status);
         Assert.Single(Pins(await colleague.Get(feed)));
-        (await editor.Put($"/v1/feeds/networks/{network}/pins/{draft.Text("id")}", later)).IsProblem(
+        await editor.Put($"/v1/feeds/networks/{network}/pins/{draft.Text("id")}", later).IsProblem(
             404,
             "feed.no_entry"
         );
@@ -169,7 +169,7 @@ public class PinningInAFeed(RunningGateway gateway)
     public async Task a_pin_with_a_past_or_invalid_end_time_is_refused(string until, int status, string code)
     {
         var (centre, editor, updates) = await Published(1);
-        (await editor.Put($"/v1/feeds/centres/{centre}/pins/{updates[0]}", new { until })).IsProblem(status, code);
+        await editor.Put($"/v1/feeds/centres/{centre}/pins/{updates[0]}", new { until }).IsProblem(status, code);
     }
 
     [Fact]
@@ -185,15 +185,13 @@ public class PinningInAFeed(RunningGateway gateway)
             );
         }
 
-        (await editor.Put($"{feed}/pins/{updates[10]}", later)).IsProblem(409, "feed.too_many_pins");
+        await editor.Put($"{feed}/pins/{updates[10]}", later).IsProblem(409, "feed.too_many_pins");
         Assert.Equal(updates.Take(10).Reverse(), Pins(await gateway.Public.Get(feed)).Select(it => it.Update));
-        (
-            await editor.Put(
+        await editor.Put(
                 $"{feed}/pins/{updates[3]}",
                 new { until = "2099-08-01T09:00" },
                 ("Idempotency-Key", "\"once\"")
-            )
-        ).IsProblem(422, "idempotency.mismatch");
+            ).IsProblem(422, "idempotency.mismatch");
         Assert.Equal(200, (await editor.Put($"{feed}/pins/{updates[3]}", new { until = "2099-08-01T09:00" })).Status);
         Assert.Equal(
             "true",

@@ -127,7 +127,7 @@ public sealed class RandomPins
                     );
                     break;
                 case 9:
-                    Assert.True((await pinning.Unpin(_operator, Next(), update, none)).Succeeded);
+                    await pinning.Unpin(_operator, Next(), update, none).Succeeds();
                     break;
                 case 10:
                     clock.Now = clock.Now.AddMinutes(random.Next(20));

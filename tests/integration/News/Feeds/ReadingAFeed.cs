@@ -41,7 +41,7 @@ public class ReadingAFeed(RunningGateway gateway)
             .GetProperty("page")
             .GetString()!;
         Assert.Equal(page, (await gateway.Public.Get($"/v1/updates/{update.Text("id")}")).Text("page"));
-        (await gateway.Public.Get(page)).IsStatus(200);
+        await gateway.Public.Get(page).IsStatus(200);
         Assert.False((await RunningGateway.Draft(gateway.Operator, centre)).Json.TryGetProperty("page", out _));
     }
 
@@ -72,7 +72,7 @@ public class ReadingAFeed(RunningGateway gateway)
         Assert.DoesNotContain((await gateway.Public.Get(topic)).Items, it =>
             it.GetProperty("update").GetString() == update.Text("id")
         );
-        (await gateway.Public.Get(there)).IsProblem(410, "update.withdrawn");
+        await gateway.Public.Get(there).IsProblem(410, "update.withdrawn");
     }
 
     [Fact]

@@ -58,9 +58,7 @@ public class ReadingTheWall(RunningGateway gateway)
             }
         );
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
-        (
-            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer = "accept" })
-        ).IsStatus(200);
+        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer = "accept" }).IsStatus(200);
         foreach (var (query, title) in new[] { ("", "Norsk"), ("?lang=en", "English"), ("?lang=lettlest", "Norsk") })
         {
             var wall = await gateway.Public.Get($"/v1/wall{query}");
@@ -68,8 +66,8 @@ public class ReadingTheWall(RunningGateway gateway)
             Assert.Equal(title, wall.Json.GetProperty("joint")[0].GetProperty("title").GetString());
         }
 
-        (await gateway.Public.Get("/v1/wall?lang=de")).IsProblem(400, "query.invalid");
-        (await gateway.Public.Get("/v1/wall?limit=5")).IsProblem(400, "query.invalid");
+        await gateway.Public.Get("/v1/wall?lang=de").IsProblem(400, "query.invalid");
+        await gateway.Public.Get("/v1/wall?limit=5").IsProblem(400, "query.invalid");
     }
 
     [Fact]

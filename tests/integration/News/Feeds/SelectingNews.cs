@@ -82,7 +82,7 @@ public class SelectingNews(RunningGateway gateway)
             wrong.GetProperty("errors").GetProperty("centre")[0].GetString(),
             StringComparison.Ordinal
         );
-        (await gateway.Public.Get($"{feed}?centre=")).IsProblem(400, "query.invalid");
+        await gateway.Public.Get($"{feed}?centre=").IsProblem(400, "query.invalid");
     }
 
     [Fact]
@@ -93,13 +93,11 @@ public class SelectingNews(RunningGateway gateway)
             "/v1/updates",
             ExampleItems.Update(owner, "Sammen", body: "", inviteCentres: [other])
         );
-        (
-            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
-        ).IsStatus(200);
+        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
         await IsJoint(false);
-        (await Answer("accept")).IsStatus(200);
+        await Answer("accept").IsStatus(200);
         await IsJoint(true);
-        (await Answer("withdraw")).IsStatus(200);
+        await Answer("withdraw").IsStatus(200);
         await IsJoint(false);
 
         Task<Reply> Answer(string answer) =>

@@ -18,13 +18,9 @@ public class KeepingACentresPages
         await using var silo = await SiloHost.Start(database);
         PageId page = new("sagatun-kontakt");
         Command command = new(Caller.System, "bring", "");
-        Assert.True(
-            (
-                await silo
+        await silo
                     .Grains.Page(page)
-                    .Bring(command, sagatun, [new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], default)
-            ).Succeeded
-        );
+                    .Bring(command, sagatun, [new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], default).Succeeds();
         await silo.Get<IEventStore>()
             .Write(
                 [

@@ -82,7 +82,7 @@ public class AnsweringAReport(RunningGateway gateway)
                 },
             },
         };
-        (await gateway.Operator.Put(there, corrected, ("If-Match", tag))).IsStatus(200);
+        await gateway.Operator.Put(there, corrected, ("If-Match", tag)).IsStatus(200);
         Assert.DoesNotContain(
             "Kari",
             Encoding.UTF8.GetString((await gateway.Public.Get(there)).IsStatus(200).Body),
@@ -93,8 +93,8 @@ public class AnsweringAReport(RunningGateway gateway)
         await writer.Open($"/desk/{centre}/saker/{report}/fjern");
         await writer.Press("Trekk saken tilbake", ("grunn", "Feil"), ("slett", "on"));
 
-        (await gateway.Public.Get(there)).IsProblem(410, "update.withdrawn");
-        (await gateway.Operator.Get(there)).IsProblem(410, "update.withdrawn");
+        await gateway.Public.Get(there).IsProblem(410, "update.withdrawn");
+        await gateway.Operator.Get(there).IsProblem(410, "update.withdrawn");
         var verified = (await gateway.Operator.Get($"/v1/audit/verify?stream=recommendations/{report}"))
             .IsStatus(200)
             .Json;

@@ -27,9 +27,9 @@ public class EvaluatingAService(RunningGateway gateway)
         );
 
         var starts = TestClock.Now.AddDays(9);
-        (await gateway.Operator.Patch(there, new { starts, ends = starts.AddHours(2) }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(there, new { starts, ends = starts.AddHours(2) }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
         using Visitor participant = new(gateway.Public.Http.BaseAddress!);
         await participant.Open($"/pamelding{there["/v1/activities".Length..]}");
         participant.Shows("får ikke vite hvem som deltar");
@@ -38,9 +38,9 @@ public class EvaluatingAService(RunningGateway gateway)
         var leader = await gateway.PersonFor(service, "leader");
         foreach (var list in new[] { "registrations", "registrations.csv", "waitlist/journal" })
         {
-            (await leader.Get($"{there}/{list}")).IsProblem(403, "registration.not_organiser");
+            await leader.Get($"{there}/{list}").IsProblem(403, "registration.not_organiser");
         }
 
-        (await leader.Get($"{there}/registrations/organisations")).IsProblem(403, "registration.for_others");
+        await leader.Get($"{there}/registrations/organisations").IsProblem(403, "registration.for_others");
     }
 }

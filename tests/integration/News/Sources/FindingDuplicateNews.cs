@@ -29,7 +29,7 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
         Assert.Equal(("merged", own), (pointer.Text("state"), pointer.Text("mergedInto")));
         Assert.Equal(0, pointer.Json.GetProperty("texts").GetArrayLength());
         Assert.Empty((await Gateway.Public.Get($"/v1/updates/{imported}/revisions")).Items);
-        (await Gateway.Public.Get($"/v1/updates/{imported}/revisions/1")).IsProblem(404, "update.no_revision");
+        await Gateway.Public.Get($"/v1/updates/{imported}/revisions/1").IsProblem(404, "update.no_revision");
         Assert.Single((await Editor.Get($"/v1/updates/{imported}/revisions")).Items);
         var page = await Gateway.Public.Get($"/updates/{imported}.html?lang=nn");
         Assert.Equal((302, $"/nyheter/{own}?lang=nn"), (page.Status, page.Header("Location")));
@@ -53,7 +53,7 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
                 .TryGetProperty("link", out _)
         );
 
-        (await Editor.Post($"/v1/updates/{imported}/redactions", new { revision = 1, reason = "Et navn" })).IsStatus(
+        await Editor.Post($"/v1/updates/{imported}/redactions", new { revision = 1, reason = "Et navn" }).IsStatus(
             200
         );
 
@@ -104,8 +104,8 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
             .Single((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items)
             .GetProperty("update")
             .GetString();
-        (await Editor.Delete($"/v1/centres/{Centre}/merge-proposals/{imported}/{own}")).IsStatus(204);
-        (await Editor.Delete($"/v1/centres/{Centre}/merge-proposals/{own}/{imported}")).IsProblem(
+        await Editor.Delete($"/v1/centres/{Centre}/merge-proposals/{imported}/{own}").IsStatus(204);
+        await Editor.Delete($"/v1/centres/{Centre}/merge-proposals/{own}/{imported}").IsProblem(
             404,
             "proposal.not_found"
         );
@@ -119,7 +119,7 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     {
         var (one, other) = (await Own("En", "Den ene."), await Own("To", "Den andre."));
         var update = await Editor.Get($"/v1/updates/{one}");
-        (await Editor.Post($"/v1/updates/{one}/merge", new { into = other }, ("If-Match", update.Tag!))).IsProblem(
+        await Editor.Post($"/v1/updates/{one}/merge", new { into = other }, ("If-Match", update.Tag!)).IsProblem(
             409,
             "update.not_imported"
         );
@@ -129,12 +129,10 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
             await Gateway.KeyFor(await Gateway.Centre() is var centre ? centre : "", "editor"),
             centre
         );
-        (
-            await Editor.Post(
+        await Editor.Post(
                 $"/v1/updates/{imported.Text("id")}/merge",
                 new { into = foreign.Text("id") },
                 ("If-Match", imported.Tag!)
-            )
-        ).IsProblem(422, "update.no_twin");
+            ).IsProblem(422, "update.no_twin");
     }
 }

@@ -53,9 +53,9 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
         );
         var stopped = await Editor.Get($"/v1/sources/{source}");
         Assert.Equal("source.gone", stopped.Text("reason"));
-        (await Editor.Post($"/v1/sources/{source}/poll", null)).IsProblem(409, "source.is_stopped");
+        await Editor.Post($"/v1/sources/{source}/poll", null).IsProblem(409, "source.is_stopped");
         Serve(Feed(Item("1", "Kafé", Story)));
-        (await Editor.Patch($"/v1/sources/{source}", new { stopped = false }, ("If-Match", stopped.Tag!))).IsStatus(
+        await Editor.Patch($"/v1/sources/{source}", new { stopped = false }, ("If-Match", stopped.Tag!)).IsStatus(
             200
         );
         Assert.Equal("healthy", (await Polled(source)).Text("state"));
@@ -104,13 +104,13 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
         var source = await Registered(Feed(""));
         var stranger = await Gateway.KeyFor(await Gateway.Centre(), "leader");
         var reader = await Gateway.KeyFor(Centre, "reader");
-        (await stranger.Get($"/v1/sources/{source}")).IsProblem(404, "source.not_found");
-        (await Gateway.Public.Get($"/v1/sources/{source}/health")).IsProblem(401, "auth.required");
-        (await stranger.Get($"/v1/centres/{Centre}/sources")).IsProblem(403, "source.list_not_yours");
-        (await stranger.Get($"/v1/centres/{Centre}/merge-proposals")).IsProblem(403, "proposal.not_yours");
-        (await stranger.Post($"/v1/centres/{Centre}/sources", Body("/x"))).IsProblem(403, "source.not_yours");
-        (await reader.Post($"/v1/centres/{Centre}/sources", Body("/x"))).IsProblem(403, "role.editor_required");
-        (await reader.Post($"/v1/sources/{source}/poll", null)).IsProblem(403, "role.editor_required");
+        await stranger.Get($"/v1/sources/{source}").IsProblem(404, "source.not_found");
+        await Gateway.Public.Get($"/v1/sources/{source}/health").IsProblem(401, "auth.required");
+        await stranger.Get($"/v1/centres/{Centre}/sources").IsProblem(403, "source.list_not_yours");
+        await stranger.Get($"/v1/centres/{Centre}/merge-proposals").IsProblem(403, "proposal.not_yours");
+        await stranger.Post($"/v1/centres/{Centre}/sources", Body("/x")).IsProblem(403, "source.not_yours");
+        await reader.Post($"/v1/centres/{Centre}/sources", Body("/x")).IsProblem(403, "role.editor_required");
+        await reader.Post($"/v1/sources/{source}/poll", null).IsProblem(403, "role.editor_required");
         Assert.Equal(
             source,
             Assert.Single((await reader.Get($"/v1/centres/{Centre}/sources")).Items).GetProperty("id").GetString()
@@ -121,20 +121,14 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     public async Task a_source_with_a_taken_or_invalid_url_or_an_unknown_centre_is_refused()
     {
         await Registered(Feed(""));
-        (await Editor.Post($"/v1/centres/{Centre}/sources", Body("/feed"))).IsProblem(409, "source.address_taken");
-        (
-            await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "ftp://example.org/feed", label = "x" })
-        ).IsProblem(422, "source.not_http");
-        (
-            await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "example.org/feed", label = "x" })
-        ).IsProblem(422, "source.not_http");
-        (
-            await Editor.Post(
+        await Editor.Post($"/v1/centres/{Centre}/sources", Body("/feed")).IsProblem(409, "source.address_taken");
+        await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "ftp://example.org/feed", label = "x" }).IsProblem(422, "source.not_http");
+        await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "example.org/feed", label = "x" }).IsProblem(422, "source.not_http");
+        await Editor.Post(
                 $"/v1/centres/{Centre}/sources",
                 new { address = "https://a:b@example.org/feed", label = "x" }
-            )
-        ).IsProblem(422, "source.with_password");
-        (await Gateway.Operator.Post($"/v1/centres/{Gateway.Name("nobody")}/sources", Body("/x"))).IsProblem(
+            ).IsProblem(422, "source.with_password");
+        await Gateway.Operator.Post($"/v1/centres/{Gateway.Name("nobody")}/sources", Body("/x")).IsProblem(
             422,
             "source.not_a_centre"
         );
@@ -145,8 +139,8 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     {
         var source = await Registered(Feed(Item("1", "Kafé", Story)));
         await Polled(source);
-        (await Editor.Delete($"/v1/sources/{source}")).IsStatus(204);
-        (await Editor.Get($"/v1/sources/{source}")).IsProblem(404, "source.not_found");
+        await Editor.Delete($"/v1/sources/{source}").IsStatus(204);
+        await Editor.Get($"/v1/sources/{source}").IsProblem(404, "source.not_found");
         Assert.Empty((await Editor.Get($"/v1/centres/{Centre}/sources")).Items);
         Assert.Single(await Listed());
         await Polled(await Registered(Feed(Item("1", "Kafé", Story))));

@@ -28,8 +28,8 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
         var source = await Registered(Feed(erased));
         await Polled(source);
         var path = $"/v1/updates/{Assert.Single(await Listed())}";
-        (await Editor.Post($"{path}/withdraw", new { reason = "Etter ønske" }, IfMatch.Any)).IsStatus(200);
-        (await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" })).IsStatus(200);
+        await Editor.Post($"{path}/withdraw", new { reason = "Etter ønske" }, IfMatch.Any).IsStatus(200);
+        await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" }).IsStatus(200);
         Serve(Feed(erased + Post("old", "old", "Musikk", Story)));
         await Polled(source);
         var moved = Feed(

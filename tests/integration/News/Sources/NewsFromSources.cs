@@ -156,7 +156,7 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
     {
         var draft = await Editor.Post("/v1/updates", ExampleItems.Update(Centre, title, body));
         Assert.Equal(201, draft.Status);
-        (await Editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
+        await Editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
         return draft.Text("id");
     }
 

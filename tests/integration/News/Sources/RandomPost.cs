@@ -77,7 +77,7 @@ internal sealed class RandomPost(RunningGateway gateway, string centre, int numb
     /// <summary>No page fails, and each has the post's title exactly while the post is published with a text.</summary>
     public async Task AssertPagesAnswer()
     {
-        var update = (await gateway.Operator.Get(Path)).IsStatus(200);
+        var update = await gateway.Operator.Get(Path).IsStatus(200);
         var isPublic = update.Text("state") == "published" && HasTitle(update);
         string[] pages =
         [

@@ -171,13 +171,11 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         var revised = await Editor.Get($"/v1/updates/{id}");
         Assert.Equal((2, "Vi har dessverre stengt."), (revised.Json.GetProperty("revision").GetInt32(), Body(revised)));
 
-        (
-            await Editor.Patch(
+        await Editor.Patch(
                 $"/v1/updates/{id}",
                 new { texts = ExampleItems.InBokmal("Kafé", "Vi flytter.") },
                 ("If-Match", revised.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Serve(Feed(Item("1", "Kafé", "Vi har åpent igjen.")));
         await Polled(source);
         Assert.Equal("Vi flytter.", Body(await Editor.Get($"/v1/updates/{id}")));
@@ -208,7 +206,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
             )
         );
 
-        (await Editor.Delete($"/v1/sources/{one}")).IsStatus(204);
+        await Editor.Delete($"/v1/sources/{one}").IsStatus(204);
         Serve(Feed(Item("1", "Kafé på fredag", Story)), "/other");
         await Polled(other);
         update = await Editor.Get($"/v1/updates/{id}");
@@ -221,7 +219,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         );
         Assert.Equal(other, update.Json.GetProperty("imported").GetProperty("source").GetString());
 
-        (await Editor.Delete($"/v1/sources/{other}")).IsStatus(204);
+        await Editor.Delete($"/v1/sources/{other}").IsStatus(204);
         var third = await Registered(Feed(Item("1", "Kafé på lørdag", Story)), "/third");
         await Polled(third);
         update = await Editor.Get($"/v1/updates/{id}");
@@ -348,7 +346,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         await Polled(source);
         Assert.Equal([id], await Listed());
         var update = await Editor.Get($"/v1/updates/{id}");
-        (await Editor.Post($"/v1/updates/{id}/withdraw", new { reason = "Feil." }, ("If-Match", update.Tag!))).IsStatus(
+        await Editor.Post($"/v1/updates/{id}/withdraw", new { reason = "Feil." }, ("If-Match", update.Tag!)).IsStatus(
             200
         );
         Serve(Feed(Item("1", "Kafé", $"{Story} Endret.")));
@@ -370,7 +368,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         Assert.Equal(source, notice.GetProperty("source").GetString());
         var draft = Assert.Single((await Editor.Get("/v1/updates?state=draft")).Items).GetProperty("id").GetString();
         var update = await Editor.Get($"/v1/updates/{draft}");
-        (await Editor.Post($"/v1/updates/{draft}/publish", null, ("If-Match", update.Tag!))).IsStatus(200);
+        await Editor.Post($"/v1/updates/{draft}/publish", null, ("If-Match", update.Tag!)).IsStatus(200);
         Assert.Equal([draft!], await Listed());
     }
 
@@ -380,13 +378,11 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         var other = await Gateway.Centre();
         await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
         var update = await Editor.Get($"/v1/updates/{Assert.Single(await Listed())}");
-        (
-            await Editor.Patch(
+        await Editor.Patch(
                 $"/v1/updates/{update.Text("id")}",
                 new { inviteCentres = new[] { other } },
                 ("If-Match", update.Tag!)
-            )
-        ).IsProblem(409, "update.imported_not_joint");
+            ).IsProblem(409, "update.imported_not_joint");
         Assert.DoesNotContain((await Gateway.Public.Get("/v1/feeds/joint?limit=100")).Items, it =>
             it.GetProperty("update").GetString() == update.Text("id")
         );

@@ -19,21 +19,17 @@ public sealed class FollowingStreams(RunningGateway gateway)
         var published = await RunningGateway.Published(gateway.Operator, centre, "Kafé på torsdag");
         var id = published.Text("id");
         await reader.Count(1);
-        (
-            await gateway.Operator.Patch(
+        await gateway.Operator.Patch(
                 $"/v1/updates/{id}",
                 new { texts = ExampleItems.InBokmal("Kafé på fredag", "Vi flytter.") },
                 ("If-Match", published.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await reader.Count(2);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"/v1/updates/{id}/withdraw",
                 new { reason = "feil" },
                 ("If-Match", (await gateway.Operator.Get($"/v1/updates/{id}")).Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await reader.Count(3);
         Assert.Equal(
             [("entry", "Kafé på torsdag", 1), ("entry", "Kafé på fredag", 2), ("gone", null, 0)],
@@ -63,13 +59,11 @@ public sealed class FollowingStreams(RunningGateway gateway)
         var before = other.LastId;
         var published = await RunningGateway.Published(gateway.Operator, centre, "Angret");
         await other.Count(1);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"/v1/updates/{published.Text("id")}/withdraw",
                 new { reason = "feil" },
                 ("If-Match", published.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await other.Count(2);
         await using var reader = await EventReader.Begin(Http, $"/v1/feeds/centres/{centre}/stream", before);
         await reader.Count(1);
@@ -96,13 +90,11 @@ public sealed class FollowingStreams(RunningGateway gateway)
             "/v1/changes/stream?types=update.published,update.withdrawn"
         );
         var published = await RunningGateway.Published(gateway.Operator, centre);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"/v1/updates/{published.Text("id")}/withdraw",
                 new { reason = "feil" },
                 ("If-Match", published.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await reader.Until("update.withdrawn", it => it.GetProperty("id").GetString() == published.Text("id"));
         var told = reader.Has.Where(it => it.Data.GetProperty("id").GetString() == published.Text("id")).ToArray();
         Assert.Equal(
@@ -191,16 +183,15 @@ public sealed class FollowingStreams(RunningGateway gateway)
     [Theory, InlineData("x"), InlineData("1"), InlineData("1.-1"), InlineData("1.1.1")]
     public async Task a_malformed_last_event_id_gets_400(string last)
     {
-        (await gateway.Public.Get("/v1/changes/stream", ("Last-Event-ID", last))).IsProblem(400, "stream.id_invalid");
-        (await gateway.Public.Get($"/v1/changes/stream?lastEventId={last}")).IsProblem(400, "stream.id_invalid");
+        await gateway.Public.Get("/v1/changes/stream", ("Last-Event-ID", last)).IsProblem(400, "stream.id_invalid");
+        await gateway.Public.Get($"/v1/changes/stream?lastEventId={last}").IsProblem(400, "stream.id_invalid");
     }
 
     [Fact]
     public async Task a_members_only_stream_gives_outsiders_404_and_ends_when_the_member_leaves()
     {
         var (network, member) = (await gateway.Network(), await gateway.Centre());
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new
                 {
@@ -214,9 +205,8 @@ public sealed class FollowingStreams(RunningGateway gateway)
                         },
                     },
                 }
-            )
-        ).IsStatus(200);
-        (await gateway.Public.Get($"/v1/feeds/networks/{network}/members/stream")).IsProblem(404, "feed.not_found");
+            ).IsStatus(200);
+        await gateway.Public.Get($"/v1/feeds/networks/{network}/members/stream").IsProblem(404, "feed.not_found");
         var key = (await gateway.KeyFor(member, "editor")).Key;
         await using var reader = await EventReader.Begin(
             Http,
@@ -227,13 +217,10 @@ public sealed class FollowingStreams(RunningGateway gateway)
             "/v1/updates",
             ExampleItems.Update(member, "Innad", body: "", audience: "members", networks: [network])
         );
-        (
-            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
-        ).IsStatus(200);
+        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
         await reader.Count(1);
         Assert.Equal("Innad", reader.Has.Single().Data.GetProperty("title").GetString());
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new
                 {
@@ -247,17 +234,14 @@ public sealed class FollowingStreams(RunningGateway gateway)
                         },
                     },
                 }
-            )
-        ).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/leave", null)).IsStatus(200);
+            ).IsStatus(200);
+        await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/leave", null).IsStatus(200);
         var later = await gateway.Operator.Get($"/v1/updates/{draft.Text("id")}");
-        (
-            await gateway.Operator.Patch(
+        await gateway.Operator.Patch(
                 $"/v1/updates/{draft.Text("id")}",
                 new { texts = ExampleItems.InBokmal("Ikke lenger", "") },
                 ("If-Match", later.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await reader.Over();
         Assert.Single(reader.Has);
     }
@@ -266,26 +250,22 @@ public sealed class FollowingStreams(RunningGateway gateway)
     public async Task a_members_only_stream_ends_without_further_events_when_its_key_is_revoked()
     {
         var (network, member) = (await gateway.Network(), await gateway.Centre());
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new { members = new[] { new { member, role = "member" } } }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         var key = (await gateway.KeyFor(member, "reader")).Key!;
         await using var reader = await EventReader.Begin(
             Http,
             $"/v1/feeds/networks/{network}/members/stream",
             key: key
         );
-        (await gateway.Operator.Delete($"/v1/keys/{KeyId.In(key)}")).IsStatus(204);
+        await gateway.Operator.Delete($"/v1/keys/{KeyId.In(key)}").IsStatus(204);
         var draft = await gateway.Operator.Post(
             "/v1/updates",
             ExampleItems.Update(member, "Innad", body: "", audience: "members", networks: [network])
         );
-        (
-            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
-        ).IsStatus(200);
+        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
         await reader.Over();
         Assert.Empty(reader.Has);
     }
@@ -297,5 +277,5 @@ public sealed class FollowingStreams(RunningGateway gateway)
         InlineData("/v1/feeds/nothing/here/stream")
     ]
     public async Task the_stream_of_an_unknown_feed_gets_404(string address) =>
-        (await gateway.Public.Get(address)).IsProblem(404, "feed.not_found");
+        await gateway.Public.Get(address).IsProblem(404, "feed.not_found");
 }

@@ -107,7 +107,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
             await EventReader.Begin(http, "/v1/feeds/all/stream"),
             await EventReader.Begin(http, "/v1/feeds/joint/stream"),
         ];
-        var refused = (await gateway.Public.Get("/v1/feeds/all/stream")).IsProblem(429, "stream.too_many");
+        var refused = await gateway.Public.Get("/v1/feeds/all/stream").IsProblem(429, "stream.too_many");
         Assert.Equal("60", refused.Header("Retry-After"));
 
         // A browser would give up for good at anything but 200.

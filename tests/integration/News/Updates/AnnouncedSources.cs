@@ -32,10 +32,10 @@ internal static class AnnouncedSources
         var id = proposed.IsStatus(201).Text("id");
         if (partner is not null)
         {
-            (await on.Operator.Post($"/v1/activities/{id}/organisers/{partner}/accept", null)).IsStatus(200);
+            await on.Operator.Post($"/v1/activities/{id}/organisers/{partner}/accept", null).IsStatus(200);
         }
 
-        (await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         return (id, await Delivered(on, ActivityAnnouncement.IdFor(new(id)).Value));
     }
 
@@ -48,9 +48,8 @@ internal static class AnnouncedSources
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         object[] sections = [new { title = "Frist", text = "Vi ber om fire uker." }];
         string[] centres = signer == lead ? [] : [signer];
-        (await on.Operator.Post($"/v1/consultations/{id}/open", null)).IsStatus(200);
-        (
-            await on.Operator.Post(
+        await on.Operator.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
+        await on.Operator.Post(
                 path,
                 new
                 {
@@ -59,17 +58,16 @@ internal static class AnnouncedSources
                     quorum,
                     sections,
                 }
-            )
-        ).IsStatus(201);
-        (await on.Operator.Post($"{path}/freeze", null)).IsStatus(200);
-        (await on.Operator.Post($"{path}/signing", null)).IsStatus(200);
+            ).IsStatus(201);
+        await on.Operator.Post($"{path}/freeze", null).IsStatus(200);
+        await on.Operator.Post($"{path}/signing", null).IsStatus(200);
         object[] read = [new { section = 1, hash = (await on.Operator.Get($"{path}/sections/1")).Text("hash") }];
         if (signer != lead)
         {
-            (await on.Operator.Put($"{path}/verdicts/{lead}", new { verdict = "abstain", read })).IsStatus(200);
+            await on.Operator.Put($"{path}/verdicts/{lead}", new { verdict = "abstain", read }).IsStatus(200);
         }
 
-        (await on.Operator.Put($"{path}/verdicts/{signer}", new { verdict = "sign", read })).IsStatus(200);
+        await on.Operator.Put($"{path}/verdicts/{signer}", new { verdict = "sign", read }).IsStatus(200);
         var submitted = await on.Operator.Post($"{path}/submit", new { format = "markdown", channel = "På trykk" });
         return (id, await Delivered(on, submitted.IsStatus(201).Text("update")));
     }
@@ -82,7 +80,7 @@ internal static class AnnouncedSources
 
     public static async Task Unlist(RunningGateway on, string activity, string update)
     {
-        (await on.Operator.Patch($"/v1/activities/{activity}", new { listed = false }, IfMatch.Any)).IsStatus(200);
+        await on.Operator.Patch($"/v1/activities/{activity}", new { listed = false }, IfMatch.Any).IsStatus(200);
         await Waiting.Until(async () => (await on.Public.Get($"/v1/updates/{update}")).Status == 410);
     }
 }

@@ -143,7 +143,7 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
     }
 
     private async Task Close(OrganisationId centre) =>
-        (await Gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, ("If-Match", "*"))).IsStatus(200);
+        await Gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, ("If-Match", "*")).IsStatus(200);
 
     private static Command By(OrganisationId centre) =>
         new(new(Person: null, centre, Role.Editor, Scopes: [], Key: null), NewId("command"), Fingerprint: "");

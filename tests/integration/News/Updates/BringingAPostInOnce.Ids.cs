@@ -12,7 +12,7 @@ public sealed partial class BringingAPostInOnce
     public async Task a_resend_as_draft_corrects_a_mirrored_post_that_staff_published()
     {
         var id = (await SendAs("1", publish: false)).Text("id");
-        (await Editor.Post($"/v1/updates/{id}/publish", new { }, IfMatch.Any)).IsStatus(200);
+        await Editor.Post($"/v1/updates/{id}/publish", new { }, IfMatch.Any).IsStatus(200);
 
         await SendAs("1", title: "Rettet", publish: false);
 
@@ -95,7 +95,7 @@ public sealed partial class BringingAPostInOnce
     {
         var id = (await SendAs("1", title: "Navngitt")).Text("id");
         await SendAs("1", title: "Anonym");
-        (await Editor.Post($"/v1/updates/{id}/redactions", new { revision = 1, reason = "Navn" })).IsStatus(200);
+        await Editor.Post($"/v1/updates/{id}/redactions", new { revision = 1, reason = "Navn" }).IsStatus(200);
 
         Assert.Equal("ignored", (await SendAs("ny", title: "Navngitt")).Text("result"));
         await AssertListed("Anonym");
@@ -106,7 +106,7 @@ public sealed partial class BringingAPostInOnce
     {
         await SendAs("1");
         var edit = new { texts = Texts("Vår tekst"), eraseEarlier };
-        (await Editor.Patch(await PathOf("Tur"), edit, IfMatch.Any)).IsStatus(200);
+        await Editor.Patch(await PathOf("Tur"), edit, IfMatch.Any).IsStatus(200);
 
         await SendAs("ny");
         await Delete("1");
@@ -147,5 +147,5 @@ public sealed partial class BringingAPostInOnce
         return Editor.Put($"{Posts}/{id}", post);
     }
 
-    private async Task Delete(string id) => (await Editor.Delete($"{Posts}/{id}")).IsStatus(204);
+    private async Task Delete(string id) => await Editor.Delete($"{Posts}/{id}").IsStatus(204);
 }

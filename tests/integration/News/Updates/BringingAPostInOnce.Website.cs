@@ -130,7 +130,7 @@ public sealed partial class BringingAPostInOnce
     private async Task<string> Withdraw(string title)
     {
         var path = await PathOf(title);
-        (await Editor.Post($"{path}/withdraw", reason, IfMatch.Any)).IsStatus(200);
+        await Editor.Post($"{path}/withdraw", reason, IfMatch.Any).IsStatus(200);
         return path;
     }
 
@@ -139,7 +139,7 @@ public sealed partial class BringingAPostInOnce
         var path = await Withdraw(title);
         for (var revision = (await Editor.Get(path)).Json.GetProperty("revision").GetInt32(); revision > 0; revision--)
         {
-            (await Editor.Post($"{path}/redactions", new { revision, reason = "Navn" })).IsStatus(200);
+            await Editor.Post($"{path}/redactions", new { revision, reason = "Navn" }).IsStatus(200);
         }
     }
 
@@ -163,7 +163,7 @@ public sealed partial class BringingAPostInOnce
         Assert.Equal(["friluft", "hope"], Values(update, "tags").Concat(Values(update, "topics")));
         Assert.Equal(["Speilet", "Galleri"], await AltTexts(update));
         var file = Assert.Single(update.Json.GetProperty("files").EnumerateArray());
-        (await Gateway.Public.Get($"{file.GetProperty("url")}")).IsStatus(200);
+        await Gateway.Public.Get($"{file.GetProperty("url")}").IsStatus(200);
     }
 
     private static IEnumerable<string> Values(Reply update, string field) =>

@@ -19,10 +19,10 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         var first = await PathOf("Bål");
         await AssertLinkIsResolved(first);
         await AssertListed([.. titles.Order()]);
-        (await Editor.Patch(first, new { topics = (string[])["hope"] }, IfMatch.Any)).IsStatus(200);
+        await Editor.Patch(first, new { topics = (string[])["hope"] }, IfMatch.Any).IsStatus(200);
         await Withdraw("Trukket");
         await Erase("Slettet");
-        (await Editor.Patch(await PathOf("Redigert"), new { texts = Texts("Vår tekst") }, IfMatch.Any)).IsStatus(200);
+        await Editor.Patch(await PathOf("Redigert"), new { texts = Texts("Vår tekst") }, IfMatch.Any).IsStatus(200);
 
         await Bring(order[1]);
         await AssertListed("Bål", "Senere", "Vår tekst");
@@ -41,7 +41,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
 
         foreach (var post in (await Editor.Get(Posts)).Items)
         {
-            (await Editor.Delete($"{Posts}/{post.GetProperty("externalId")}")).IsStatus(204);
+            await Editor.Delete($"{Posts}/{post.GetProperty("externalId")}").IsStatus(204);
         }
 
         await Bring('W');
@@ -100,7 +100,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
 
         Assert.Equal("ignored", (await Send("1", "Felles tur")).Text("result"));
         Assert.Equal("ignored", (await Send("1", "Rettet")).Text("result"));
-        (await Editor.Delete($"{Posts}/1")).IsStatus(204);
+        await Editor.Delete($"{Posts}/1").IsStatus(204);
         await AssertListed(title);
     }
 
@@ -115,13 +115,13 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         await AssertListed("Bål");
         if (deletesFirst)
         {
-            (await Editor.Delete($"{Posts}/Bål")).IsStatus(204);
+            await Editor.Delete($"{Posts}/Bål").IsStatus(204);
         }
 
         await Send("ny-1", "Bål", AddressOf("Bål"));
         await Send("ny-2", "Ny tittel", AddressOf("Trukket"));
         await Send("ny-3", "Slettet", AddressOf("Slettet"));
-        (await Editor.Delete($"{Posts}/Bål")).IsStatus(204);
+        await Editor.Delete($"{Posts}/Bål").IsStatus(204);
 
         await AssertListed("Bål");
         Assert.Single(seen);
@@ -175,10 +175,10 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     {
         await SendDated("1", "Navngitt", "nyheter", "2024-05-01");
         var correction = new { texts = Texts("Anonym"), eraseEarlier = true };
-        (await Editor.Patch(await PathOf("Navngitt"), correction, IfMatch.Any)).IsStatus(200);
+        await Editor.Patch(await PathOf("Navngitt"), correction, IfMatch.Any).IsStatus(200);
 
         Assert.Equal("ignored", (await SendDated("2", "To", "nyheter", "2024-06-01")).Text("result"));
-        (await Editor.Delete($"{Posts}/2")).IsStatus(404);
+        await Editor.Delete($"{Posts}/2").IsStatus(404);
         Assert.Equal("created", (await SendDated("2", "To", "to", "2024-06-01")).Text("result"));
         await AssertListed("Anonym", "To");
 
@@ -232,10 +232,10 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         titles = ["Bål", "Trukket", "Redigert"];
         await Bring(way);
         await Withdraw("Trukket");
-        (await Editor.Patch(await PathOf("Redigert"), new { texts = Texts("Vår tekst") }, IfMatch.Any)).IsStatus(200);
+        await Editor.Patch(await PathOf("Redigert"), new { texts = Texts("Vår tekst") }, IfMatch.Any).IsStatus(200);
         foreach (var title in titles)
         {
-            (await Editor.Put($"{Posts}/{title}", new { texts = Texts(title) })).IsStatus(201);
+            await Editor.Put($"{Posts}/{title}", new { texts = Texts(title) }).IsStatus(201);
         }
 
         await Bring('M');
@@ -262,7 +262,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         await Send("1", "En", page);
         await Send("2", "To", page);
         await Withdraw("En");
-        (await Send("3", "Tre", page)).IsStatus(201);
+        await Send("3", "Tre", page).IsStatus(201);
         await Editor.Delete($"{Posts}/3");
 
         await AssertListed("To");
@@ -292,7 +292,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     {
         await Poll(held: true);
         var draft = Assert.Single((await Editor.Get($"/v1/updates?centre={Centre}")).Items);
-        (await Editor.Delete($"/v1/updates/{draft.GetProperty("id")}", IfMatch.Any)).IsStatus(204);
+        await Editor.Delete($"/v1/updates/{draft.GetProperty("id")}", IfMatch.Any).IsStatus(204);
         if (isDuplicate)
         {
             // Like an import of an earlier release, the first does not record this address.
@@ -341,7 +341,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
             originalUrl = AddressOf(name),
             eraseEarlier = true,
         };
-        (await Editor.Put($"{Posts}/1", corrected)).IsStatus(200);
+        await Editor.Put($"{Posts}/1", corrected).IsStatus(200);
         await AssertNotStored(name);
 
         await Bring('S');
@@ -355,12 +355,12 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     {
         await Bring('S');
         var path = await PathOf("Bål");
-        (await Editor.Patch(path, new { texts = Texts("Anonym") }, IfMatch.Any)).IsStatus(200);
+        await Editor.Patch(path, new { texts = Texts("Anonym") }, IfMatch.Any).IsStatus(200);
         await Bring('M');
-        (await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" })).IsStatus(200);
+        await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" }).IsStatus(200);
 
         var post = Assert.Single((await Editor.Get(Posts)).Items);
-        (await Editor.Delete($"{Posts}/{post.GetProperty("externalId")}")).IsStatus(204);
+        await Editor.Delete($"{Posts}/{post.GetProperty("externalId")}").IsStatus(204);
 
         await AssertListed();
     }

@@ -25,8 +25,8 @@ public class FindingAnOldStory(RunningGateway gateway)
             [],
             new DateTimeOffset(2019, 5, 17, 12, 0, 0, TimeSpan.Zero)
         );
-        Assert.True((await story.Draft(new(Caller.System, $"{id}-1", "1"), draft, default)).Succeeded);
-        Assert.True((await story.Publish(new(Caller.System, $"{id}-2", "2"), default)).Succeeded);
+        await story.Draft(new(Caller.System, $"{id}-1", "1"), draft, default).Succeeds();
+        await story.Publish(new(Caller.System, $"{id}-2", "2"), default).Succeeds();
         Assert.Equal(found, (await gateway.Public.Get($"/v1/updates?owner={centre}&{when}")).Items.Count());
     }
 

@@ -74,7 +74,7 @@ public class ListingAnnouncements(RunningGateway gateway)
             Assert.Empty(await Naming(activity, on.Public, outputs));
             Assert.Empty(await Naming(activity, on.Operator, outputs));
 
-            (await on.Operator.Patch($"/v1/activities/{activity}", new { listed = true }, IfMatch.Any)).IsStatus(200);
+            await on.Operator.Patch($"/v1/activities/{activity}", new { listed = true }, IfMatch.Any).IsStatus(200);
             outputs = Outputs(owner, await Delivered(on, ActivityAnnouncement.IdFor(new(activity), 1).Value));
             Assert.Equal(outputs, await Naming(activity, on.Public, outputs));
         });

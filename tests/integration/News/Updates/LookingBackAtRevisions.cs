@@ -35,8 +35,8 @@ public class LookingBackAtRevisions(RunningGateway gateway)
     public async Task an_unknown_revision_gets_404()
     {
         var path = await Revised(0);
-        (await gateway.Public.Get($"{path}/revisions/2")).IsProblem(404, "update.no_revision");
-        (await gateway.Public.Get($"{path}/revisions/0")).IsProblem(404, "route.not_found");
+        await gateway.Public.Get($"{path}/revisions/2").IsProblem(404, "update.no_revision");
+        await gateway.Public.Get($"{path}/revisions/0").IsProblem(404, "route.not_found");
     }
 
     [Fact]

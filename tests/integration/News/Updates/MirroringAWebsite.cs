@@ -46,8 +46,8 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 
         Assert.Equal("changed", (await Send("Lang tur")).Text("result"));
         Assert.Equal(["I dag", "Lang tur"], await Titles());
-        (await program.Delete($"{Posts}/17")).IsStatus(204);
-        (await program.Delete($"{Posts}/17")).IsStatus(204);
+        await program.Delete($"{Posts}/17").IsStatus(204);
+        await program.Delete($"{Posts}/17").IsStatus(204);
         Assert.Equal(["I dag"], await Titles());
 
         await Send("Kort tur");
@@ -79,7 +79,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
             }
         );
 
-        var again = (await Send("Lang tur")).IsStatus(200);
+        var again = await Send("Lang tur").IsStatus(200);
         Assert.Equal(("ignored", acted.Tag), (again.Text("result"), again.Tag));
         await program.Delete($"{Posts}/17");
         await Send("Tur");
@@ -104,12 +104,10 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal("ignored", reverted.Text("result"));
         Assert.Equal(slug, Assert.Single((await program.Get(Posts)).Items).GetProperty("externalId").GetString());
 
-        (
-            await program.Post(
+        await program.Post(
                 $"/v1/updates/{reverted.Text("id")}/redactions",
                 new { revision = 2, reason = "Etter ønske" }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await Send("Så", slug);
 
         var tables = await EveryTable.Contents(gateway.Services.GetRequiredService<IDatabase>());
@@ -133,7 +131,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     {
         string[] inviteCentres = [await gateway.Centre(), await gateway.Centre()];
         var update = (await program.Put($"{Posts}/17", new { texts = Texts("Tur"), inviteCentres })).Header("Location");
-        (await gateway.Operator.Post($"{update}/consents/{inviteCentres[0]}", new { answer = "accept" })).IsStatus(200);
+        await gateway.Operator.Post($"{update}/consents/{inviteCentres[0]}", new { answer = "accept" }).IsStatus(200);
         await gateway.Operator.Delete($"{update}/consents/{inviteCentres[1]}");
 
         var changed = await program.Put(
@@ -158,7 +156,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         var other = await gateway.Centre();
         var network = await gateway.Network();
         var members = new[] { new { member = centre, role = "member" } };
-        (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members }).IsStatus(200);
         var post = new
         {
             texts = Texts("Tur"),
@@ -170,11 +168,9 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         await gateway.Operator.Post(consent, new { answer = "accept" });
         await program.Delete($"{Posts}/17");
 
-        (await gateway.Operator.Post(consent, new { answer = "withdraw" })).IsStatus(200);
-        (await gateway.Operator.Post(consent, new { answer = "accept" })).IsProblem(409, "update.is_withdrawn");
-        (
-            await gateway.Operator.Post($"/v1/networks/{network}/updates/{id}/remove", new { reason = "Utenfor" })
-        ).IsStatus(204);
+        await gateway.Operator.Post(consent, new { answer = "withdraw" }).IsStatus(200);
+        await gateway.Operator.Post(consent, new { answer = "accept" }).IsProblem(409, "update.is_withdrawn");
+        await gateway.Operator.Post($"/v1/networks/{network}/updates/{id}/remove", new { reason = "Utenfor" }).IsStatus(204);
         Assert.Empty(await Titles());
         await program.Put($"{Posts}/17", post);
 
@@ -199,14 +195,14 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         foreach (var id in ids)
         {
             var encoded = Uri.EscapeDataString(id);
-            (await Send("Tur", encoded)).IsStatus(201);
+            await Send("Tur", encoded).IsStatus(201);
             Assert.Equal(id, (await program.Get($"{Posts}/{encoded}")).Text("externalId"));
-            (await program.Delete($"{Posts}/{encoded}")).IsStatus(204);
+            await program.Delete($"{Posts}/{encoded}").IsStatus(204);
         }
 
         var listed = (await program.Get(Posts)).Items.Select(it => it.GetProperty("externalId").GetString());
         Assert.Equal(ids.Order(), listed.Order());
-        (await Send("Tur", "%20")).IsProblem(422, "update.external_id");
+        await Send("Tur", "%20").IsProblem(422, "update.external_id");
     }
 
     [Theory]
@@ -223,13 +219,13 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         await program.Delete($"{Posts}/17");
         program = await gateway.KeyFor(centre, "editor", "updates.write");
 
-        (await Send("Tur")).IsProblem(403, "update.publish_out_of_scope");
-        (await Send("Ny", "18")).IsProblem(403, "update.publish_out_of_scope");
+        await Send("Tur").IsProblem(403, "update.publish_out_of_scope");
+        await Send("Ny", "18").IsProblem(403, "update.publish_out_of_scope");
         Assert.Equal(
             "draft",
             (await program.Put($"{Posts}/18", new { texts = Texts("Ny"), publish = false })).Text("state")
         );
-        (await Send("Ny", "18")).IsProblem(403, "update.publish_out_of_scope");
+        await Send("Ny", "18").IsProblem(403, "update.publish_out_of_scope");
     }
 
     [Theory]
@@ -241,8 +237,8 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal([200, 201], both.Select(it => it.Status).Order());
         Assert.Equal(both[0].Text("id"), (await Upload()).IsStatus(200).Text("id"));
 
-        (await program.Delete(both.Single(it => it.Status == 201).Header("Location")!)).IsStatus(204);
-        (await Upload()).IsProblem(410, $"{kind}.erased");
+        await program.Delete(both.Single(it => it.Status == 201).Header("Location")!).IsStatus(204);
+        await Upload().IsProblem(410, $"{kind}.erased");
 
         Task<Reply> Upload() =>
             program.Send(
@@ -270,8 +266,8 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal("Ola", changed.Text("byline"));
         Assert.Equal("Navngitt på toppen", changed.Json.GetProperty("pictures")[0].GetProperty("caption").GetString());
 
-        (await program.Delete($"/v1/pictures/{id}")).IsStatus(204);
-        (await SendWith("Navngitt på toppen", "Ola")).IsProblem(422, "update.no_such_picture");
+        await program.Delete($"/v1/pictures/{id}").IsStatus(204);
+        await SendWith("Navngitt på toppen", "Ola").IsProblem(422, "update.no_such_picture");
         Assert.DoesNotContain(
             "Navngitt",
             (await program.Get($"{Posts}/17")).IsStatus(200).Json.GetRawText(),
@@ -314,11 +310,11 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal(["I dag", "Lang tur"], await Titles());
         await editor.Follow("Vis på nettstedet");
         Assert.Matches("(?s)mai.2021.*avisa.example", editor.Text);
-        (await program.Patch(update, new { originalDate = "2021-10-31T02:30" }, IfMatch.Any)).IsProblem(
+        await program.Patch(update, new { originalDate = "2021-10-31T02:30" }, IfMatch.Any).IsProblem(
             409,
             "update.original_date_fixed"
         );
-        (await program.Patch(update, new { originalUrl = "javascript:x" }, IfMatch.Any)).IsProblem(
+        await program.Patch(update, new { originalUrl = "javascript:x" }, IfMatch.Any).IsProblem(
             422,
             "update.original_url"
         );

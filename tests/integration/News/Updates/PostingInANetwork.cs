@@ -10,7 +10,7 @@ public class PostingInANetwork(RunningGateway gateway)
     {
         var (network, centre) = (await gateway.Network(), await gateway.Centre());
         var editor = await gateway.KeyFor(centre, "editor");
-        (await editor.Post("/v1/updates", In(network, centre))).IsProblem(403, "update.not_a_member");
+        await editor.Post("/v1/updates", In(network, centre)).IsProblem(403, "update.not_a_member");
 
         await Join(network, centre);
         var draft = await editor.Post("/v1/updates", In(network, centre));
@@ -43,11 +43,11 @@ public class PostingInANetwork(RunningGateway gateway)
             ("If-Match", open.Tag!)
         );
         Assert.Equal(200, closed.Status);
-        (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsProblem(
+        await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsProblem(
             409,
             "network.closed"
         );
-        (await editor.Post("/v1/updates", In(network, centre))).IsProblem(409, "network.closed");
+        await editor.Post("/v1/updates", In(network, centre)).IsProblem(409, "network.closed");
     }
 
     private static object In(string network, string owner) => ExampleItems.Update(owner, networks: [network]);

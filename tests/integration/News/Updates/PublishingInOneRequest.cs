@@ -30,7 +30,7 @@ public class PublishingInOneRequest(RunningGateway gateway)
         var owner = await gateway.Centre();
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
 
-        (await writer.Post("/v1/updates", Written(owner))).IsProblem(403, "update.publish_out_of_scope");
+        await writer.Post("/v1/updates", Written(owner)).IsProblem(403, "update.publish_out_of_scope");
         Assert.Equal("draft", (await RunningGateway.Draft(writer, owner)).Text("state"));
     }
 

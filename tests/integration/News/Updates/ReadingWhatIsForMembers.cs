@@ -39,23 +39,23 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         {
             foreach (var address in new[] { there, $"{there}/revisions", $"{there}/revisions/1" })
             {
-                (await who.Get(address)).IsProblem(404, "update.not_found");
-                (await who.Get(address, ("If-None-Match", mine.Tag!))).IsProblem(404, "update.not_found");
-                (await who.Get(address, ("If-None-Match", "*"))).IsProblem(404, "update.not_found");
+                await who.Get(address).IsProblem(404, "update.not_found");
+                await who.Get(address, ("If-None-Match", mine.Tag!)).IsProblem(404, "update.not_found");
+                await who.Get(address, ("If-None-Match", "*")).IsProblem(404, "update.not_found");
             }
 
-            (await who.Get($"/v1/feeds/networks/{network}/members")).IsProblem(404, "feed.not_found");
+            await who.Get($"/v1/feeds/networks/{network}/members").IsProblem(404, "feed.not_found");
         }
 
-        (await stranger.Patch(there, new { tags = new[] { "x" } }, ("If-Match", mine.Tag!))).IsProblem(
+        await stranger.Patch(there, new { tags = new[] { "x" } }, ("If-Match", mine.Tag!)).IsProblem(
             404,
             "update.not_found"
         );
-        (await stranger.Post($"{there}/withdraw", new { reason = "r" }, ("If-Match", "\"99\""))).IsProblem(
+        await stranger.Post($"{there}/withdraw", new { reason = "r" }, ("If-Match", "\"99\"")).IsProblem(
             404,
             "update.not_found"
         );
-        (await stranger.Post($"{there}/consents/{owner}", new { answer = "accept" })).IsProblem(
+        await stranger.Post($"{there}/consents/{owner}", new { answer = "accept" }).IsProblem(
             404,
             "update.not_found"
         );
@@ -85,11 +85,11 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         Assert.Contains($"networks/{network}/members", await Feeds(reader));
         var page = await reader.Get(feed);
         Assert.Equal([id], page.Items.Select(it => it.GetProperty("update").GetString()));
-        (await reader.Post($"{there}/publish", null, ("If-Match", seen.Tag!))).IsProblem(403, "update.not_owner");
+        await reader.Post($"{there}/publish", null, ("If-Match", seen.Tag!)).IsProblem(403, "update.not_owner");
 
         Assert.Equal(200, (await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/leave", null)).Status);
-        (await reader.Get(there, ("If-None-Match", seen.Tag!))).IsProblem(404, "update.not_found");
-        (await reader.Get(feed, ("If-None-Match", page.Tag!))).IsProblem(404, "feed.not_found");
+        await reader.Get(there, ("If-None-Match", seen.Tag!)).IsProblem(404, "update.not_found");
+        await reader.Get(feed, ("If-None-Match", page.Tag!)).IsProblem(404, "feed.not_found");
         Assert.Empty((await reader.Get($"/v1/updates?network={network}")).Items);
         Assert.DoesNotContain($"networks/{network}/members", await Feeds(reader));
     }
@@ -138,8 +138,8 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
             (await editor.Post($"{there}/withdraw", new { reason = "Feil dato" }, ("If-Match", published.Tag!))).Status
         );
 
-        (await reader.Get(there)).IsProblem(410, "update.withdrawn");
-        (await gateway.Public.Get(there)).IsProblem(404, "update.not_found");
+        await reader.Get(there).IsProblem(410, "update.withdrawn");
+        await gateway.Public.Get(there).IsProblem(404, "update.not_found");
         Assert.Empty((await reader.Get($"/v1/feeds/networks/{network}/members")).Items);
         Assert.Equal(changes, (await gateway.Public.Get("/v1/changes?limit=100")).Said());
     }
@@ -156,7 +156,7 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         var editor = await gateway.KeyFor(owner, "editor");
         await Join(network, owner);
         await Join(other, owner);
-        (await editor.Post("/v1/updates", ExampleItems.Update(owner, body: "", audience: "members"))).IsProblem(
+        await editor.Post("/v1/updates", ExampleItems.Update(owner, body: "", audience: "members")).IsProblem(
             422,
             "update.members_of_nothing"
         );
@@ -170,24 +170,24 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
             new { audience = "members", networks = new[] { network, other } },
             ("If-Match", open.Tag!)
         );
-        (await editor.Patch(there, new { networks = Array.Empty<string>() }, ("If-Match", shut.Tag!))).IsProblem(
+        await editor.Patch(there, new { networks = Array.Empty<string>() }, ("If-Match", shut.Tag!)).IsProblem(
             422,
             "update.members_of_nothing"
         );
         var inviting = await editor.Patch(there, new { inviteCentres = new[] { asked } }, ("If-Match", shut.Tag!));
-        (await editor.Patch(there, new { audience = "public" }, ("If-Match", inviting.Tag!))).IsProblem(
+        await editor.Patch(there, new { audience = "public" }, ("If-Match", inviting.Tag!)).IsProblem(
             409,
             "update.audience_fixed"
         );
         var published = await editor.Post($"{there}/publish", null, ("If-Match", inviting.Tag!));
-        (await editor.Patch(there, new { audience = "public" }, ("If-Match", published.Tag!))).IsProblem(
+        await editor.Patch(there, new { audience = "public" }, ("If-Match", published.Tag!)).IsProblem(
             409,
             "update.audience_fixed"
         );
         var fewer = await editor.Patch(there, new { networks = new[] { other } }, ("If-Match", published.Tag!));
         Assert.Equal(200, fewer.Status);
         Assert.Empty((await editor.Get($"/v1/feeds/networks/{network}/members")).Items);
-        (await editor.Patch(there, new { networks = new[] { network, other } }, ("If-Match", fewer.Tag!))).IsProblem(
+        await editor.Patch(there, new { networks = new[] { network, other } }, ("If-Match", fewer.Tag!)).IsProblem(
             409,
             "update.audience_fixed"
         );

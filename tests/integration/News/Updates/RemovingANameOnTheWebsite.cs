@@ -35,7 +35,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
 
         var revisions = await Gateway.Public.Get($"{path}/revisions");
         Assert.Equal(2, Assert.Single(revisions.Items).GetProperty("number").GetInt32());
-        (await Gateway.Public.Get($"{path}/revisions/1")).IsProblem(404, "update.no_revision");
+        await Gateway.Public.Get($"{path}/revisions/1").IsProblem(404, "update.no_revision");
         Assert.DoesNotContain(
             name,
             await Read(Gateway.Public, path, $"{path}/revisions/2", $"/feeds/centres/{Centre}.atom"),
@@ -77,7 +77,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         if (isPublished)
         {
             var id = Assert.Single((await Editor.Get($"/v1/updates?centre={Centre}")).Items).GetProperty("id");
-            (await Editor.Post($"/v1/updates/{id}/publish", null, IfMatch.Any)).IsStatus(200);
+            await Editor.Post($"/v1/updates/{id}/publish", null, IfMatch.Any).IsStatus(200);
         }
 
         using var staff = await FindEarlierVersion();
@@ -116,7 +116,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         var post = new { texts = Texts(Anonymous), inviteCentres = new[] { partner } };
         var id = (await Editor.Put($"/v1/external-updates/{Centre}/1", post)).IsStatus(200).Text("id");
         var key = await Gateway.KeyFor(partner, "editor");
-        (await key.Post($"/v1/updates/{id}/consents/{partner}", new { answer = "accept" }, IfMatch.Any)).IsStatus(200);
+        await key.Post($"/v1/updates/{id}/consents/{partner}", new { answer = "accept" }, IfMatch.Any).IsStatus(200);
         using var staff = await Visitor.For(Gateway, partner);
 
         await staff.Open($"/desk/{partner}/saker?sok={Anonymous}");

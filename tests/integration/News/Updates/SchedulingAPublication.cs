@@ -21,7 +21,7 @@ public class SchedulingAPublication(RunningGateway gateway)
             ("If-Match", draft.Tag!)
         );
         Assert.Equal("2099-12-01T04:00:00+00:00", moved.Text("publishAt"));
-        (await editor.Put($"{there}/schedule", new { publishAt = "2099-12-02T09:00" })).IsProblem(
+        await editor.Put($"{there}/schedule", new { publishAt = "2099-12-02T09:00" }).IsProblem(
             428,
             "precondition.required"
         );
@@ -43,7 +43,7 @@ public class SchedulingAPublication(RunningGateway gateway)
     public async Task an_invalid_ambiguous_or_past_publication_time_is_refused(string publishAt, int status, string code)
     {
         var owner = await gateway.Centre();
-        (await (await gateway.KeyFor(owner, "editor")).Post("/v1/updates", Later(owner, publishAt))).IsProblem(
+        await (await gateway.KeyFor(owner, "editor")).Post("/v1/updates", Later(owner, publishAt)).IsProblem(
             status,
             code
         );
@@ -54,18 +54,16 @@ public class SchedulingAPublication(RunningGateway gateway)
     {
         var owner = await gateway.Centre();
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
-        (await writer.Post("/v1/updates", Later(owner, "2099-07-01T09:00"))).IsProblem(
+        await writer.Post("/v1/updates", Later(owner, "2099-07-01T09:00")).IsProblem(
             403,
             "update.schedule_out_of_scope"
         );
         var draft = await RunningGateway.Draft(writer, owner);
-        (
-            await writer.Put(
+        await writer.Put(
                 $"/v1/updates/{draft.Text("id")}/schedule",
                 new { publishAt = "2099-07-01T09:00" },
                 ("If-Match", draft.Tag!)
-            )
-        ).IsProblem(403, "auth.out_of_scope");
+            ).IsProblem(403, "auth.out_of_scope");
     }
 
     private static object Later(string owner, string publishAt) =>

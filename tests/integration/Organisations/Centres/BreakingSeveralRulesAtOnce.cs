@@ -28,7 +28,7 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
         OrganisationId id = new(await gateway.Centre());
         var centre = Grains.Centre(id);
         var valid = (await centre.Get(default)).Value!.Profile with { Picture = await Upload(id) };
-        Assert.True((await centre.Put(By(id), valid, default)).Succeeded);
+        await centre.Put(By(id), valid, default).Succeeds();
         var renamed = valid with { Name = await TakenName() };
         var withLogo = renamed with { Logo = unknownPicture };
 
@@ -97,7 +97,7 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
         Assert.Equal("centre.closed", (await membership.Sync(By(coordinator), "member", since: null, default)).Code);
 
         await membership.Invite(BySystem(), "member", default);
-        Assert.True((await membership.Invite(By(coordinator), "member", default)).Succeeded);
+        await membership.Invite(By(coordinator), "member", default).Succeeds();
         await Refuses("centre.closed", membership.Accept(By(closed), since: null, default));
     }
 
@@ -166,7 +166,7 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
     {
         PictureId id = new($"pic-{Guid.NewGuid():N}"[..16]);
         PictureFile file = new(Width: 1, Height: 1, Content: [0]);
-        Assert.True((await Grains.Picture(id).Store(By(owner), owner, new("Huset"), [file], default)).Succeeded);
+        await Grains.Picture(id).Store(By(owner), owner, new("Huset"), [file], default).Succeeds();
         return id;
     }
 
@@ -179,7 +179,7 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
     private async Task<OrganisationId> ClosedCentre()
     {
         OrganisationId id = new(await gateway.Centre());
-        Assert.True((await Grains.Centre(id).Close(BySystem(), successor: null, default)).Succeeded);
+        await Grains.Centre(id).Close(BySystem(), successor: null, default).Succeeds();
         return id;
     }
 }

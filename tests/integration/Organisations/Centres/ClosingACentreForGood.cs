@@ -16,10 +16,10 @@ public class ClosingACentreForGood(RunningGateway gateway)
         var (centre, successor) = (await gateway.Centre(), await gateway.Centre());
         var editor = await gateway.KeyFor(centre, "editor");
         var update = (await editor.Post("/v1/updates", Update(centre, "Siste sommerfest"))).IsStatus(201).Text("id");
-        (await editor.Post($"/v1/updates/{update}/publish", null, IfMatch.Any)).IsStatus(200);
+        await editor.Post($"/v1/updates/{update}/publish", null, IfMatch.Any).IsStatus(200);
         Assert.Contains($"/sentre/{centre}\"", await Html("/sentre"), StringComparison.Ordinal);
 
-        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, IfMatch.Any).IsStatus(200);
 
         await Waiting.Until(async () =>
             !(await Html("/sentre")).Contains($"/sentre/{centre}\"", StringComparison.Ordinal)
@@ -36,7 +36,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
             (await editor.Post("/v1/updates", Update(centre, "Ny"))).IsStatus(409).Text("code")
         );
 
-        (await gateway.Operator.Post($"/v1/centres/{centre}/reopen", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/centres/{centre}/reopen", null, IfMatch.Any).IsStatus(200);
         Assert.Contains(centre, await Centres(""));
         await Waiting.Until(async () =>
             !(await Html($"/sentre/{centre}")).Contains("finnes ikke lenger", StringComparison.Ordinal)
@@ -68,8 +68,8 @@ public class ClosingACentreForGood(RunningGateway gateway)
             await Made(editor, "/v1/updates", Update(other, "Egen")),
             await Made(editor, "/v1/consultations", Hearing(other))
         );
-        (await editor.Post($"{hearing}/open", null)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any)).IsStatus(200);
+        await editor.Post($"{hearing}/open", null).IsStatus(200);
+        await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any).IsStatus(200);
 
         var partners = new[] { new { id = closed, role = "co-organiser" } };
         Assert.All(
@@ -113,11 +113,11 @@ public class ClosingACentreForGood(RunningGateway gateway)
         );
 
         // What it has can be changed and left.
-        (await editor.Patch(invitedTo, new { organisers = new[] { closed }, welcome = "Anne" }, IfMatch.Any)).IsStatus(
+        await editor.Patch(invitedTo, new { organisers = new[] { closed }, welcome = "Anne" }, IfMatch.Any).IsStatus(
             200
         );
-        (await former.Post($"{invitedTo}/organisers/{closed}/leave", null)).IsStatus(200);
-        (await former.Post($"{news}/consents/{closed}", new { answer = "decline" })).IsStatus(200);
+        await former.Post($"{invitedTo}/organisers/{closed}/leave", null).IsStatus(200);
+        await former.Post($"{news}/consents/{closed}", new { answer = "decline" }).IsStatus(200);
     }
 
     [Fact]
@@ -135,12 +135,12 @@ public class ClosingACentreForGood(RunningGateway gateway)
             ExampleItems.Activity(owner, tomorrow, tomorrow.AddHours(1), format: "digital", organisers: [closed])
         );
         var there = $"/v1/activities/{proposed.Text("id")}";
-        (await former.Post($"{there}/organisers/{closed}/accept", null)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any)).IsStatus(200);
+        await former.Post($"{there}/organisers/{closed}/accept", null).IsStatus(200);
+        await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any).IsStatus(200);
 
-        (await editor.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await editor.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
 
-        (await former.Get($"{there}/registrations")).IsProblem(403, "registration.not_organiser");
+        await former.Get($"{there}/registrations").IsProblem(403, "registration.not_organiser");
     }
 
     [Fact]
@@ -174,23 +174,21 @@ public class ClosingACentreForGood(RunningGateway gateway)
         var refused = await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any);
 
         Assert.Equal("centre.expects_people", refused.IsStatus(409).Text("code"));
-        (await editor.Post($"/v1/offerings/{offering}/end", null, IfMatch.Any)).IsStatus(200);
+        await editor.Post($"/v1/offerings/{offering}/end", null, IfMatch.Any).IsStatus(200);
         var tomorrow = TestClock.Now.AddDays(1);
         var activity = (
             await editor.Post("/v1/activities", ExampleItems.Activity(centre, tomorrow, tomorrow.AddHours(1), seats: 5))
         )
             .IsStatus(201)
             .Text("id");
-        (await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any)).IsStatus(409);
-        (
-            await editor.Post(
+        await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any).IsStatus(409);
+        await editor.Post(
                 $"/v1/activities/{activity}/shape",
                 new { to = "cancelled", reason = "Senteret legges ned" },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any)).IsStatus(200);
+            ).IsStatus(200);
+        await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any).IsStatus(200);
         Assert.Equal(
             "centre.closed",
             (await editor.Post($"/v1/offerings/{offering}/publish", null, IfMatch.Any)).IsStatus(409).Text("code")
@@ -250,7 +248,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
         List<string> all = [];
         for (var next = $"/v1/centres?limit=100{filter}"; next is not null; )
         {
-            var page = (await gateway.Public.Get(next)).IsStatus(200);
+            var page = await gateway.Public.Get(next).IsStatus(200);
             all.AddRange(page.Items.Select(it => it.GetProperty("id").GetString()!));
             next =
                 page.Json.TryGetProperty("next", out var more) && more.ValueKind == JsonValueKind.String

@@ -86,24 +86,18 @@ public class ReadingNotices
     {
         foreach (var centre in new[] { sagatun, kbt })
         {
-            Assert.True(
-                (
-                    await grains
+            await grains
                         .Centre(centre)
                         .Put(
                             new(Caller.System, $"centre-{centre}", ""),
                             new(CentreKind.Regional, $"Senteret {centre}", null, null, null, null, [], [], null),
                             none
-                        )
-                ).Succeeded
-            );
+                        ).Succeeds();
         }
 
         var (now, there, answer) = (TestClock.Now, grains.Activity(activity), grains.Consultation(hearing));
         ActivityTime time = new(new(now.AddDays(100), null), new(now.AddDays(100).AddHours(7), null), null);
-        Assert.True(
-            (
-                await answer.Discover(
+        await answer.Discover(
                     Does(sagatun),
                     new(
                         sagatun,
@@ -112,15 +106,9 @@ public class ReadingNotices
                         PlanRule.Usual
                     ),
                     none
-                )
-            ).Succeeded
-        );
-        Assert.True((await answer.Open(Does(sagatun), none)).Succeeded);
-        Assert.True(
-            (
-                await there.Propose(Does(sagatun), Arranging.Conference with { Organisers = [kbt], Time = time }, none)
-            ).Succeeded
-        );
+                ).Succeeds();
+        await answer.Open(Does(sagatun), none).Succeeds();
+        await there.Propose(Does(sagatun), Arranging.Conference with { Organisers = [kbt], Time = time }, none).Succeeds();
         NewResponse response = new(
             sagatun,
             [kbt],
@@ -129,11 +117,11 @@ public class ReadingNotices
             false,
             [new("En", "Vi støtter forslaget.", null)]
         );
-        Assert.True((await answer.BeginResponse(Does(sagatun), response, none)).Succeeded);
-        Assert.True((await there.Accept(Does(kbt), kbt, none)).Succeeded);
-        Assert.True((await there.Confirm(Does(sagatun), null, none)).Succeeded);
-        Assert.True((await answer.Freeze(Does(sagatun), none)).Succeeded);
-        Assert.True((await there.Reshape(Does(kbt), null, Arranging.To(ActivityShape.Digital), false, none)).Succeeded);
+        await answer.BeginResponse(Does(sagatun), response, none).Succeeds();
+        await there.Accept(Does(kbt), kbt, none).Succeeds();
+        await there.Confirm(Does(sagatun), null, none).Succeeds();
+        await answer.Freeze(Does(sagatun), none).Succeeds();
+        await there.Reshape(Does(kbt), null, Arranging.To(ActivityShape.Digital), false, none).Succeeds();
     }
 
     private static Command Does(OrganisationId of) => new(Arranging.Editor(of), Guid.NewGuid().ToString(), "");

@@ -37,7 +37,7 @@ public class GuessingKeys : IAsyncLifetime
         await Guess();
         for (var i = 0; i < 10; i++)
         {
-            (await gateway.Public.With($"rbs_aaaaaaaaaa{i}a_bbbbbbbbbbbb").Get("/v1/topics")).IsProblem(
+            await gateway.Public.With($"rbs_aaaaaaaaaa{i}a_bbbbbbbbbbbb").Get("/v1/topics").IsProblem(
                 429,
                 "rate.limited"
             );
@@ -74,9 +74,9 @@ public class GuessingKeys : IAsyncLifetime
         Assert.Equal(204, (await gateway.Operator.Delete($"/v1/keys/{issued.Text("id")}")).Status);
         await Guess();
 
-        (await key.Get("/v1/topics")).IsProblem(429, "rate.limited");
+        await key.Get("/v1/topics").IsProblem(429, "rate.limited");
         gateway.LookedUp.Clear();
-        (await key.Get("/v1/topics")).IsProblem(429, "rate.limited");
+        await key.Get("/v1/topics").IsProblem(429, "rate.limited");
         Assert.Empty(gateway.LookedUp);
     }
 
@@ -101,7 +101,7 @@ public class GuessingKeys : IAsyncLifetime
     {
         for (var i = 0; i < 3; i++)
         {
-            (await gateway.Public.With($"rbs_cccccccccc{i}c_bbbbbbbbbbbb").Get("/v1/topics")).IsProblem(
+            await gateway.Public.With($"rbs_cccccccccc{i}c_bbbbbbbbbbbb").Get("/v1/topics").IsProblem(
                 401,
                 "auth.invalid_key"
             );

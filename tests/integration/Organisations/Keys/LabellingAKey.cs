@@ -30,7 +30,7 @@ public class LabellingAKey
         Assert.Equal(["Ragnhilds PC", "Ragnhilds PC"], await Labels(silo));
         Assert.Contains("\"label\":\"Ragnhilds PC\"", await History(silo), StringComparison.Ordinal);
 
-        Assert.True((await silo.Grains.Person(person).Erase(new(Caller.System, "erase", "e"), none)).Succeeded);
+        await silo.Grains.Person(person).Erase(new(Caller.System, "erase", "e"), none).Succeeds();
 
         Assert.Empty(await Traces(silo));
         Assert.Equal(["", ""], await Labels(silo));
@@ -53,14 +53,8 @@ public class LabellingAKey
     /// <summary>A key of the person, and the one that it was rotated to.</summary>
     private static async Task Issue(SiloHost silo)
     {
-        Assert.True(
-            (
-                await silo.Grains.Person(person).Register(new(Caller.System, "register", ""), new("Kari", null), none)
-            ).Succeeded
-        );
-        Assert.True(
-            (await silo.Grains.Person(person).Grant(new(Caller.System, "grant", ""), kbt, Role.Editor, none)).Succeeded
-        );
+        await silo.Grains.Person(person).Register(new(Caller.System, "register", ""), new("Kari", null), none).Succeeds();
+        await silo.Grains.Person(person).Grant(new(Caller.System, "grant", ""), kbt, Role.Editor, none).Succeeds();
         KeyRequest request = new("Ragnhilds PC", kbt, Role.Editor, person, [], null);
         var issued = await silo
             .Grains.ApiKey(first)

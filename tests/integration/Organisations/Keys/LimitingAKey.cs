@@ -11,8 +11,7 @@ public class LimitingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var issued = (
-            await leader.Post(
+        var issued = await leader.Post(
                 "/v1/keys",
                 new
                 {
@@ -21,13 +20,12 @@ public class LimitingAKey(RunningGateway gateway)
                     role = "leader",
                     scopes = Array.Empty<string>(),
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var key = gateway.Public.With(issued.Text("key"));
 
-        (await key.Post("/v1/updates", RunningGateway.Drafted(centre))).IsProblem(403, "auth.out_of_scope");
-        (await key.Get("/v1/keys")).IsProblem(403, "auth.out_of_scope");
-        (await key.Get($"/v1/centres/{centre}/staff")).IsProblem(403, "auth.out_of_scope");
+        await key.Post("/v1/updates", RunningGateway.Drafted(centre)).IsProblem(403, "auth.out_of_scope");
+        await key.Get("/v1/keys").IsProblem(403, "auth.out_of_scope");
+        await key.Get($"/v1/centres/{centre}/staff").IsProblem(403, "auth.out_of_scope");
         Assert.Empty(
             (await key.Get("/v1/keys/current")).IsStatus(200).Json.GetProperty("permissions").EnumerateArray()
         );
@@ -44,8 +42,7 @@ public class LimitingAKey(RunningGateway gateway)
     public async Task a_key_issued_without_a_scope_list_is_not_limited()
     {
         var centre = await gateway.Centre();
-        var issued = (
-            await gateway.Operator.Post(
+        var issued = await gateway.Operator.Post(
                 "/v1/keys",
                 new
                 {
@@ -53,8 +50,7 @@ public class LimitingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "editor",
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         Assert.Equal(
             ("[]", JsonValueKind.False),
             (issued.Json.GetProperty("scopes").GetRawText(), issued.Json.GetProperty("limited").ValueKind)
@@ -67,8 +63,7 @@ public class LimitingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var issuer = await gateway.KeyFor(centre, "leader", "keys.write");
-        (
-            await issuer.Post(
+        await issuer.Post(
                 "/v1/keys",
                 new
                 {
@@ -76,10 +71,8 @@ public class LimitingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "leader",
                 }
-            )
-        ).IsProblem(403, "key.beyond_scopes");
-        var nothing = (
-            await issuer.Post(
+            ).IsProblem(403, "key.beyond_scopes");
+        var nothing = await issuer.Post(
                 "/v1/keys",
                 new
                 {
@@ -88,12 +81,11 @@ public class LimitingAKey(RunningGateway gateway)
                     role = "leader",
                     scopes = Array.Empty<string>(),
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
-        var next = (await gateway.Operator.Post($"/v1/keys/{nothing.Text("id")}/rotate", null)).IsStatus(201);
+        var next = await gateway.Operator.Post($"/v1/keys/{nothing.Text("id")}/rotate", null).IsStatus(201);
 
-        (await gateway.Public.With(next.Text("key")).Get("/v1/keys")).IsProblem(403, "auth.out_of_scope");
+        await gateway.Public.With(next.Text("key")).Get("/v1/keys").IsProblem(403, "auth.out_of_scope");
     }
 
     [Fact]
@@ -106,6 +98,6 @@ public class LimitingAKey(RunningGateway gateway)
             purpose = "sign-in-link",
             scopes = Array.Empty<string>(),
         };
-        (await gateway.Operator.Post("/v1/keys", link)).IsProblem(422, "key.link_with_scopes");
+        await gateway.Operator.Post("/v1/keys", link).IsProblem(422, "key.link_with_scopes");
     }
 }

@@ -72,8 +72,7 @@ public class RotatingAKey(RunningGateway gateway)
     public async Task rotation_issues_a_new_key_with_the_same_label_role_and_scopes()
     {
         var centre = await gateway.Centre();
-        var first = (
-            await gateway.Operator.Post(
+        var first = await gateway.Operator.Post(
                 "/v1/keys",
                 new
                 {
@@ -82,12 +81,9 @@ public class RotatingAKey(RunningGateway gateway)
                     role = "editor",
                     scopes = new[] { "updates.write", "keys.rotate" },
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var old = gateway.Public.With(first.Text("key"));
-        var second = (
-            await old.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "turn"))
-        ).IsStatus(201);
+        var second = await old.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "turn")).IsStatus(201);
         var fresh = gateway.Public.With(second.Text("key"));
 
         Assert.NotEqual(first.Text("key"), second.Text("key"));
@@ -110,8 +106,8 @@ public class RotatingAKey(RunningGateway gateway)
                 .IsStatus(201)
                 .Text("key")
         );
-        (await old.Post($"/v1/keys/{first.Text("id")}/rotate", null)).IsProblem(409, "key.rotated");
-        (await fresh.Post($"/v1/keys/{first.Text("id")}/rotate", null)).IsProblem(404, "key.not_found");
+        await old.Post($"/v1/keys/{first.Text("id")}/rotate", null).IsProblem(409, "key.rotated");
+        await fresh.Post($"/v1/keys/{first.Text("id")}/rotate", null).IsProblem(404, "key.not_found");
 
         var listed = (await gateway.Operator.Get("/v1/keys?limit=100")).Items.SingleOrDefault(it =>
             it.GetProperty("id").GetString() == first.Text("id")
@@ -127,8 +123,7 @@ public class RotatingAKey(RunningGateway gateway)
     public async Task rotation_without_overlap_invalidates_the_old_key_immediately()
     {
         var centre = await gateway.Centre();
-        var first = (
-            await gateway.Operator.Post(
+        var first = await gateway.Operator.Post(
                 "/v1/keys",
                 new
                 {
@@ -136,14 +131,11 @@ public class RotatingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "reader",
                 }
-            )
-        ).IsStatus(201);
-        var second = (
-            await gateway.Operator.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 0 })
-        ).IsStatus(201);
-        (await gateway.Public.With(first.Text("key")).Get("/v1/centres")).IsProblem(401, "auth.invalid_key");
-        (await gateway.Public.With(second.Text("key")).Get("/v1/centres")).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/keys/{first.Text("id")}/rotate", null)).IsProblem(409, "key.ended");
+            ).IsStatus(201);
+        var second = await gateway.Operator.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 0 }).IsStatus(201);
+        await gateway.Public.With(first.Text("key")).Get("/v1/centres").IsProblem(401, "auth.invalid_key");
+        await gateway.Public.With(second.Text("key")).Get("/v1/centres").IsStatus(200);
+        await gateway.Operator.Post($"/v1/keys/{first.Text("id")}/rotate", null).IsProblem(409, "key.ended");
     }
 
     [Fact]
@@ -151,8 +143,7 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var first = (
-            await leader.Post(
+        var first = await leader.Post(
                 "/v1/keys",
                 new
                 {
@@ -160,8 +151,7 @@ public class RotatingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "reader",
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var replies = await Task.WhenAll(
             Enumerable.Range(0, 8).Select(_ => leader.Post($"/v1/keys/{first.Text("id")}/rotate", null))
         );
@@ -172,7 +162,7 @@ public class RotatingAKey(RunningGateway gateway)
             it.GetProperty("id").GetString()!
         );
         Assert.Equal(winner.Text("id"), listed[first.Text("id")].GetProperty("successor").GetString());
-        (await gateway.Public.With(winner.Text("key")).Get("/v1/centres")).IsStatus(200);
+        await gateway.Public.With(winner.Text("key")).Get("/v1/centres").IsStatus(200);
         var live = listed.Values.Where(json =>
             json.GetProperty("label").GetString() == "l"
             && json.GetProperty("revoked").ValueKind == System.Text.Json.JsonValueKind.Null
@@ -189,8 +179,7 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var taken = (
-            await leader.Post(
+        var taken = await leader.Post(
                 "/v1/keys",
                 new
                 {
@@ -198,8 +187,7 @@ public class RotatingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "reader",
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         List<Reply> had = [taken];
         var thief = Task.Run(async () =>
         {
@@ -213,11 +201,11 @@ public class RotatingAKey(RunningGateway gateway)
         });
         await Waiting.Until(() => had.Count > 3);
 
-        (await leader.Delete($"/v1/keys/{taken.Text("id")}?successors=true")).IsStatus(204);
+        await leader.Delete($"/v1/keys/{taken.Text("id")}?successors=true").IsStatus(204);
         await thief;
         foreach (var key in had)
         {
-            (await gateway.Public.With(key.Text("key")).Get("/v1/centres")).IsProblem(401, "auth.invalid_key");
+            await gateway.Public.With(key.Text("key")).Get("/v1/centres").IsProblem(401, "auth.invalid_key");
         }
     }
 
@@ -226,8 +214,7 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var first = (
-            await leader.Post(
+        var first = await leader.Post(
                 "/v1/keys",
                 new
                 {
@@ -235,12 +222,11 @@ public class RotatingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "reader",
                 }
-            )
-        ).IsStatus(201);
-        var second = (await leader.Post($"/v1/keys/{first.Text("id")}/rotate", null)).IsStatus(201);
-        (await leader.Delete($"/v1/keys/{first.Text("id")}")).IsStatus(204);
-        (await gateway.Public.With(first.Text("key")).Get("/v1/centres")).IsProblem(401, "auth.invalid_key");
-        (await gateway.Public.With(second.Text("key")).Get("/v1/centres")).IsStatus(200);
+            ).IsStatus(201);
+        var second = await leader.Post($"/v1/keys/{first.Text("id")}/rotate", null).IsStatus(201);
+        await leader.Delete($"/v1/keys/{first.Text("id")}").IsStatus(204);
+        await gateway.Public.With(first.Text("key")).Get("/v1/centres").IsProblem(401, "auth.invalid_key");
+        await gateway.Public.With(second.Text("key")).Get("/v1/centres").IsStatus(200);
     }
 
     [Fact]
@@ -248,8 +234,7 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var issued = (
-            await leader.Post(
+        var issued = await leader.Post(
                 "/v1/keys",
                 new
                 {
@@ -257,8 +242,7 @@ public class RotatingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "reader",
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
         async Task<System.Text.Json.JsonElement> Listed() =>
             (await leader.Get("/v1/keys"))
@@ -266,7 +250,7 @@ public class RotatingAKey(RunningGateway gateway)
                 .GetProperty("lastUsed");
 
         Assert.Equal(System.Text.Json.JsonValueKind.Null, (await Listed()).ValueKind);
-        (await gateway.Public.With(issued.Text("key")).Get("/v1/centres")).IsStatus(200);
+        await gateway.Public.With(issued.Text("key")).Get("/v1/centres").IsStatus(200);
         await Waiting.Until(async () => (await Listed()).ValueKind != System.Text.Json.JsonValueKind.Null);
         var used = (await Listed()).GetDateTimeOffset();
         Assert.InRange(used, TestClock.Now.AddHours(-2), TestClock.Now);

@@ -18,19 +18,19 @@ public class BelongingToANetwork(RunningGateway gateway)
             new { member = network.Member, role = "coordinator" },
             new { member = network.Centre, role = "member" },
         };
-        (await gateway.Operator.Put($"{network.Path}/members:sync", new { members })).IsStatus(200);
+        await gateway.Operator.Put($"{network.Path}/members:sync", new { members }).IsStatus(200);
         var seminar = ExampleItems.Seminar(network.Member, network.Id);
-        (await network.Municipality.Post("/v1/activities", seminar)).IsStatus(201);
+        await network.Municipality.Post("/v1/activities", seminar).IsStatus(201);
 
-        (await gateway.Operator.Patch(network.Path, new { to = "2020-01-01" }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(network.Path, new { to = "2020-01-01" }, IfMatch.Any).IsStatus(200);
 
-        (await network.Municipality.Post("/v1/activities", seminar)).IsStatus(201);
-        (await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).IsProblem(
+        await network.Municipality.Post("/v1/activities", seminar).IsStatus(201);
+        await network.Coordinator.Post("/v1/updates", network.Update(network.Centre)).IsProblem(
             409,
             "network.closed"
         );
         var ofCentre = ExampleItems.Seminar(network.Centre, network.Id);
-        (await network.Coordinator.Post("/v1/activities", ofCentre)).IsProblem(403, "network.not_a_member");
+        await network.Coordinator.Post("/v1/activities", ofCentre).IsProblem(403, "network.not_a_member");
         using var editor = await Visitor.For(gateway, network.Member);
         await editor.Follow("Skriv en sak");
         await editor.Press("Publiser", ("tittel-nb", "Dette lærte vi"), ("tekst-nb", "Mye."));
@@ -43,10 +43,10 @@ public class BelongingToANetwork(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var centre = network.Coordinator;
         var id = (await centre.Post("/v1/activities", ExampleItems.Seminar(network.Centre, network.Id))).Text("id");
-        (await centre.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await centre.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         if (!belongs)
         {
-            (await centre.Post($"{network.Path}/members/{network.Centre}/leave", null)).IsStatus(200);
+            await centre.Post($"{network.Path}/members/{network.Centre}/leave", null).IsStatus(200);
         }
 
         using var editor = await Visitor.For(gateway, network.Centre);
@@ -63,7 +63,7 @@ public class BelongingToANetwork(RunningGateway gateway)
 
         Assert.Equal(belongs ? 1 : 0, news.IsStatus(200).Json.GetProperty("networks").GetArrayLength());
         Assert.Equal(belongs ? network.Id : null, copy.Value!.Profile.Network?.Value);
-        (await centre.Patch($"/v1/activities/{id}", new { title = "Rettet" }, IfMatch.Any)).IsStatus(200);
+        await centre.Patch($"/v1/activities/{id}", new { title = "Rettet" }, IfMatch.Any).IsStatus(200);
     }
 
     [Fact]
@@ -72,18 +72,18 @@ public class BelongingToANetwork(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var member = await gateway.Member();
         var applicant = await gateway.KeyFor(member, "leader");
-        (await applicant.Post($"{network.Path}/applications", new { member })).IsStatus(201);
-        (await network.Coordinator.Post($"{network.Path}/members/{member}/leave", null)).IsStatus(200);
+        await applicant.Post($"{network.Path}/applications", new { member }).IsStatus(201);
+        await network.Coordinator.Post($"{network.Path}/members/{member}/leave", null).IsStatus(200);
 
         foreach (var client in new[] { applicant, network.Coordinator, gateway.Operator })
         {
-            (await client.Get($"{network.Path}/members/{member}")).IsStatus(200);
+            await client.Get($"{network.Path}/members/{member}").IsStatus(200);
             Assert.Single((await client.Get($"{network.Path}/members?state=left")).Items);
         }
 
         foreach (var client in new[] { gateway.Public, network.Municipality })
         {
-            (await client.Get($"{network.Path}/members/{member}")).IsProblem(404, "membership.not_found");
+            await client.Get($"{network.Path}/members/{member}").IsProblem(404, "membership.not_found");
             Assert.Equal(2, (await client.Get($"{network.Path}/members")).Json.GetProperty("items").GetArrayLength());
         }
     }
@@ -93,7 +93,7 @@ public class BelongingToANetwork(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway);
         var member = await gateway.Member();
-        (await gateway.Operator.Post($"{network.Path}/{requests}", new { member })).IsStatus(201);
+        await gateway.Operator.Post($"{network.Path}/{requests}", new { member }).IsStatus(201);
 
         foreach (var client in new[] { await gateway.KeyFor(member, "reader"), network.Coordinator })
         {
@@ -102,7 +102,7 @@ public class BelongingToANetwork(RunningGateway gateway)
 
         foreach (var client in new[] { gateway.Public, network.Municipality })
         {
-            (await client.Get($"{network.Path}/members/{member}")).IsProblem(404, "membership.not_found");
+            await client.Get($"{network.Path}/members/{member}").IsProblem(404, "membership.not_found");
             Assert.Empty((await client.Get($"{network.Path}/members?state={state}")).Items);
             Assert.Empty((await client.Get($"{network.Path}/members?state=left")).Items);
             Assert.Single((await client.Get($"{network.Path}/members?role=member")).Items);
@@ -114,11 +114,11 @@ public class BelongingToANetwork(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway);
         var members = $"{network.Path}/members";
-        (await gateway.Operator.Post($"{members}/{network.Member}/leave", null)).IsStatus(200);
+        await gateway.Operator.Post($"{members}/{network.Member}/leave", null).IsStatus(200);
         var before = await gateway.Public.Get(members);
 
         var application = new { member = network.Member, role = "observer" };
-        (await gateway.Operator.Post($"{network.Path}/applications", application)).IsStatus(201);
+        await gateway.Operator.Post($"{network.Path}/applications", application).IsStatus(201);
 
         Assert.Equal(before.Body, (await gateway.Public.Get(members)).Body);
         Assert.Single((await gateway.Public.Get($"{members}?state=left&role=member")).Items);

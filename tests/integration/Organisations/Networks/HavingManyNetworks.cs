@@ -23,6 +23,6 @@ public class HavingManyNetworks
         var editor = await server.Gateway.KeyFor(centre, "editor");
         var page = new { texts = ExampleItems.InBokmal("Historien", "Slik begynte det.") };
 
-        (await editor.Put("/v1/pages/historien", page, SmallNetwork.IsNew)).IsStatus(201);
+        await editor.Put("/v1/pages/historien", page, SmallNetwork.IsNew).IsStatus(201);
     }
 }

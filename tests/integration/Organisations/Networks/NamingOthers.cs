@@ -155,8 +155,8 @@ public class NamingOthers(RunningGateway gateway)
 
         // An outsider is refused, an operator is not, and a network that the item has is not checked again.
         Assert.True((await item.Editor.Patch(item.Path, naming, IfMatch.Any)).Status is 403 or 422);
-        (await gateway.Operator.Patch(item.Path, naming, IfMatch.Any)).IsStatus(200);
-        (await item.Editor.Patch(item.Path, naming, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(item.Path, naming, IfMatch.Any).IsStatus(200);
+        await item.Editor.Patch(item.Path, naming, IfMatch.Any).IsStatus(200);
 
         await Remove(item);
         using var owner = await Visitor.For(gateway, item.Owner);
@@ -167,7 +167,7 @@ public class NamingOthers(RunningGateway gateway)
         owner.ShowsNo("Tatt ut");
         Assert.DoesNotContain("i nord", (await item.Editor.Get(item.Path)).Json.ToString(), StringComparison.Ordinal);
         Assert.False(await IsReasonStored(item));
-        (await gateway.Operator.Patch(item.Path, naming, IfMatch.Any)).IsProblem(409, "network.removed");
+        await gateway.Operator.Patch(item.Path, naming, IfMatch.Any).IsProblem(409, "network.removed");
     }
 
     [PostgresFact, Trait("Size", "long")]
@@ -197,19 +197,19 @@ public class NamingOthers(RunningGateway gateway)
         );
 
     private static async Task DeclineAsHost(Item item) =>
-        (await item.Leader.Post($"{item.Path}/hosts/{item.NamedId}", new { agrees = false })).IsStatus(200);
+        await item.Leader.Post($"{item.Path}/hosts/{item.NamedId}", new { agrees = false }).IsStatus(200);
 
     private static async Task Decline(Item item) =>
-        (await item.Leader.Post($"{item.Path}/consents/{item.NamedId}", new { answer = "decline" })).IsStatus(200);
+        await item.Leader.Post($"{item.Path}/consents/{item.NamedId}", new { answer = "decline" }).IsStatus(200);
 
     private static async Task Leave(Item item) =>
         Assert.InRange((await item.Leader.Post($"{item.Path}/organisers/{item.NamedId}/leave", null)).Status, 200, 204);
 
     private static async Task LeaveText(Item item) =>
-        (await item.Leader.Delete($"{item.Path}/response/centres/{item.NamedId}")).IsStatus(204);
+        await item.Leader.Delete($"{item.Path}/response/centres/{item.NamedId}").IsStatus(204);
 
     private static async Task Remove(Item item) =>
-        (await item.Leader.Post($"{item.Network.Path}/{item.Kind}/{item.Id}/remove", new { reason = Reason })).IsStatus(
+        await item.Leader.Post($"{item.Network.Path}/{item.Kind}/{item.Id}/remove", new { reason = Reason }).IsStatus(
             204
         );
 
@@ -217,20 +217,20 @@ public class NamingOthers(RunningGateway gateway)
     {
         if (way.Patch is { } patch)
         {
-            (await item.Editor.Patch(item.Path, patch(item.NamedId), IfMatch.Any)).IsStatus(200);
+            await item.Editor.Patch(item.Path, patch(item.NamedId), IfMatch.Any).IsStatus(200);
             return;
         }
 
-        (await item.Editor.Put($"{item.Path}/response/centres/{item.NamedId}", new { })).IsStatus(200);
-        (await item.Editor.Put($"{item.Path}/response/speakers", new { speakers = new[] { item.NamedId } })).IsStatus(
+        await item.Editor.Put($"{item.Path}/response/centres/{item.NamedId}", new { }).IsStatus(200);
+        await item.Editor.Put($"{item.Path}/response/speakers", new { speakers = new[] { item.NamedId } }).IsStatus(
             200
         );
     }
 
     private static async Task Join(Item item)
     {
-        (await item.Editor.Post($"{item.Network.Path}/applications", new { member = item.Owner })).IsStatus(201);
-        (await item.Network.Coordinator.Post($"{item.Network.Path}/members/{item.Owner}/accept", null)).IsStatus(200);
+        await item.Editor.Post($"{item.Network.Path}/applications", new { member = item.Owner }).IsStatus(201);
+        await item.Network.Coordinator.Post($"{item.Network.Path}/members/{item.Owner}/accept", null).IsStatus(200);
     }
 
     private static async Task<string?> TaskOf(Item item)
@@ -246,7 +246,7 @@ public class NamingOthers(RunningGateway gateway)
     private static async Task<bool> IsNamed(Item item)
     {
         var isParty = item.Kind == "consultations" && item.NamedId == item.Organisation;
-        var shown = (await item.Editor.Get(isParty ? $"{item.Path}/response" : item.Path)).IsStatus(200);
+        var shown = await item.Editor.Get(isParty ? $"{item.Path}/response" : item.Path).IsStatus(200);
         return shown
             .Json.EnumerateObject()
             .Where(it => it.Name != "removedFrom")
@@ -279,12 +279,12 @@ public class NamingOthers(RunningGateway gateway)
         Item item = new(way.Kind, id, owner, editor, network, way.Named);
         if (way.Kind == "activities")
         {
-            (await editor.Post($"{item.Path}/confirm", null, IfMatch.Any)).IsStatus(200);
+            await editor.Post($"{item.Path}/confirm", null, IfMatch.Any).IsStatus(200);
         }
         else if (way.Kind == "consultations")
         {
-            (await editor.Post($"{item.Path}/open", null)).IsStatus(200);
-            (await editor.Post($"{item.Path}/response", ExampleItems.Response(owner))).IsStatus(201);
+            await editor.Post($"{item.Path}/open", null).IsStatus(200);
+            await editor.Post($"{item.Path}/response", ExampleItems.Response(owner)).IsStatus(201);
         }
 
         return item;

@@ -12,7 +12,7 @@ public class OrganisingAsAMember(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var id = await Open(network, network.Coordinator, network.Centre);
         var path = $"/v1/activities/{id}";
-        (await network.Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, IfMatch.Any)).IsStatus(
+        await network.Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, IfMatch.Any).IsStatus(
             200
         );
         await SmallNetwork.Expect(gateway, network.Member, isListed: false, path, $"/aktiviteter/{id}");
@@ -30,9 +30,9 @@ public class OrganisingAsAMember(RunningGateway gateway)
         Assert.Equal("co-organiser", shown.GetProperty("partners")[0].GetProperty("role").GetString());
         await SmallNetwork.Expect(gateway, id, isListed: true, $"/organisasjoner/{network.Member}");
 
-        (await network.Coordinator.Patch(path, new { partners = Array.Empty<object>() }, IfMatch.Any)).IsStatus(200);
-        (await network.Municipality.Post($"{path}/organisers/{network.Member}/accept", null)).IsStatus(409);
-        (await network.Municipality.Get($"{path}/registrations")).IsStatus(403);
+        await network.Coordinator.Patch(path, new { partners = Array.Empty<object>() }, IfMatch.Any).IsStatus(200);
+        await network.Municipality.Post($"{path}/organisers/{network.Member}/accept", null).IsStatus(409);
+        await network.Municipality.Get($"{path}/registrations").IsStatus(403);
     }
 
     [Fact]
@@ -75,11 +75,11 @@ public class OrganisingAsAMember(RunningGateway gateway)
         );
         var path = $"/v1/activities/{id}";
         Assert.Single((await network.Municipality.Get($"{path}/registrations")).Items);
-        (await network.Municipality.Patch(path, new { network = network.Id }, IfMatch.Any)).IsProblem(
+        await network.Municipality.Patch(path, new { network = network.Id }, IfMatch.Any).IsProblem(
             409,
             "network.removed"
         );
-        var renamed = (await network.Municipality.Patch(path, new { title = "Messe" }, IfMatch.Any)).IsStatus(200);
+        var renamed = await network.Municipality.Patch(path, new { title = "Messe" }, IfMatch.Any).IsStatus(200);
         Assert.Equal(
             ("member", 0),
             (renamed.Text("ownerKind"), renamed.Json.GetProperty("organisers").GetArrayLength())
@@ -108,7 +108,7 @@ public class OrganisingAsAMember(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway, membersPublish: false);
 
-        (await network.Municipality.Post("/v1/activities", Seminar(network, network.Member))).IsProblem(
+        await network.Municipality.Post("/v1/activities", Seminar(network, network.Member)).IsProblem(
             403,
             "activity.needs_network"
         );
@@ -138,12 +138,12 @@ public class OrganisingAsAMember(RunningGateway gateway)
         ).IsStatus(201).Text("id");
         await SmallNetwork.Expect(gateway, offering, isListed: true, $"/v1/offerings?network={network.Id}");
 
-        (await member.Patch(path, new { location }, IfMatch.Any)).IsProblem(409, "activity.house_not_accepted");
-        (await member.Patch(path, new { location, organisers = new[] { network.Centre } }, IfMatch.Any)).IsStatus(200);
-        (await member.Post($"{path}/confirm", null, IfMatch.Any)).IsProblem(409, "activity.house_not_accepted");
-        (await network.Coordinator.Post($"{path}/organisers/{network.Centre}/accept", null)).IsStatus(200);
-        (await member.Post($"{path}/confirm", null, IfMatch.Any)).IsStatus(200);
-        (await member.Patch(path, new { offering }, IfMatch.Any)).IsProblem(422, "activity.offering_of_member");
+        await member.Patch(path, new { location }, IfMatch.Any).IsProblem(409, "activity.house_not_accepted");
+        await member.Patch(path, new { location, organisers = new[] { network.Centre } }, IfMatch.Any).IsStatus(200);
+        await member.Post($"{path}/confirm", null, IfMatch.Any).IsProblem(409, "activity.house_not_accepted");
+        await network.Coordinator.Post($"{path}/organisers/{network.Centre}/accept", null).IsStatus(200);
+        await member.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
+        await member.Patch(path, new { offering }, IfMatch.Any).IsProblem(422, "activity.offering_of_member");
         Assert.Single((await gateway.Public.Get($"/v1/agenda?tag={network.Id}")).Items);
     }
 
@@ -164,11 +164,9 @@ public class OrganisingAsAMember(RunningGateway gateway)
     private static async Task<string> Open(SmallNetwork network, Client client, string owner)
     {
         var id = (await client.Post("/v1/activities", Seminar(network, owner))).IsStatus(201).Text("id");
-        (await client.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
-        (await client.Post($"/v1/activities/{id}/open", null, IfMatch.Any)).IsStatus(200);
-        (
-            await client.Post($"/v1/activities/{id}/registrations", new { mode = "physical", name = "Deltaker En" })
-        ).IsStatus(201);
+        await client.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
+        await client.Post($"/v1/activities/{id}/open", null, IfMatch.Any).IsStatus(200);
+        await client.Post($"/v1/activities/{id}/registrations", new { mode = "physical", name = "Deltaker En" }).IsStatus(201);
         return id;
     }
 }

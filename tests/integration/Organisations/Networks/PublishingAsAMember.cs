@@ -12,19 +12,19 @@ public class PublishingAsAMember(RunningGateway gateway)
         var id = await Publish(network);
         var path = $"/v1/updates/{id}";
 
-        (await network.Coordinator.Patch(network.Path, new { membersPublish = false }, IfMatch.Any)).IsStatus(200);
-        (await network.Municipality.Post("/v1/updates", network.Update(network.Member))).IsProblem(
+        await network.Coordinator.Patch(network.Path, new { membersPublish = false }, IfMatch.Any).IsStatus(200);
+        await network.Municipality.Post("/v1/updates", network.Update(network.Member)).IsProblem(
             403,
             "network.centres_only"
         );
-        (await network.Municipality.Post($"{network.Path}/members/{network.Member}/leave", null)).IsStatus(200);
-        (await network.Municipality.Post("/v1/updates", network.Update(network.Member))).IsProblem(
+        await network.Municipality.Post($"{network.Path}/members/{network.Member}/leave", null).IsStatus(200);
+        await network.Municipality.Post("/v1/updates", network.Update(network.Member)).IsProblem(
             403,
             "update.not_a_member"
         );
 
-        (await network.Municipality.Patch(path, new { tags = new[] { "rettet" } }, IfMatch.Any)).IsStatus(200);
-        (await network.Municipality.Patch(path, new { networks = Array.Empty<string>() }, IfMatch.Any)).IsProblem(
+        await network.Municipality.Patch(path, new { tags = new[] { "rettet" } }, IfMatch.Any).IsStatus(200);
+        await network.Municipality.Patch(path, new { networks = Array.Empty<string>() }, IfMatch.Any).IsProblem(
             422,
             "update.owner_not_a_centre"
         );
@@ -61,18 +61,16 @@ public class PublishingAsAMember(RunningGateway gateway)
         await Expect(id, isListed: false, common);
         await Expect(id, isListed: true, own);
 
-        (
-            await network.Municipality.Patch(
+        await network.Municipality.Patch(
                 $"/v1/updates/{id}",
                 new { inviteCentres = new[] { network.Centre } },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
-        (await network.Coordinator.Post(consent, new { answer = "accept" })).IsStatus(200);
+            ).IsStatus(200);
+        await network.Coordinator.Post(consent, new { answer = "accept" }).IsStatus(200);
         await Expect(id, isListed: true, [.. common, .. own]);
         await Expect(id, isListed: false, "/v1/feeds/joint", $"/v1/feeds/joint?network={network.Id}");
 
-        (await network.Coordinator.Post(consent, new { answer = "withdraw" })).IsStatus(200);
+        await network.Coordinator.Post(consent, new { answer = "withdraw" }).IsStatus(200);
         await Expect(id, isListed: false, common);
         await Expect(id, isListed: true, own);
     }
@@ -83,15 +81,15 @@ public class PublishingAsAMember(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var path =
             $"/v1/updates/{(await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).Text("id")}";
-        (await network.Coordinator.Patch(path, new { inviteMembers = new[] { "ingen" } }, IfMatch.Any)).IsProblem(
+        await network.Coordinator.Patch(path, new { inviteMembers = new[] { "ingen" } }, IfMatch.Any).IsProblem(
             422,
             "member.unknown"
         );
-        (await network.Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, IfMatch.Any)).IsStatus(
+        await network.Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, IfMatch.Any).IsStatus(
             200
         );
         Assert.Empty((await gateway.Public.Get(path)).Json.GetProperty("members").EnumerateArray());
-        (await network.Municipality.Post($"{path}/consents/{network.Member}", new { answer = "accept" })).IsStatus(200);
+        await network.Municipality.Post($"{path}/consents/{network.Member}", new { answer = "accept" }).IsStatus(200);
         await Publish(network);
 
         foreach (var list in new[] { "/v1/updates", "/v1/feeds/all" })
@@ -117,9 +115,9 @@ public class PublishingAsAMember(RunningGateway gateway)
         var remove = $"{network.Path}/updates/{id}/remove";
         var body = new { reason = "Reklame" };
 
-        (await network.Municipality.Post(remove, body)).IsProblem(403, "membership.not_coordinator");
-        (await network.Coordinator.Post(remove, body)).IsStatus(204);
-        (await network.Coordinator.Post(remove, body)).IsStatus(204);
+        await network.Municipality.Post(remove, body).IsProblem(403, "membership.not_coordinator");
+        await network.Coordinator.Post(remove, body).IsStatus(204);
+        await network.Coordinator.Post(remove, body).IsStatus(204);
 
         var update = await client.Get($"/v1/updates/{id}");
         Assert.Equal(state, update.Text("state"));
@@ -129,7 +127,7 @@ public class PublishingAsAMember(RunningGateway gateway)
             it.GetProperty("type").GetString() == "network.removed"
         );
         await Expect(id, isListed: false, $"/v1/feeds/networks/{network.Id}", $"/v1/feeds/all?network={network.Id}");
-        (await client.Patch($"/v1/updates/{id}", new { networks = new[] { network.Id } }, IfMatch.Any)).IsProblem(
+        await client.Patch($"/v1/updates/{id}", new { networks = new[] { network.Id } }, IfMatch.Any).IsProblem(
             409,
             "network.removed"
         );

@@ -30,7 +30,7 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
         string[] lists = [$"/nettverk/{network.Id}", $"/v1/agenda?network={network.Id}"];
         await SmallNetwork.Expect(gateway, id, isListed: true, lists);
         await SmallNetwork.Expect(gateway, "agenda.ics", isListed: false, lists[0]);
-        (await network.Municipality.Post($"{network.Path}/offerings/{id}/remove", new { reason = Reason })).IsStatus(
+        await network.Municipality.Post($"{network.Path}/offerings/{id}/remove", new { reason = Reason }).IsStatus(
             403
         );
 
@@ -38,11 +38,11 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
 
         await SmallNetwork.Expect(gateway, id, isListed: false, lists);
         var path = $"/v1/offerings/{id}";
-        (await network.Coordinator.Patch(path, new { shownIn = new[] { network.Id } }, IfMatch.Any)).IsProblem(
+        await network.Coordinator.Patch(path, new { shownIn = new[] { network.Id } }, IfMatch.Any).IsProblem(
             409,
             "network.removed"
         );
-        (await network.Coordinator.Patch(path, new { price = "20 kr" }, IfMatch.Any)).IsStatus(200);
+        await network.Coordinator.Patch(path, new { price = "20 kr" }, IfMatch.Any).IsStatus(200);
         await Acknowledge(leader, network);
     }
 
@@ -62,9 +62,7 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
         using var leader = await Visitor.For(gateway, network.Centre, "leader");
 
         await Remove(leader, network, id);
-        (
-            await network.Coordinator.Post($"{network.Path}/consultations/{id}/remove", new { reason = "Igjen" })
-        ).IsStatus(204);
+        await network.Coordinator.Post($"{network.Path}/consultations/{id}/remove", new { reason = "Igjen" }).IsStatus(204);
 
         await Tests.Waiting.Until(async () => !await IsAnnounced());
         await SmallNetwork.Expect(gateway, "Fylkesplan", isListed: false, lists);
@@ -108,13 +106,12 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
             network: network.Id
         );
         var id = (await lead.Post("/v1/consultations", hearing)).IsStatus(201).Text("id");
-        (await lead.Post($"/v1/consultations/{id}/open", null)).IsStatus(200);
+        await lead.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
 
         var response = $"/v1/consultations/{id}/response";
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         var sections = new[] { new { title = "Bolig", text = "Alle trenger et hjem." } };
-        (
-            await lead.Post(
+        await lead.Post(
                 response,
                 new
                 {
@@ -123,16 +120,15 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
                     quorum,
                     sections,
                 }
-            )
-        ).IsStatus(201);
-        (await lead.Post($"{response}/freeze", null)).IsStatus(200);
-        (await lead.Post($"{response}/signing", null)).IsStatus(200);
+            ).IsStatus(201);
+        await lead.Post($"{response}/freeze", null).IsStatus(200);
+        await lead.Post($"{response}/signing", null).IsStatus(200);
 
         var hash = (await lead.Get($"{response}/sections/1")).Text("hash");
         var signature = new { verdict = "sign", read = new[] { new { section = 1, hash } } };
-        (await member.Put($"{response}/verdicts/{network.Member}", signature)).IsStatus(200);
-        (await lead.Put($"{response}/verdicts/{network.Centre}", signature)).IsStatus(200);
-        (await lead.Post($"{response}/submit", new { format = "docx", channel = "e-post" })).IsStatus(201);
+        await member.Put($"{response}/verdicts/{network.Member}", signature).IsStatus(200);
+        await lead.Put($"{response}/verdicts/{network.Centre}", signature).IsStatus(200);
+        await lead.Post($"{response}/submit", new { format = "docx", channel = "e-post" }).IsStatus(201);
         return id;
     }
 }

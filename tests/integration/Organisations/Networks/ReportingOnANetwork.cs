@@ -84,19 +84,17 @@ public class ReportingOnANetwork(RunningGateway gateway)
             .Json.GetProperty("updates")
             .GetRawText();
         await Draft();
-        (await Publish(await Draft("members"))).IsStatus(200);
+        await Publish(await Draft("members")).IsStatus(200);
         var (first, second, third) = (
             await Publish(await Draft()),
             await Publish(await Draft()),
             await Publish(await Draft())
         );
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"/v1/updates/{third.Text("id")}/withdraw",
                 new { reason = "r" },
                 ("If-Match", third.Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 
         var updates = (await gateway.Public.Get($"/v1/networks/{network}/report")).Json.GetProperty("updates");
 
@@ -150,7 +148,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
         );
         var report = await gateway.Public.Get($"/v1/networks/{network}/report");
         Assert.Equal(("closed", "2017-12-31T23:00:00+00:00"), (report.Text("state"), report.Text("closedAt")));
-        (await gateway.Public.Get("/v1/networks/nowhere/report")).IsProblem(404, "network.not_found");
+        await gateway.Public.Get("/v1/networks/nowhere/report").IsProblem(404, "network.not_found");
     }
 
     [Fact]
@@ -179,11 +177,11 @@ public class ReportingOnANetwork(RunningGateway gateway)
         Assert.Equal("", await Of("role=supporter"));
         var page = await gateway.Public.Get($"/v1/networks/{network}/members?state=active&limit=1");
         var cursor = page.Json.GetProperty("next").GetString()!;
-        (await gateway.Public.Get(cursor.Replace("state=active", "state=left", StringComparison.Ordinal))).IsProblem(
+        await gateway.Public.Get(cursor.Replace("state=active", "state=left", StringComparison.Ordinal)).IsProblem(
             400,
             "cursor.invalid"
         );
-        (await gateway.Public.Get($"/v1/networks/{network}/members?state=gone")).IsProblem(400, "query.invalid");
+        await gateway.Public.Get($"/v1/networks/{network}/members?state=gone").IsProblem(400, "query.invalid");
     }
 
     private async Task Sync(string network, params (string Member, string Role, string? Since)[] members)
@@ -198,6 +196,6 @@ public class ReportingOnANetwork(RunningGateway gateway)
                     since = entry.Since,
                 }
         );
-        (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members = list })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members = list }).IsStatus(200);
     }
 }

@@ -29,11 +29,11 @@ public class RunningANetwork(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var centre = (await gateway.Public.Get($"/v1/centres/{network.Centre}")).Text("name");
 
-        (await Rename(network.Municipality, $"{centre.ToUpperInvariant()}.")).IsProblem(409, "member.name_taken");
-        (await Rename(network.Municipality, network.Id)).IsProblem(409, "member.name_taken");
-        (await Rename(network.Municipality, gateway.Name("Ledig"))).IsStatus(200);
-        (await Rename(gateway.Operator, network.Id)).IsStatus(200);
-        (await Rename(network.Municipality, network.Id.ToUpperInvariant())).IsStatus(200);
+        await Rename(network.Municipality, $"{centre.ToUpperInvariant()}.").IsProblem(409, "member.name_taken");
+        await Rename(network.Municipality, network.Id).IsProblem(409, "member.name_taken");
+        await Rename(network.Municipality, gateway.Name("Ledig")).IsStatus(200);
+        await Rename(gateway.Operator, network.Id).IsStatus(200);
+        await Rename(network.Municipality, network.Id.ToUpperInvariant()).IsStatus(200);
 
         Task<Reply> Rename(Client client, string name) =>
             client.Patch($"/v1/members/{network.Member}", new { name }, IfMatch.Any);
@@ -43,7 +43,7 @@ public class RunningANetwork(RunningGateway gateway)
     public async Task a_put_without_the_newer_fields_keeps_their_values()
     {
         var network = await SmallNetwork.Start(gateway);
-        (await network.Coordinator.Patch(network.Path, new { contact = "Kari" }, IfMatch.Any)).IsStatus(200);
+        await network.Coordinator.Patch(network.Path, new { contact = "Kari" }, IfMatch.Any).IsStatus(200);
 
         var put = await network.Coordinator.Put(
             network.Path,

@@ -20,8 +20,7 @@ internal sealed record SmallNetwork(string Id, string Centre, Client Coordinator
             member,
             await gateway.KeyFor(member, "leader")
         );
-        (
-            await network.Coordinator.Put(
+        await network.Coordinator.Put(
                 network.Path,
                 new
                 {
@@ -30,10 +29,9 @@ internal sealed record SmallNetwork(string Id, string Centre, Client Coordinator
                     membersPublish,
                 },
                 IsNew
-            )
-        ).IsStatus(201);
-        (await network.Coordinator.Post($"{network.Path}/invitations", new { member })).IsStatus(201);
-        (await network.Municipality.Post($"{network.Path}/members/{member}/accept", null)).IsStatus(200);
+            ).IsStatus(201);
+        await network.Coordinator.Post($"{network.Path}/invitations", new { member }).IsStatus(201);
+        await network.Municipality.Post($"{network.Path}/members/{member}/accept", null).IsStatus(200);
         return network;
     }
 

@@ -87,7 +87,7 @@ public class SynchronisingMembers(RunningGateway gateway)
             }
         )
         {
-            (await client.Put(At(network), List((member, "observer", null)))).IsProblem(
+            await client.Put(At(network), List((member, "observer", null))).IsProblem(
                 403,
                 "membership.not_coordinator"
             );
@@ -102,18 +102,16 @@ public class SynchronisingMembers(RunningGateway gateway)
         Assert.Equal(
             ["$.members[1].member", "$.members[2].member"],
             Paths(
-                (
-                    await leader.Put(
+                await leader.Put(
                         At(network),
                         List((member, "member", null), ("nobody-1", "member", null), ("nobody-2", "member", null))
-                    )
-                ).IsProblem(422, "membership.no_organisation")
+                    ).IsProblem(422, "membership.no_organisation")
             )
         );
         Assert.Equal(
             ["$.members[1].member"],
             Paths(
-                (await leader.Put(At(network), List((member, "member", null), (member, "observer", null)))).IsProblem(
+                await leader.Put(At(network), List((member, "member", null), (member, "observer", null))).IsProblem(
                     422,
                     "membership.listed_twice"
                 )
@@ -122,7 +120,7 @@ public class SynchronisingMembers(RunningGateway gateway)
         Assert.Equal(
             ["$.members[0].since"],
             Paths(
-                (await leader.Put(At(network), List((member, "member", "2018-01-01")))).IsProblem(
+                await leader.Put(At(network), List((member, "member", "2018-01-01"))).IsProblem(
                     403,
                     "membership.since_not_allowed"
                 )
@@ -130,25 +128,23 @@ public class SynchronisingMembers(RunningGateway gateway)
         );
         Assert.Equal(
             ["$.members[0].role"],
-            Paths((await leader.Put(At(network), List((member, "boss", null)))).IsProblem(400, "body.invalid"))
+            Paths(await leader.Put(At(network), List((member, "boss", null))).IsProblem(400, "body.invalid"))
         );
-        Assert.Equal(["$.members"], Paths((await leader.Put(At(network), List())).IsProblem(400, "body.invalid")));
+        Assert.Equal(["$.members"], Paths(await leader.Put(At(network), List()).IsProblem(400, "body.invalid")));
         Assert.Equal(
             ["$.members"],
             Paths(
-                (
-                    await leader.Put(
+                await leader.Put(
                         At(network),
                         List([.. Enumerable.Range(0, 1001).Select(it => ($"m-{it}", "member", (string?)null))])
-                    )
-                ).IsProblem(400, "body.invalid")
+                    ).IsProblem(400, "body.invalid")
             )
         );
-        (await leader.Put(At(network), List((member, "member", null)), ("If-Match", "\"7\""))).IsProblem(
+        await leader.Put(At(network), List((member, "member", null)), ("If-Match", "\"7\"")).IsProblem(
             412,
             "precondition.failed"
         );
-        (await leader.Put(At("nowhere"), List((member, "member", null)))).IsProblem(404, "network.not_found");
+        await leader.Put(At("nowhere"), List((member, "member", null))).IsProblem(404, "network.not_found");
         Assert.Equal([centre], (await Members(network)).Select(it => it.GetProperty("member").GetString()));
     }
 
@@ -173,7 +169,7 @@ public class SynchronisingMembers(RunningGateway gateway)
         Assert.Equal(["role-changed active observer", "invited invited member"], Results(first));
 
         // By now the caller speaks for the network no more, and the invitation is answered.
-        (await leader.Put(At(network), list)).IsProblem(403, "membership.not_coordinator");
+        await leader.Put(At(network), list).IsProblem(403, "membership.not_coordinator");
         await gateway.Operator.Post($"/v1/networks/{network}/members/{asked}/accept", null);
         var again = await leader.Put(At(network), list, key);
 
@@ -182,7 +178,7 @@ public class SynchronisingMembers(RunningGateway gateway)
             ("true", first.Header("X-Position")),
             (again.Header("Idempotency-Replayed"), again.Header("X-Position"))
         );
-        (await leader.Put(At(network), List((asked, "member", null)), key)).IsProblem(422, "idempotency.mismatch");
+        await leader.Put(At(network), List((asked, "member", null)), key).IsProblem(422, "idempotency.mismatch");
     }
 
     [Fact]
@@ -240,7 +236,7 @@ public class SynchronisingMembers(RunningGateway gateway)
     private async Task<(string Network, Client Leader, string Centre)> Coordinated()
     {
         var (network, centre) = (await gateway.Network(), await gateway.Centre());
-        (await gateway.Operator.Put(At(network), List((centre, "coordinator", null)))).IsStatus(200);
+        await gateway.Operator.Put(At(network), List((centre, "coordinator", null))).IsStatus(200);
         return (network, await gateway.KeyFor(centre, "leader"), centre);
     }
 }

@@ -84,7 +84,7 @@ public class AnsweringTheFirstQuestions
             place = "Hamar",
             contact = new { telephone = "62 00 00 01", address = Street },
         };
-        (await gateway.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*"))).IsStatus(201);
+        await gateway.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*")).IsStatus(201);
         var hours = new
         {
             visits,
@@ -99,12 +99,11 @@ public class AnsweringTheFirstQuestions
             },
             @checked = checkedOn,
         };
-        (await gateway.Operator.Put($"/v1/centres/{id}/hours", hours, ("If-None-Match", "*"))).IsStatus(201);
+        await gateway.Operator.Put($"/v1/centres/{id}/hours", hours, ("If-None-Match", "*")).IsStatus(201);
     }
 
     private static async Task AddCafe(RunningGateway gateway, string centre) =>
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 "/v1/offerings",
                 new
                 {
@@ -125,8 +124,7 @@ public class AnsweringTheFirstQuestions
                     },
                     texts = ExampleItems.InBokmal("Kafé", ""),
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
     private static async Task<string[]> Top(RunningGateway gateway, string centre)
     {

@@ -27,7 +27,7 @@ public class AskingFromAPlace(RunningGateway gateway)
             ("If-None-Match", "*")
         );
 
-        var doors = (await gateway.Public.Get($"/v1/doors?place={typed}")).IsStatus(200);
+        var doors = await gateway.Public.Get($"/v1/doors?place={typed}").IsStatus(200);
         Assert.Equal(
             (place, guessed, far),
             (
@@ -59,8 +59,7 @@ public class AskingFromAPlace(RunningGateway gateway)
 
         async Task<IEnumerable<string?>> TasksWith(string address)
         {
-            (
-                await gateway.Operator.Put(
+            await gateway.Operator.Put(
                     $"/v1/centres/{centre}",
                     new
                     {
@@ -69,8 +68,7 @@ public class AskingFromAPlace(RunningGateway gateway)
                         contact = new { address },
                     },
                     IfMatch.Any
-                )
-            ).IsStatus(200);
+                ).IsStatus(200);
             return (await editor.Get($"/v1/centres/{centre}/waiting")).Items.Select(it =>
                 it.GetProperty("type").GetString()
             );

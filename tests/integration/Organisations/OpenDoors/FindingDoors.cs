@@ -28,13 +28,9 @@ public class FindingDoors
             [new([DayOfWeek.Monday], new(8, 0), new(15, 30))],
             [new(new(2026, 3, 9), null, [], Reason: "Planleggingsdag")]
         );
-        Assert.True(
-            (
-                await silo
+        await silo
                     .Grains.Hours(hamar)
-                    .Put(Do("w"), new(week, Visits.WalkIn, FirstVisit: "Bare kom", Checked: new(2026, 2, 27)), none)
-            ).Succeeded
-        );
+                    .Put(Do("w"), new(week, Visits.WalkIn, FirstVisit: "Bare kom", Checked: new(2026, 2, 27)), none).Succeeds();
 
         var doors = await silo.Grains.DoorQueries.Now(monday, none);
         Assert.Equal(

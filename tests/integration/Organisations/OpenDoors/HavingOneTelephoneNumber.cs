@@ -25,20 +25,18 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     {
         var centre = await NewCentre();
         var editor = await gateway.KeyFor(centre, "editor");
-        var written = (
-            await editor.Put(HoursOf(centre), new { visits = "walk-in", telephone = Second }, create)
-        ).IsStatus(201);
+        var written = await editor.Put(HoursOf(centre), new { visits = "walk-in", telephone = Second }, create).IsStatus(201);
         Assert.Equal((Second, Second), await Numbers(centre));
 
         // The centre's message about this change makes no new version.
         Assert.True(await Grains.Centre(new(centre)).Tell(CancellationToken.None));
-        (await editor.Put(HoursOf(centre), new { visits = "ring-first" }, ("If-Match", written.Tag!))).IsStatus(200);
+        await editor.Put(HoursOf(centre), new { visits = "ring-first" }, ("If-Match", written.Tag!)).IsStatus(200);
         Assert.Equal((Second, Second), await Numbers(centre));
 
         var read = await gateway.Public.Get(HoursOf(centre));
         await PutCentre(centre, Third, IfMatch.Any);
         Assert.Equal((Third, Third), await Numbers(centre));
-        (await editor.Put(HoursOf(centre), read.Json, ("If-Match", read.Tag!))).IsProblem(412, "precondition.failed");
+        await editor.Put(HoursOf(centre), read.Json, ("If-Match", read.Tag!)).IsProblem(412, "precondition.failed");
         Assert.Equal((Third, Third), await Numbers(centre));
     }
 
@@ -47,11 +45,10 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     {
         var centre = await NewCentre();
         var key = ("Idempotency-Key", gateway.Name("key"));
-        (await gateway.Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = First }, create)).IsStatus(
+        await gateway.Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = First }, create).IsStatus(
             201
         );
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 HoursOf(centre),
                 new
                 {
@@ -60,34 +57,27 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
                     @checked = "2099-01-01",
                 },
                 IfMatch.Any
-            )
-        ).IsStatus(422);
-        (
-            await gateway.Operator.Put(
+            ).IsStatus(422);
+        await gateway.Operator.Put(
                 HoursOf(centre),
                 new { visits = "walk-in", telephone = new string('9', 41) },
                 IfMatch.Any
-            )
-        ).IsStatus(400);
+            ).IsStatus(400);
         Assert.Equal((First, First), await Numbers(centre));
 
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 HoursOf(centre),
                 new { visits = "ring-first", telephone = First },
                 IfMatch.Any,
                 key
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await PutCentre(centre, Third, IfMatch.Any);
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 HoursOf(centre),
                 new { visits = "ring-first", telephone = First },
                 IfMatch.Any,
                 key
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.Equal((Third, Third), await Numbers(centre));
     }
 
@@ -109,10 +99,8 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     public async Task two_different_stored_phone_numbers_stay_until_staff_choose_one(string right)
     {
         var centre = await CentreWithTwo();
-        (
-            await gateway.Operator.Put(HoursOf(centre), (await gateway.Public.Get(HoursOf(centre))).Json, IfMatch.Any)
-        ).IsStatus(200);
-        (await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first" }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Put(HoursOf(centre), (await gateway.Public.Get(HoursOf(centre))).Json, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first" }, IfMatch.Any).IsStatus(200);
         await PutCentre(centre, First, IfMatch.Any);
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open($"/desk/{centre}/senteret");
@@ -169,14 +157,14 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         var grain = Grains.Centre(new(centre));
         var profile = (await grain.Get(default)).Value!.Profile with { Summary = "Vi baker." };
         Command command = new(Caller.System, gateway.Name("edit"), "");
-        Assert.True((await grain.Put(command, profile, default)).Succeeded);
+        await grain.Put(command, profile, default).Succeeds();
         Assert.Equal((First, Second), await Numbers(centre));
 
-        Assert.True((await grain.Edit(command, profile, pictureAlt: null, erasesEarlier: false, default)).Succeeded);
+        await grain.Edit(command, profile, pictureAlt: null, erasesEarlier: false, default).Succeeds();
         Assert.Equal((First, First), await Numbers(centre));
 
         await PutCentre(centre, Third, IfMatch.Any);
-        Assert.True((await grain.Edit(command, profile, pictureAlt: null, erasesEarlier: false, default)).Succeeded);
+        await grain.Edit(command, profile, pictureAlt: null, erasesEarlier: false, default).Succeeds();
         Assert.Equal((Third, Third), await Numbers(centre));
     }
 
@@ -216,7 +204,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
             name = centre,
             contact = new { telephone, openingHours = "Stengt på mandager" },
         };
-        (await gateway.Operator.Put($"/v1/centres/{centre}", body, precondition)).IsStatus(
+        await gateway.Operator.Put($"/v1/centres/{centre}", body, precondition).IsStatus(
             precondition == create ? 201 : 200
         );
     }

@@ -44,7 +44,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
             person.Page.QuerySelector("[name='forste']")!.TextContent,
             StringComparison.Ordinal
         );
-        (await gateway.Public.Get($"/v1/centres/{centre}/hours")).IsProblem(404, "hours.not_found");
+        await gateway.Public.Get($"/v1/centres/{centre}/hours").IsProblem(404, "hours.not_found");
     }
 
     [Fact]
@@ -65,8 +65,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     public async Task saving_the_form_keeps_opening_times_beyond_the_daily_rows()
     {
         var centre = await gateway.Centre();
-        (
-            await gateway.Operator.Send(
+        await gateway.Operator.Send(
                 "PUT",
                 $"/v1/centres/{centre}/hours",
                 Client.Raw(
@@ -78,8 +77,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
                     """
                 ),
                 ("If-None-Match", "*")
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var before = await Times(centre);
         using var person = await Visitor.For(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");

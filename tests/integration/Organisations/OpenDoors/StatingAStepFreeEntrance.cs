@@ -95,7 +95,7 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
             stepFree = "yes",
             firstVisit = "Heisen er til venstre",
         };
-        (await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*"))).IsStatus(201);
+        await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*")).IsStatus(201);
         return centre;
     }
 

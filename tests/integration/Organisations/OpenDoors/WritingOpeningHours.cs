@@ -28,10 +28,9 @@ public class WritingOpeningHours(RunningGateway gateway)
     public async Task opening_hours_round_trip_through_get_and_put_without_a_new_etag()
     {
         var centre = await gateway.Centre();
-        (await gateway.Public.Get($"/v1/centres/{centre}/hours")).IsProblem(404, "hours.not_found");
+        await gateway.Public.Get($"/v1/centres/{centre}/hours").IsProblem(404, "hours.not_found");
         var editor = await gateway.KeyFor(centre, "editor");
-        var written = (
-            await editor.Put(
+        var written = await editor.Put(
                 $"/v1/centres/{centre}/hours",
                 new
                 {
@@ -49,13 +48,12 @@ public class WritingOpeningHours(RunningGateway gateway)
                     },
                 },
                 create
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
         var read = await gateway.Public.Get($"/v1/centres/{centre}/hours");
         Assert.Equal(written.Tag, read.Tag);
         Assert.Equal("Stengt i jula", read.Json.GetProperty("exceptions")[0].GetProperty("reason").GetString());
-        (await editor.Put($"/v1/centres/{centre}/hours", read.Json, ("If-Match", "\"9\""))).IsProblem(
+        await editor.Put($"/v1/centres/{centre}/hours", read.Json, ("If-Match", "\"9\"")).IsProblem(
             412,
             "precondition.failed"
         );
@@ -64,7 +62,7 @@ public class WritingOpeningHours(RunningGateway gateway)
             (await editor.Put($"/v1/centres/{centre}/hours", read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag
         );
 
-        var check = (await editor.Post($"/v1/centres/{centre}/hours/check", null)).IsStatus(200);
+        var check = await editor.Post($"/v1/centres/{centre}/hours/check", null).IsStatus(200);
         Assert.Equal(Today, check.Text("checked"));
     }
 
@@ -96,7 +94,7 @@ public class WritingOpeningHours(RunningGateway gateway)
         var refused = await gateway.Operator.Send("PUT", $"/v1/centres/{centre}/hours", Client.Raw(body), create);
         Assert.Equal(422, refused.Status);
         Assert.Equal(field, Assert.Single(refused.Json.GetProperty("errors").EnumerateObject()).Name);
-        (await gateway.Public.Get($"/v1/centres/{centre}/hours")).IsProblem(404, "hours.not_found");
+        await gateway.Public.Get($"/v1/centres/{centre}/hours").IsProblem(404, "hours.not_found");
     }
 
     [Fact]
@@ -104,17 +102,15 @@ public class WritingOpeningHours(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var other = await gateway.KeyFor(await gateway.Centre(), "leader");
-        (await other.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in" }, create)).IsProblem(
+        await other.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in" }, create).IsProblem(
             403,
             "hours.not_editor"
         );
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/centres/{gateway.Name("nobody")}/hours",
                 new { visits = "walk-in" },
                 create
-            )
-        ).IsProblem(404, "centre.not_found");
+            ).IsProblem(404, "centre.not_found");
     }
 
     /// <summary>Programs from before the hours replace a centre as a whole.</summary>
@@ -139,8 +135,7 @@ public class WritingOpeningHours(RunningGateway gateway)
             read.Tag,
             (await gateway.Operator.Put($"/v1/centres/{centre}", read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag
         );
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/centres/{centre}",
                 new
                 {
@@ -149,8 +144,7 @@ public class WritingOpeningHours(RunningGateway gateway)
                     contact = new { },
                 },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.Equal(
             "08:00",
             (await gateway.Public.Get($"/v1/centres/{centre}/hours"))
@@ -254,7 +248,7 @@ public class WritingOpeningHours(RunningGateway gateway)
             },
             create
         );
-        var near = (await gateway.Public.Get("/v1/doors?place=elverum")).IsStatus(200);
+        var near = await gateway.Public.Get("/v1/doors?place=elverum").IsStatus(200);
         Assert.Equal("Elverum", near.Text("place"));
         Assert.Equal(
             (centre, 0),
@@ -263,7 +257,7 @@ public class WritingOpeningHours(RunningGateway gateway)
                 near.Items.First().GetProperty("kilometres").GetInt32()
             )
         );
-        (await gateway.Public.Get("/v1/doors?place=Atlantis")).IsProblem(404, "doors.no_such_place");
+        await gateway.Public.Get("/v1/doors?place=Atlantis").IsProblem(404, "doors.no_such_place");
         Assert.Contains((await gateway.Public.Get("/v1/doors")).Items, it =>
             it.GetProperty("centre").GetString() == centre
         );
@@ -284,7 +278,7 @@ public class WritingOpeningHours(RunningGateway gateway)
                     $$"""{ "words": ["{{word}}"], "leadsTo": [{ "kind": "telephone", "target": "116 123", "title": "Snakk" }] }"""
                 )
             );
-        (await editor.Put("/v1/help-words", words, IfMatch.Any)).IsStatus(200);
+        await editor.Put("/v1/help-words", words, IfMatch.Any).IsStatus(200);
         var found = await gateway
             .Services.GetRequiredService<IGrainFactory>()
             .HelpWordQueries.Find(word, "nb", CancellationToken.None);
@@ -300,11 +294,11 @@ public class WritingOpeningHours(RunningGateway gateway)
             },
         };
         var script = new { entries = new[] { new { words = new[] { word }, leadsTo = code } } };
-        (await editor.Put("/v1/help-words", script, IfMatch.Any)).IsProblem(422, "help.target");
+        await editor.Put("/v1/help-words", script, IfMatch.Any).IsProblem(422, "help.target");
         var reader = await gateway.KeyFor(await gateway.Centre(), "reader");
-        (await reader.Put("/v1/help-words", words, IfMatch.Any)).IsProblem(403, "help.not_editor");
+        await reader.Put("/v1/help-words", words, IfMatch.Any).IsProblem(403, "help.not_editor");
         var editorOfMember = await gateway.KeyFor(await gateway.Member(), "editor");
-        (await editorOfMember.Put("/v1/help-words", words, IfMatch.Any)).IsProblem(403, "help.not_editor");
+        await editorOfMember.Put("/v1/help-words", words, IfMatch.Any).IsProblem(403, "help.not_editor");
     }
 
     private static string? HoursOf(JsonElement centre) =>

@@ -13,17 +13,14 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         var (person, key) = await Colleague(centre);
         var stranger = await gateway.KeyFor(other, "leader");
 
-        var refused = (await stranger.Put($"/v1/centres/{other}/staff/{person}", new { role = "reader" })).IsProblem(
+        var refused = await stranger.Put($"/v1/centres/{other}/staff/{person}", new { role = "reader" }).IsProblem(
             404,
             "person.not_found"
         );
         Assert.Contains("ask the operator", refused.Text("detail"), StringComparison.Ordinal);
-        var nobody = (
-            await stranger.Put($"/v1/centres/{other}/staff/per-{new string('a', 32)}", new { role = "reader" })
-        ).IsProblem(404, "person.not_found");
+        var nobody = await stranger.Put($"/v1/centres/{other}/staff/per-{new string('a', 32)}", new { role = "reader" }).IsProblem(404, "person.not_found");
         Assert.Equal(nobody.Text("detail"), refused.Text("detail"));
-        (
-            await stranger.Post(
+        await stranger.Post(
                 "/v1/keys",
                 new
                 {
@@ -32,10 +29,9 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
                     role = "reader",
                     person,
                 }
-            )
-        ).IsProblem(409, "key.beyond_person");
-        (await stranger.Get($"/v1/persons/{person}")).IsProblem(404, "person.not_found");
-        (await key.Get($"/v1/persons/{person}")).IsStatus(200);
+            ).IsProblem(409, "key.beyond_person");
+        await stranger.Get($"/v1/persons/{person}").IsProblem(404, "person.not_found");
+        await key.Get($"/v1/persons/{person}").IsStatus(200);
     }
 
     /// <summary>The operator gave the second role. The leaders there make keys and links for the person, but do not become them.</summary>
@@ -44,7 +40,7 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         var (person, key) = await Colleague(centre);
-        (await gateway.Operator.Put($"/v1/centres/{other}/staff/{person}", new { role = "editor" })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{other}/staff/{person}", new { role = "editor" }).IsStatus(200);
         var issued = await (await gateway.KeyFor(other, "leader")).Post(
             "/v1/keys",
             new
@@ -60,14 +56,14 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         var token = gateway.Staff.Token(new { sub = gateway.Name("subject"), aud = "https://network.example" });
         foreach (var client in new[] { key, made })
         {
-            (await client.Get($"/v1/persons/{person}")).IsProblem(403, "person.acts_elsewhere");
-            (await client.Get($"/v1/persons/{person}/export")).IsProblem(403, "person.acts_elsewhere");
-            (await client.Patch($"/v1/persons/{person}", new { email = "x@senteret.example" })).IsProblem(
+            await client.Get($"/v1/persons/{person}").IsProblem(403, "person.acts_elsewhere");
+            await client.Get($"/v1/persons/{person}/export").IsProblem(403, "person.acts_elsewhere");
+            await client.Patch($"/v1/persons/{person}", new { email = "x@senteret.example" }).IsProblem(
                 403,
                 "person.acts_elsewhere"
             );
-            (await client.Post($"/v1/persons/{person}/erase", null)).IsProblem(403, "person.acts_elsewhere");
-            (await client.Post($"/v1/persons/{person}/identities", new { token })).IsProblem(
+            await client.Post($"/v1/persons/{person}/erase", null).IsProblem(403, "person.acts_elsewhere");
+            await client.Post($"/v1/persons/{person}/identities", new { token }).IsProblem(
                 403,
                 "person.acts_elsewhere"
             );
@@ -80,8 +76,8 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         Assert.DoesNotContain(other, seen, StringComparison.Ordinal);
         await RunningGateway.Draft(made, other);
         await RunningGateway.Draft(key, centre);
-        (await gateway.Operator.Get($"/v1/persons/{person}/export")).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token })).IsStatus(201);
+        await gateway.Operator.Get($"/v1/persons/{person}/export").IsStatus(200);
+        await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token }).IsStatus(201);
     }
 
     [Fact]
@@ -89,8 +85,7 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var (person, key) = await Colleague(centre);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 "/v1/keys",
                 new
                 {
@@ -98,16 +93,15 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
                     role = "operator",
                     person,
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
-        (await key.Post($"/v1/persons/{person}/erase", null)).IsProblem(403, "person.acts_elsewhere");
+        await key.Post($"/v1/persons/{person}/erase", null).IsProblem(403, "person.acts_elsewhere");
         var leader = await gateway.KeyFor(centre, "leader");
-        (await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "leader" })).IsProblem(
+        await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "leader" }).IsProblem(
             403,
             "staff.needs_operator"
         );
-        (await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" })).IsStatus(200);
+        await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" }).IsStatus(200);
     }
 
     [Fact]
@@ -116,17 +110,17 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         var (person, _) = await Colleague(centre);
         var former = await gateway.KeyFor(centre, "leader");
-        (await former.Delete($"/v1/centres/{centre}/staff/{person}")).IsStatus(204);
-        (await former.Get($"/v1/persons/{person}")).IsStatus(200);
-        (await gateway.Operator.Put($"/v1/centres/{other}/staff/{person}", new { role = "editor" })).IsStatus(200);
+        await former.Delete($"/v1/centres/{centre}/staff/{person}").IsStatus(204);
+        await former.Get($"/v1/persons/{person}").IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{other}/staff/{person}", new { role = "editor" }).IsStatus(200);
 
-        (await former.Get($"/v1/persons/{person}")).IsProblem(404, "person.not_found");
-        (await former.Patch($"/v1/persons/{person}", new { name = "K" })).IsProblem(404, "person.not_found");
-        (await former.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" })).IsProblem(
+        await former.Get($"/v1/persons/{person}").IsProblem(404, "person.not_found");
+        await former.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(404, "person.not_found");
+        await former.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" }).IsProblem(
             404,
             "person.not_found"
         );
-        (await former.Delete($"/v1/centres/{other}/staff/{person}")).IsProblem(403, "staff.not_leader");
+        await former.Delete($"/v1/centres/{other}/staff/{person}").IsProblem(403, "staff.not_leader");
     }
 
     /// <summary>Somebody whom a centre's leader registered, and a key that the leader made for them.</summary>
@@ -136,7 +130,7 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         var person = (await leader.Post("/v1/persons", new { name = "Kari Nordmann", email = "kari@senteret.example" }))
             .IsStatus(201)
             .Text("id");
-        (await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).IsStatus(200);
+        await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" }).IsStatus(200);
         var key = await leader.Post(
             "/v1/keys",
             new

@@ -16,7 +16,7 @@ public class KeepingALeader(RunningGateway gateway)
                 {
                     var path =
                         $"{staff}/{(await gateway.Operator.Post("/v1/persons", new { name = "Leder" })).Text("id")}";
-                    (await gateway.Operator.Put(path, new { role = "leader" })).IsStatus(200);
+                    await gateway.Operator.Put(path, new { role = "leader" }).IsStatus(200);
                     return path;
                 })
         );
@@ -24,11 +24,11 @@ public class KeepingALeader(RunningGateway gateway)
         var replies = await Task.WhenAll(leaders.Select(it => gateway.Operator.Delete($"{it}?keepLeader=true")));
         Assert.Single(replies, it => it.Status != 204).IsProblem(409, "staff.last_leader");
         var last = $"{staff}/{Assert.Single((await gateway.Operator.Get(staff)).Items).GetProperty("person")}";
-        (await gateway.Operator.Put($"{last}?keepLeader=true", new { role = "editor" })).IsProblem(
+        await gateway.Operator.Put($"{last}?keepLeader=true", new { role = "editor" }).IsProblem(
             409,
             "staff.last_leader"
         );
-        (await gateway.Operator.Put($"{last}?keepLeader=true", new { role = "leader" })).IsStatus(200);
-        (await gateway.Operator.Delete(last)).IsStatus(204);
+        await gateway.Operator.Put($"{last}?keepLeader=true", new { role = "leader" }).IsStatus(200);
+        await gateway.Operator.Delete(last).IsStatus(204);
     }
 }

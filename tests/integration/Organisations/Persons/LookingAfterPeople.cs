@@ -20,9 +20,9 @@ public class LookingAfterPeople(RunningGateway gateway)
             )
         );
 
-        (await gateway.Public.Get($"/v1/centres/{centre}/staff")).IsProblem(401, "auth.required");
+        await gateway.Public.Get($"/v1/centres/{centre}/staff").IsProblem(401, "auth.required");
         var stranger = await gateway.KeyFor(await gateway.Centre(), "leader");
-        (await stranger.Get($"/v1/centres/{centre}/staff")).IsProblem(403, "staff.not_yours");
+        await stranger.Get($"/v1/centres/{centre}/staff").IsProblem(403, "staff.not_yours");
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public class LookingAfterPeople(RunningGateway gateway)
         var leader = await gateway.KeyFor(centre, "leader");
         Assert.Equal("Kari Nordmann", (await key.Get($"/v1/persons/{person}")).Text("name"));
         Assert.Equal("Kari Nordmann", (await leader.Get($"/v1/persons/{person}")).Text("name"));
-        (await (await gateway.KeyFor(centre, "editor")).Get($"/v1/persons/{person}")).IsProblem(
+        await (await gateway.KeyFor(centre, "editor")).Get($"/v1/persons/{person}").IsProblem(
             404,
             "person.not_found"
         );
@@ -58,7 +58,7 @@ public class LookingAfterPeople(RunningGateway gateway)
             items.Select(it => it.GetProperty("type").GetString())
         );
         Assert.Equal($"update/u:{draft.Text("id")}", items[0].GetProperty("of").GetString());
-        (await (await gateway.KeyFor(centre, "leader")).Get($"/v1/persons/{person}/export")).IsProblem(
+        await (await gateway.KeyFor(centre, "leader")).Get($"/v1/persons/{person}/export").IsProblem(
             403,
             "person.not_oneself"
         );
@@ -69,14 +69,14 @@ public class LookingAfterPeople(RunningGateway gateway)
     {
         var (centre, person, key) = await Editor();
         var published = await RunningGateway.Published(key, centre);
-        (await (await gateway.KeyFor(centre, "leader")).Post($"/v1/persons/{person}/erase", null)).IsProblem(
+        await (await gateway.KeyFor(centre, "leader")).Post($"/v1/persons/{person}/erase", null).IsProblem(
             403,
             "person.not_oneself"
         );
 
         var erased = await key.Post($"/v1/persons/{person}/erase", null);
         Assert.Equal((200, JsonValueKind.Null), (erased.Status, erased.Json.GetProperty("name").ValueKind));
-        (await key.Get($"/v1/persons/{person}")).IsProblem(401, "auth.invalid_key");
+        await key.Get($"/v1/persons/{person}").IsProblem(401, "auth.invalid_key");
         var known = await gateway.Operator.Get($"/v1/persons/{person}");
         Assert.Equal(
             (JsonValueKind.Null, JsonValueKind.Null, 0),
@@ -89,7 +89,7 @@ public class LookingAfterPeople(RunningGateway gateway)
         Assert.Empty((await gateway.Operator.Get($"/v1/centres/{centre}/staff")).Items);
         Assert.Equal(200, (await gateway.Public.Get($"/v1/updates/{published.Text("id")}")).Status);
         Assert.Equal(200, (await gateway.Operator.Post($"/v1/persons/{person}/erase", null)).Status);
-        (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).IsProblem(
+        await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" }).IsProblem(
             409,
             "person.erased"
         );
@@ -103,7 +103,7 @@ public class LookingAfterPeople(RunningGateway gateway)
             await gateway.KeyFor(centre, "leader"),
             await gateway.KeyFor(await gateway.Centre(), "leader")
         );
-        var corrected = (await leader.Patch($"/v1/persons/{person}", new { name = "Kari Nordman" })).IsStatus(200);
+        var corrected = await leader.Patch($"/v1/persons/{person}", new { name = "Kari Nordman" }).IsStatus(200);
         Assert.Equal(("Kari Nordman", "kari@senteret.example"), (corrected.Text("name"), corrected.Text("email")));
         Assert.Equal(
             JsonValueKind.Null,
@@ -112,15 +112,13 @@ public class LookingAfterPeople(RunningGateway gateway)
                 .Json.GetProperty("email")
                 .ValueKind
         );
-        (await leader.Patch($"/v1/persons/{person}", new { email = "kari" })).IsProblem(422, "person.email");
-        (await stranger.Patch($"/v1/persons/{person}", new { name = "K" })).IsProblem(404, "person.not_found");
+        await leader.Patch($"/v1/persons/{person}", new { email = "kari" }).IsProblem(422, "person.email");
+        await stranger.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(404, "person.not_found");
 
-        (
-            await gateway.Operator.Put($"/v1/centres/{await gateway.Centre()}/staff/{person}", new { role = "reader" })
-        ).IsStatus(200);
-        (await leader.Patch($"/v1/persons/{person}", new { name = "K" })).IsProblem(403, "person.not_oneself");
-        (await key.Patch($"/v1/persons/{person}", new { name = "K" })).IsProblem(403, "person.acts_elsewhere");
-        (await gateway.Operator.Patch($"/v1/persons/{person}", new { name = "Kari Nordmann" })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{await gateway.Centre()}/staff/{person}", new { role = "reader" }).IsStatus(200);
+        await leader.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(403, "person.not_oneself");
+        await key.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(403, "person.acts_elsewhere");
+        await gateway.Operator.Patch($"/v1/persons/{person}", new { name = "Kari Nordmann" }).IsStatus(200);
     }
 
     [Fact]
@@ -129,14 +127,12 @@ public class LookingAfterPeople(RunningGateway gateway)
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Feil Person" })).Text("id");
-        (
-            await (await gateway.KeyFor(await gateway.Centre(), "leader")).Post($"/v1/persons/{person}/erase", null)
-        ).IsProblem(404, "person.not_found");
+        await (await gateway.KeyFor(await gateway.Centre(), "leader")).Post($"/v1/persons/{person}/erase", null).IsProblem(404, "person.not_found");
         Assert.Equal(
             JsonValueKind.Null,
             (await leader.Post($"/v1/persons/{person}/erase", null)).IsStatus(200).Json.GetProperty("name").ValueKind
         );
-        (await leader.Patch($"/v1/persons/{person}", new { name = "K" })).IsProblem(409, "person.erased");
+        await leader.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(409, "person.erased");
     }
 
     /// <summary>A centre, somebody who edits for it, and their own key.</summary>

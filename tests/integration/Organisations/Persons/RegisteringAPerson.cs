@@ -16,7 +16,7 @@ public class RegisteringAPerson(RunningGateway gateway)
     [InlineData("kari@senteret..example")]
     [InlineData("kari nordmann@senteret.example")]
     public async Task an_invalid_email_address_gets_422(string email) =>
-        (await gateway.Operator.Post("/v1/persons", new { name = "Kari", email })).IsProblem(422, "person.email");
+        await gateway.Operator.Post("/v1/persons", new { name = "Kari", email }).IsProblem(422, "person.email");
 
     [Theory]
     [InlineData("kari@senteret.example")]

@@ -36,18 +36,16 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
                 scopes = new[] { "identities.write" },
             }
         );
-        (
-            await gateway
+        await gateway
                 .Public.With(invitation.IsStatus(201).Text("key"))
-                .Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })
-        ).IsStatus(201);
+                .Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
     }
 
     private async Task<string> Colleague(string centre)
     {
         var leader = await gateway.KeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Kari" })).IsStatus(201).Text("id");
-        (await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).IsStatus(200);
+        await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" }).IsStatus(200);
         return person;
     }
 
@@ -57,22 +55,22 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
         var (first, second) = (await gateway.Centre(), await gateway.Centre());
         var person = await Colleague(first);
         var (hers, leaders) = (await Link(first, person), await Link(first, person));
-        (await gateway.Operator.Put($"/v1/centres/{second}/staff/{person}", new { role = "leader" })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{second}/staff/{person}", new { role = "leader" }).IsStatus(200);
 
         foreach (var subject in new[] { hers, leaders })
         {
-            (await As(subject).Get($"/v1/centres/{first}/staff")).IsStatus(200);
-            (await As(subject).Get($"/v1/centres/{second}/staff")).IsProblem(403, "staff.not_yours");
-            (await As(subject).Get($"/v1/centres/{second}/staff", ("Acting-For", second))).IsProblem(
+            await As(subject).Get($"/v1/centres/{first}/staff").IsStatus(200);
+            await As(subject).Get($"/v1/centres/{second}/staff").IsProblem(403, "staff.not_yours");
+            await As(subject).Get($"/v1/centres/{second}/staff", ("Acting-For", second)).IsProblem(
                 403,
                 "auth.not_acting_there"
             );
         }
 
-        (await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(hers) })).IsStatus(201);
-        (await As(hers).Get($"/v1/centres/{second}/staff", ("Acting-For", second))).IsStatus(200);
-        (await As(hers).Get($"/v1/centres/{first}/staff", ("Acting-For", first))).IsStatus(200);
-        (await As(leaders).Get($"/v1/centres/{second}/staff", ("Acting-For", second))).IsProblem(
+        await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(hers) }).IsStatus(201);
+        await As(hers).Get($"/v1/centres/{second}/staff", ("Acting-For", second)).IsStatus(200);
+        await As(hers).Get($"/v1/centres/{first}/staff", ("Acting-For", first)).IsStatus(200);
+        await As(leaders).Get($"/v1/centres/{second}/staff", ("Acting-For", second)).IsProblem(
             403,
             "auth.not_acting_there"
         );
@@ -84,13 +82,13 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
         var (first, second) = (await gateway.Centre(), await gateway.Centre());
         var person = await Colleague(first);
         var (hers, leaders) = (await Link(first, person), await Link(first, person));
-        (await gateway.Operator.Delete($"/v1/centres/{first}/staff/{person}")).IsStatus(204);
-        (await gateway.Operator.Put($"/v1/centres/{second}/staff/{person}", new { role = "editor" })).IsStatus(200);
-        (await As(hers).Get("/v1/centres")).IsProblem(403, "auth.not_acting_there");
+        await gateway.Operator.Delete($"/v1/centres/{first}/staff/{person}").IsStatus(204);
+        await gateway.Operator.Put($"/v1/centres/{second}/staff/{person}", new { role = "editor" }).IsStatus(200);
+        await As(hers).Get("/v1/centres").IsProblem(403, "auth.not_acting_there");
 
         await Link(second, person, hers);
-        (await As(hers).Get($"/v1/centres/{second}/staff")).IsStatus(200);
-        (await As(leaders).Get("/v1/centres")).IsProblem(403, "auth.not_acting_there");
+        await As(hers).Get($"/v1/centres/{second}/staff").IsStatus(200);
+        await As(leaders).Get("/v1/centres").IsProblem(403, "auth.not_acting_there");
     }
 
     [Fact]
@@ -105,9 +103,9 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
             ExampleItems.Activity(host, starts, starts.AddHours(1))
         );
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
-        (await As(hers).Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201);
+        await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
+        await As(hers).Post($"{there}/registrations", new { mode = "physical" }).IsStatus(201);
 
         Assert.Single((await As(hers).Get($"{there}/registrations/own")).IsStatus(200).Items);
         Assert.Empty((await As(leaders).Get($"{there}/registrations/own")).IsStatus(200).Items);

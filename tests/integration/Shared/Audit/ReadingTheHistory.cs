@@ -115,11 +115,11 @@ public class ReadingTheHistory(RunningGateway gateway)
         Assert.Empty(there.Items);
         Assert.Equal(nowhere.Said(), there.Said());
         Assert.Equal(nowhere.Said(), (await leader.Get("/v1/audit?stream=nothing/of-the-kind")).Said());
-        (await leader.Get($"/v1/audit?organisation={owner}")).IsProblem(403, "audit.not_leader");
-        (await (await gateway.KeyFor(owner, "editor")).Get("/v1/audit")).IsProblem(403, "audit.not_leader");
-        (await (await gateway.KeyFor(owner, "reader")).Get("/v1/audit")).IsProblem(403, "audit.not_leader");
-        (await gateway.Public.Get("/v1/audit")).IsProblem(401, "auth.required");
-        (await (await gateway.KeyFor(owner, "leader", "updates.write")).Get("/v1/audit")).IsProblem(
+        await leader.Get($"/v1/audit?organisation={owner}").IsProblem(403, "audit.not_leader");
+        await (await gateway.KeyFor(owner, "editor")).Get("/v1/audit").IsProblem(403, "audit.not_leader");
+        await (await gateway.KeyFor(owner, "reader")).Get("/v1/audit").IsProblem(403, "audit.not_leader");
+        await gateway.Public.Get("/v1/audit").IsProblem(401, "auth.required");
+        await (await gateway.KeyFor(owner, "leader", "updates.write")).Get("/v1/audit").IsProblem(
             403,
             "auth.out_of_scope"
         );
@@ -244,11 +244,11 @@ public class ReadingTheHistory(RunningGateway gateway)
         var next = (await gateway.Operator.Get($"/v1/audit?organisation={owner}&limit=1")).Text("next");
 
         Assert.Equal(200, (await gateway.Operator.Get(next)).Status);
-        (await gateway.Operator.Get(next.Replace(owner, "another", StringComparison.Ordinal))).IsProblem(
+        await gateway.Operator.Get(next.Replace(owner, "another", StringComparison.Ordinal)).IsProblem(
             400,
             "cursor.invalid"
         );
-        (await gateway.Operator.Get("/v1/audit?organisation=Not%20One")).IsProblem(400, "query.invalid");
+        await gateway.Operator.Get("/v1/audit?organisation=Not%20One").IsProblem(400, "query.invalid");
     }
 
     [Fact]

@@ -20,11 +20,7 @@ public class VerifyingAnotherPlace
         foreach (var id in new[] { "upd-mine00000001", "upd-others000001" })
         {
             var draft = new UpdateDraft(new OrganisationId("kbt"), new([new("nb", id, "")], [], [], []), []);
-            Assert.True(
-                (
-                    await silo.Grains.Update(new(id)).Draft(new(Caller.System, id, id), draft, CancellationToken.None)
-                ).Succeeded
-            );
+            await silo.Grains.Update(new(id)).Draft(new(Caller.System, id, id), draft, CancellationToken.None).Succeeds();
         }
 
         var verifier = silo.Get<JournalVerifier>();

@@ -32,19 +32,19 @@ public class VerifyingForOneself(RunningGateway gateway)
         }
 
         var outsider = await gateway.KeyFor(other, "leader");
-        var hidden = (await outsider.Get(there)).IsProblem(404, "audit.no_stream");
+        var hidden = await outsider.Get(there).IsProblem(404, "audit.no_stream");
         Assert.Equal(
             (await outsider.Get("/v1/audit/verify?stream=update/upd-aaaaaaaaaaaaaaaaaaaaaaaa")).Said(),
             hidden.Said()
         );
-        (await gateway.Operator.Get("/v1/audit/verify?stream=nothing/of-the-kind")).IsProblem(404, "audit.no_stream");
-        (await gateway.Operator.Get("/v1/audit/verify?stream=update/upd-aaaaaaaaaaaaaaaaaaaaaaaa")).IsProblem(
+        await gateway.Operator.Get("/v1/audit/verify?stream=nothing/of-the-kind").IsProblem(404, "audit.no_stream");
+        await gateway.Operator.Get("/v1/audit/verify?stream=update/upd-aaaaaaaaaaaaaaaaaaaaaaaa").IsProblem(
             404,
             "audit.no_stream"
         );
-        (await (await gateway.KeyFor(owner, "editor")).Get(there)).IsProblem(403, "audit.not_leader");
-        (await (await gateway.KeyFor(owner, "leader")).Get("/v1/audit/verify")).IsProblem(403, "audit.not_operator");
-        (await gateway.Public.Get("/v1/audit/verify")).IsProblem(401, "auth.required");
-        (await gateway.Operator.Get("/v1/audit/verify?limit=1")).IsProblem(400, "query.invalid");
+        await (await gateway.KeyFor(owner, "editor")).Get(there).IsProblem(403, "audit.not_leader");
+        await (await gateway.KeyFor(owner, "leader")).Get("/v1/audit/verify").IsProblem(403, "audit.not_operator");
+        await gateway.Public.Get("/v1/audit/verify").IsProblem(401, "auth.required");
+        await gateway.Operator.Get("/v1/audit/verify?limit=1").IsProblem(400, "query.invalid");
     }
 }

@@ -27,21 +27,19 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
             await Warm(path);
         }
 
-        (await gateway.Public.Get("/v1/agenda", ("Accept", "text/csv"))).IsStatus(406);
+        await gateway.Public.Get("/v1/agenda", ("Accept", "text/csv")).IsStatus(406);
     }
 
     [Fact]
     public async Task authenticated_responses_and_unlisted_activities_are_not_cached()
     {
         await centre.Create();
-        (
-            await gateway.Operator.Patch($"/v1/activities/{centre.Activity}", new { listed = false }, IfMatch.Any)
-        ).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/activities/{centre.Activity}", new { listed = false }, IfMatch.Any).IsStatus(200);
         foreach (
             var path in new[] { $"/aktiviteter/{centre.Activity}", $"/calendars/activities/{centre.Activity}.ics" }
         )
         {
-            (await gateway.Public.Get(path)).IsStatus(200);
+            await gateway.Public.Get(path).IsStatus(200);
             Assert.False(IsCached(path));
         }
 
@@ -71,8 +69,8 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
         Assert.False(uncached.IsCompleted);
 
         Assert.All(turns, it => it!.Dispose());
-        (await cached).IsStatus(200);
-        (await uncached).IsStatus(200);
+        await cached.IsStatus(200);
+        await uncached.IsStatus(200);
     }
 
     [Theory]
@@ -85,8 +83,8 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
         var host = ("Host", $"{gateway.Name("host")}.example");
         await using FullQueue queue = new(gateway, OutputSize.Document);
 
-        (await gateway.Public.Get(path, host)).IsStatus(503);
-        (await gateway.Public.Get("/nyheter", host)).IsStatus(200);
+        await gateway.Public.Get(path, host).IsStatus(503);
+        await gateway.Public.Get("/nyheter", host).IsStatus(200);
     }
 
     [Fact]
@@ -97,7 +95,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
 
         var participant = new { name = "Kari", mode = "physical" };
         var editor = await gateway.KeyFor(centre.Id, "editor");
-        (await editor.Post($"/v1/activities/{centre.Activity}/registrations", participant)).IsStatus(201);
+        await editor.Post($"/v1/activities/{centre.Activity}/registrations", participant).IsStatus(201);
 
         await Waiting.Until(async () => (await gateway.Public.Get("/v1/activities?state=full")).Items.Any());
     }
@@ -117,7 +115,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
         await Task.WhenAny(write, delivery);
 
         Assert.True(sinceLease.Elapsed >= IPublicVersionGrain.Lease, $"after {sinceLease.Elapsed}");
-        (await write).IsStatus(200);
+        await write.IsStatus(200);
         await delivery;
         await editor.Delete(webhook);
     }
@@ -125,7 +123,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     private Task Warm(string path) =>
         Waiting.Until(async () =>
         {
-            (await gateway.Public.Get(path)).IsStatus(200);
+            await gateway.Public.Get(path).IsStatus(200);
             return IsCached(path);
         });
 

@@ -76,8 +76,8 @@ internal sealed class ChangingCentre(RunningGateway gateway)
     public async Task Create()
     {
         centre = await gateway.Centre();
-        (await Rename()).IsStatus(200);
-        (await WriteHours(isNew)).IsStatus(201);
+        await Rename().IsStatus(200);
+        await WriteHours(isNew).IsStatus(201);
         update = (await Publish()).Text("id");
         offering = (
             await gateway.Operator.Post(
@@ -110,8 +110,8 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         )
             .IsStatus(201)
             .Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{Activity}/confirm", new { }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{Activity}/open", new { }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{Activity}/confirm", new { }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{Activity}/open", new { }, IfMatch.Any).IsStatus(200);
     }
 
     public Task<Reply> Rename()

@@ -71,13 +71,13 @@ public class SearchingSlowly
 
         foreach (var path in others)
         {
-            (await gateway.Public.Get(path)).IsStatus(200);
+            await gateway.Public.Get(path).IsStatus(200);
         }
 
         Assert.InRange((long)(await blocked.ExecuteScalarAsync())!, 0, Connections / 2);
         await transaction.RollbackAsync();
         Assert.All(await Task.WhenAll(searches), it => Assert.True(it.Status is 200 or 503, $"{it.Status}"));
-        (await gateway.Public.Get("/sok?q=kaffe")).IsStatus(200);
+        await gateway.Public.Get("/sok?q=kaffe").IsStatus(200);
     }
 
     private sealed class SmallGateway(FreshDatabase database) : RunningGateway

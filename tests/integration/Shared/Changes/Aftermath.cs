@@ -21,7 +21,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     {
         var starts = TestClock.Now.AddDays(100);
         var there = await Confirmed(Small, new(new(starts, null), new(starts.AddHours(3), null), null));
-        Assert.True((await there.Open(ByCentre, null, none)).Succeeded);
+        await there.Open(ByCentre, null, none).Succeeds();
     }
 
     /// <summary>The last that happens to it is that somebody takes its only seat.</summary>
@@ -29,9 +29,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     {
         var there = grains.Activity(Small);
         Command somebody = new(TestCaller.Reader(centre, new("per-00000001")), $"aftermath-{seed}-somebody", "");
-        Assert.True(
-            (await there.Register(somebody, new(AttendanceMode.Physical, 1, null, null, null), none)).Succeeded
-        );
+        await there.Register(somebody, new(AttendanceMode.Physical, 1, null, null, null), none).Succeeds();
         Assert.Equal(ActivityState.Full, (await there.Get(Caller.Public, none)).Value!.State);
     }
 
@@ -41,30 +39,22 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
         ActivityId id = new($"act-{seed:x8}f2");
         var there = await Confirmed(id, new(null, null, "2025"));
         var (evaluation, proceedings) = (grains.Evaluation(id), grains.Proceedings(id));
-        Assert.True(
-            (
-                await evaluation.Plan(
+        await evaluation.Plan(
                     ByCentre,
                     0,
                     new([new("overall", null, null, [])], new(TestClock.Now.AddDays(1), null), 3),
                     none
-                )
-            ).Succeeded
-        );
-        Assert.True(
-            (await proceedings.Write(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none)).Succeeded
-        );
-        Assert.True((await there.Hold(ByCentre, null, none)).Succeeded);
-        Assert.True((await there.Report(ByCentre, null, none)).Succeeded);
+                ).Succeeds();
+        await proceedings.Write(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none).Succeeds();
+        await there.Hold(ByCentre, null, none).Succeeds();
+        await there.Report(ByCentre, null, none).Succeeds();
         foreach (var code in (await evaluation.MakeCodes(ByCentre, 4, none)).Value)
         {
-            Assert.True((await evaluation.Answer(ByCentre, code, [new("overall", 4, null)], none)).Succeeded);
+            await evaluation.Answer(ByCentre, code, [new("overall", 4, null)], none).Succeeds();
         }
 
-        Assert.True(
-            (await proceedings.Write(ByCentre, PartId.Minutes, 0, new("Referat", "Vi ble enige."), none)).Succeeded
-        );
-        Assert.True((await evaluation.Close(ByCentre, none)).Succeeded);
+        await proceedings.Write(ByCentre, PartId.Minutes, 0, new("Referat", "Vi ble enige."), none).Succeeds();
+        await evaluation.Close(ByCentre, none).Succeeds();
     }
 
     private async Task<IActivityGrain> Confirmed(ActivityId id, ActivityTime time)
@@ -83,9 +73,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
             ["hope"],
             []
         );
-        Assert.True(
-            (
-                await there.Propose(
+        await there.Propose(
                     ByCentre,
                     new(
                         centre,
@@ -98,10 +86,8 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
                         SeatRules.Usual
                     ),
                     none
-                )
-            ).Succeeded
-        );
-        Assert.True((await there.Confirm(ByCentre, null, none)).Succeeded);
+                ).Succeeds();
+        await there.Confirm(ByCentre, null, none).Succeeds();
         return there;
     }
 }

@@ -65,7 +65,7 @@ public partial class FollowingChanges(RunningGateway gateway)
     public async Task a_cursor_from_before_a_restore_gets_410_resync()
     {
         var old = Cursor.Encode(Page.CursorScopeOf("/v1/changes", ""), "-7 1");
-        (await gateway.Public.Get($"/v1/changes?after={old}")).IsProblem(410, "changes.resync");
+        await gateway.Public.Get($"/v1/changes?after={old}").IsProblem(410, "changes.resync");
     }
 
     /// <summary>The first argument of <c>PublicChanges.InsertPublic</c>, or a switch arm that gives or passes on a text.</summary>

@@ -36,7 +36,7 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
                 TypeOf
             )
         );
-        (await reader.Get(page.Text("next").Replace(Of(network), "/v1/changes", StringComparison.Ordinal))).IsProblem(
+        await reader.Get(page.Text("next").Replace(Of(network), "/v1/changes", StringComparison.Ordinal)).IsProblem(
             400,
             "cursor.invalid"
         );
@@ -55,7 +55,7 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
         {
             foreach (var address in new[] { Of(network), next, Of("there-is-none") })
             {
-                (await who.Get(address)).IsProblem(404, "changes.not_found");
+                await who.Get(address).IsProblem(404, "changes.not_found");
             }
         }
 
@@ -151,7 +151,7 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
             "/v1/updates",
             ExampleItems.Update(owner, "Innad", body: "For oss.", audience, networks)
         );
-        return (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(
+        return await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(
             200
         );
     }

@@ -111,9 +111,9 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
     private async Task<Disk> FromAnExport(Random killer, Task happening)
     {
         Disk disk = new();
-        var export = (await gateway.Public.Get("/v1/export")).IsStatus(200);
+        var export = await gateway.Public.Get("/v1/export").IsStatus(200);
         disk.Next = export.Text("changes");
-        for (var page = export; ; page = (await gateway.Public.Get(page.Text("next"))).IsStatus(200))
+        for (var page = export; ; page = await gateway.Public.Get(page.Text("next")).IsStatus(200))
         {
             foreach (var part in page.Items)
             {
@@ -196,7 +196,7 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
         List<string> ids = [];
         while (list is not null)
         {
-            var page = (await gateway.Public.Get(list)).IsStatus(200);
+            var page = await gateway.Public.Get(list).IsStatus(200);
             ids.AddRange(page.Items.Select(id));
             list = page.Json.GetProperty("next").GetString();
         }

@@ -30,7 +30,7 @@ public class TakingAnExport(RunningGateway gateway)
             var url = Regex.Replace(part.GetProperty("url").GetString()!, "{([a-z]+)}", it =>
                 last.GetProperty(it.Groups[1].Value).GetString()!
             );
-            (await gateway.Public.Get(url)).IsStatus(200);
+            await gateway.Public.Get(url).IsStatus(200);
         }
 
         Assert.Equal(
@@ -87,8 +87,7 @@ public class TakingAnExport(RunningGateway gateway)
                 ends = "15:00",
             },
         };
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 path,
                 new
                 {
@@ -97,8 +96,7 @@ public class TakingAnExport(RunningGateway gateway)
                     firstVisit = "Bare kom.",
                 },
                 ("If-None-Match", "*")
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
         var parts = await Parts(await gateway.Public.Get("/v1/export"));
         Assert.Equal((await gateway.Public.Get(path)).Json.ToString(), Line(parts, "hours", centre));
@@ -126,7 +124,7 @@ public class TakingAnExport(RunningGateway gateway)
             after.Body,
             (await gateway.Public.Get($"/v1/changes?limit=1&cursor={position}")).IsStatus(200).Body
         );
-        (await gateway.Public.Get($"/v1/changes?cursor={position}&after={position}")).IsProblem(400, "query.invalid");
+        await gateway.Public.Get($"/v1/changes?cursor={position}&after={position}").IsProblem(400, "query.invalid");
     }
 
     [Fact]
@@ -208,15 +206,15 @@ public class TakingAnExport(RunningGateway gateway)
     [InlineData("/v1/export/update?cursor=AQID", 400, "cursor.invalid")]
     [InlineData("/v1/export/update?part=1", 400, "query.invalid")]
     public async Task an_invalid_export_cursor_or_parameter_gets_400(string address, int status, string code) =>
-        (await gateway.Public.Get(address)).IsProblem(status, code);
+        await gateway.Public.Get(address).IsProblem(status, code);
 
     [Fact]
     public async Task an_export_cursor_from_before_a_restore_gets_410_resync()
     {
         var place = Cursor.Encode(Page.CursorScopeOf("/v1/export", ""), "7 1 update ");
-        (await gateway.Public.Get($"/v1/export?cursor={place}")).IsProblem(410, "changes.resync");
+        await gateway.Public.Get($"/v1/export?cursor={place}").IsProblem(410, "changes.resync");
         var part = Cursor.Encode(Page.CursorScopeOf("/v1/export/update", ""), "7 1  upd-aaaaaaaaaaaa");
-        (await gateway.Public.Get($"/v1/export/update?cursor={part}")).IsProblem(410, "changes.resync");
+        await gateway.Public.Get($"/v1/export/update?cursor={part}").IsProblem(410, "changes.resync");
     }
 
     private static string Text(IEnumerable<(JsonElement Part, Reply Reply)> parts) =>

@@ -41,9 +41,7 @@ public class Searching(RunningGateway gateway)
             "/v1/activities",
             ExampleItems.Activity(owner, "2099-01-19T18:00", "2099-01-19T20:00", summary: "Én.\r\nTo.\r\nTa med termos")
         );
-        (
-            await editor.Post($"/v1/activities/{created.Text("id")}/confirm", new { announce = false }, IfMatch.Any)
-        ).IsStatus(200);
+        await editor.Post($"/v1/activities/{created.Text("id")}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
 
         var found = Assert.Single((await Found($"q=termos&centre={owner}")).Items);
 
@@ -370,7 +368,7 @@ public class Searching(RunningGateway gateway)
     [InlineData("q=%22%22", "query.invalid")]
     [InlineData("q=k*", "query.invalid")]
     public async Task an_empty_or_invalid_search_query_gets_400(string query, string code) =>
-        (await gateway.Public.Get($"/v1/search?{query}")).IsProblem(400, code);
+        await gateway.Public.Get($"/v1/search?{query}").IsProblem(400, code);
 
     [Theory]
     [InlineData("'; DROP TABLE search_document; --")]

@@ -24,11 +24,7 @@ public class TakingTextsApartAnew
         {
             UpdateContent content = new([new("nb", "Tur", "")], [], [], []) { Byline = "Styret" };
             var update = silo.Get<IGrainFactory>().Update(new("upd-withabyline1"));
-            Assert.True(
-                (
-                    await update.Draft(new(Caller.System, "byline", ""), new(new("kbt"), content, Invite: []), none)
-                ).Succeeded
-            );
+            await update.Draft(new(Caller.System, "byline", ""), new(new("kbt"), content, Invite: []), none).Succeeds();
             newest = await Terms(silo);
             await PutOlder(silo);
             Assert.NotEqual(newest, await Terms(silo));

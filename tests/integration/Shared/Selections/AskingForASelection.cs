@@ -55,7 +55,7 @@ public sealed class AskingForASelection(RunningGateway gateway)
     ]
     [InlineData("/feeds/all.rss?from=2027-01-02&to=2027-01-01")]
     public async Task a_webhook_with_an_invalid_selection_gets_422(string selection) =>
-        (await gateway.Operator.Post("/v1/webhooks", new { url = "http://127.0.0.1:1024/", selection })).IsProblem(
+        await gateway.Operator.Post("/v1/webhooks", new { url = "http://127.0.0.1:1024/", selection }).IsProblem(
             422,
             "webhook.selection_invalid"
         );
@@ -102,7 +102,7 @@ public sealed class AskingForASelection(RunningGateway gateway)
         var (staff, centre) = (gateway.Operator, await gateway.Centre());
         var corrected = await FollowingASelection.Publish(staff, centre, "Kari");
         var withdrawn = await FollowingASelection.Publish(staff, centre, "Kari");
-        (await staff.Patch($"/v1/updates/{corrected}", new { tags = Array.Empty<string>() }, IfMatch.Any)).IsStatus(
+        await staff.Patch($"/v1/updates/{corrected}", new { tags = Array.Empty<string>() }, IfMatch.Any).IsStatus(
             200
         );
         await FollowingASelection.Withdraw(staff, withdrawn);

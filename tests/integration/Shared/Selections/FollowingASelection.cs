@@ -42,11 +42,9 @@ public sealed class FollowingASelection(RunningGateway shared)
         await Withdraw(staff, earlier);
         await Accept(late);
         await Expect(receiver, $"update.withdrawn {earlier} True", $"update.centres_changed {late} False");
-        (await staff.Patch($"/v1/updates/{late}", new { tags = Array.Empty<string>() }, IfMatch.Any)).IsStatus(200);
+        await staff.Patch($"/v1/updates/{late}", new { tags = Array.Empty<string>() }, IfMatch.Any).IsStatus(200);
         await Expect(receiver, $"update.revised {late} True");
-        (
-            await staff.Post($"/v1/updates/{late}/redactions", new { revision = 2, reason = "Et navn" }, IfMatch.Any)
-        ).IsStatus(200);
+        await staff.Post($"/v1/updates/{late}/redactions", new { revision = 2, reason = "Et navn" }, IfMatch.Any).IsStatus(200);
         var seq = await Expect(receiver, $"update.redacted {late} True");
         await Waiting.Until(async () => !(await staff.Get($"{webhook}/deliveries?state=pending")).Items.Any());
         Assert.InRange((await staff.Post($"{webhook}/replay", new { since = seq - 1 })).Status, 200, 202);
@@ -59,12 +57,12 @@ public sealed class FollowingASelection(RunningGateway shared)
         await Expect(guesser, $"update.redacted {late} True");
         await staff.Delete(guess);
 
-        var whole = (await staff.Patch(webhook, new { selection = "", disabled = true }, IfMatch.Any)).IsStatus(200);
+        var whole = await staff.Patch(webhook, new { selection = "", disabled = true }, IfMatch.Any).IsStatus(200);
         Assert.False(whole.Json.TryGetProperty("selection", out _));
         await staff.Delete(webhook);
 
         async Task Accept(string id) =>
-            (await staff.Post($"/v1/updates/{id}/consents/{other}", new { answer = "accept" })).IsStatus(200);
+            await staff.Post($"/v1/updates/{id}/consents/{other}", new { answer = "accept" }).IsStatus(200);
     }
 
     private static async Task AgendaByWebhook(RunningGateway gateway)
@@ -76,7 +74,7 @@ public sealed class FollowingASelection(RunningGateway shared)
         var webhook = await Register(staff, receiver, $"/v1/agenda?tag={tag}");
 
         await Offer(staff, owner, "mat");
-        (await staff.Post($"/v1/offerings/{earlier}/pause", null)).IsStatus(200);
+        await staff.Post($"/v1/offerings/{earlier}/pause", null).IsStatus(200);
         await Expect(
             receiver,
             $"offering.changed {earlier} True",
@@ -100,13 +98,13 @@ public sealed class FollowingASelection(RunningGateway shared)
             )
                 .IsStatus(201)
                 .Text("id");
-        (await staff.Post($"{course}/confirm", null, IfMatch.Any)).IsStatus(200);
-        (await staff.Post($"{course}/open", null, IfMatch.Any)).IsStatus(200);
+        await staff.Post($"{course}/confirm", null, IfMatch.Any).IsStatus(200);
+        await staff.Post($"{course}/open", null, IfMatch.Any).IsStatus(200);
         var seated = (await staff.Post($"{course}/registrations", new { name = "Kari", mode = "physical" }))
             .IsStatus(201)
             .Text("id");
-        (await staff.Post($"{course}/registrations", new { name = "Ola", mode = "physical" })).IsStatus(201);
-        (await staff.Post($"{course}/registrations/{seated}/cancel", null)).IsStatus(200);
+        await staff.Post($"{course}/registrations", new { name = "Ola", mode = "physical" }).IsStatus(201);
+        await staff.Post($"{course}/registrations/{seated}/cancel", null).IsStatus(200);
         await Waiting.Until(() => !receiver.Told.IsEmpty);
         Assert.All(receiver.Told, it => Assert.Equal("registration", it.Data.GetProperty("resource").GetString()));
         await staff.Delete(webhook);
@@ -120,9 +118,9 @@ public sealed class FollowingASelection(RunningGateway shared)
         await Subscribe(gateway, subscriber, $"feeds/all.atom?tag={tag}&limit=1&centre={owner}", newer);
 
         var texts = ExampleItems.InBokmal("Rettet", "Tekst.");
-        (await staff.Patch($"/v1/updates/{older}", new { texts }, IfMatch.Any)).IsStatus(200);
+        await staff.Patch($"/v1/updates/{older}", new { texts }, IfMatch.Any).IsStatus(200);
         await Receives(subscriber, "Rettet");
-        (await staff.Patch($"/v1/updates/{newer}", new { tags = Array.Empty<string>() }, IfMatch.Any)).IsStatus(200);
+        await staff.Patch($"/v1/updates/{newer}", new { tags = Array.Empty<string>() }, IfMatch.Any).IsStatus(200);
         await Withdraw(staff, older);
         foreach (var id in new[] { newer, older })
         {
@@ -155,7 +153,7 @@ public sealed class FollowingASelection(RunningGateway shared)
         await Expect(receiver, $"consultation.discovered {hearing} False");
         Assert.DoesNotContain(subscriber.Has, it => it.Text.Contains(opEd, StringComparison.Ordinal));
 
-        (await staff.Post($"/v1/consultations/{hearing}/close", null)).IsStatus(200);
+        await staff.Post($"/v1/consultations/{hearing}/close", null).IsStatus(200);
         await Expect(receiver, $"consultation.closed {hearing} True");
         await Receives(subscriber, "\"items\":[]");
         await staff.Delete(webhook);
@@ -168,7 +166,7 @@ public sealed class FollowingASelection(RunningGateway shared)
             new("hub.topic", $"{gateway.Public.Http.BaseAddress}{path}"),
             new("hub.callback", subscriber.NewCallback()),
         ]);
-        (await new Client(gateway.Public.Http, null).Send("POST", "/websub", form)).IsStatus(202);
+        await new Client(gateway.Public.Http, null).Send("POST", "/websub", form).IsStatus(202);
         await Receives(subscriber, expected);
     }
 
@@ -196,7 +194,7 @@ public sealed class FollowingASelection(RunningGateway shared)
             .Header("Location")!;
 
     internal static async Task Withdraw(Client staff, string id) =>
-        (await staff.Post($"/v1/updates/{id}/withdraw", new { reason = "Feil" }, IfMatch.Any)).IsStatus(200);
+        await staff.Post($"/v1/updates/{id}/withdraw", new { reason = "Feil" }, IfMatch.Any).IsStatus(200);
 
     internal static async Task<string> Publish(Client staff, string owner, string tag, params string[] inviteCentres) =>
         (

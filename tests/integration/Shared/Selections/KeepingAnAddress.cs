@@ -44,7 +44,7 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
         await RunningGateway.Published(gateway.Operator, old);
         foreach (var (centre, successor) in centres.Zip(centres[1..]))
         {
-            (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, IfMatch.Any).IsStatus(200);
         }
 
         foreach (var format in new[] { "rss", "atom", "json", "html" })
@@ -92,7 +92,7 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
             from = "2020-01-01",
             to = "2020-12-31",
         };
-        (await gateway.Operator.Patch($"/v1/networks/{network}", ended, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/networks/{network}", ended, IfMatch.Any).IsStatus(200);
 
         foreach (
             var address in new[]
@@ -108,7 +108,7 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
     }
 
     private async Task Move(string centre, string region) =>
-        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { region }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/centres/{centre}", new { region }, IfMatch.Any).IsStatus(200);
 
     private async Task<string> Text(string address) =>
         Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body);

@@ -89,8 +89,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
     {
         foreach (var (id, (place, _, region)) in centres)
         {
-            (
-                await gateway.Operator.Put(
+            await gateway.Operator.Put(
                     $"/v1/centres/{id}",
                     new
                     {
@@ -100,21 +99,18 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
                         region,
                     },
                     ("If-None-Match", "*")
-                )
-            ).IsStatus(201);
+                ).IsStatus(201);
         }
 
         var member = new { kind = "ngo", name = "Foreningen" };
-        (await gateway.Operator.Put("/v1/members/foreningen", member, ("If-None-Match", "*"))).IsStatus(201);
+        await gateway.Operator.Put("/v1/members/foreningen", member, ("If-None-Match", "*")).IsStatus(201);
         foreach (var id in Choices["network"])
         {
-            (
-                await gateway.Operator.Put(
+            await gateway.Operator.Put(
                     $"/v1/networks/{id}",
                     new { kind = "regional", name = id },
                     ("If-None-Match", "*")
-                )
-            ).IsStatus(201);
+                ).IsStatus(201);
         }
     }
 
@@ -245,7 +241,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         );
         if (isConfirmed)
         {
-            (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         }
 
         WrittenItem item = new("activities", id, day);
@@ -284,9 +280,8 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
             }
         );
         var response = $"/v1/consultations/{id}/response";
-        (await leader.Post($"/v1/consultations/{id}/open", null)).IsStatus(200);
-        (
-            await leader.Post(
+        await leader.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
+        await leader.Post(
                 response,
                 new
                 {
@@ -295,17 +290,14 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
                     quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
                     sections = new[] { new { title = "Innledning", text = "Vi støtter forslaget." } },
                 }
-            )
-        ).IsStatus(201);
-        (await leader.Post($"{response}/freeze", null)).IsStatus(200);
-        (await leader.Post($"{response}/signing", null)).IsStatus(200);
+            ).IsStatus(201);
+        await leader.Post($"{response}/freeze", null).IsStatus(200);
+        await leader.Post($"{response}/signing", null).IsStatus(200);
         var hash = (await leader.Get($"{response}/sections/1")).Text("hash");
-        (
-            await leader.Put(
+        await leader.Put(
                 $"{response}/verdicts/{owner}",
                 new { verdict = "sign", read = new[] { new { section = 1, hash } } }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         if (isSubmitted)
         {
             Assert.InRange(
@@ -331,7 +323,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
     private async Task Accept(WrittenItem item, string centre)
     {
         Tick();
-        (await gateway.Operator.Post($"/v1/updates/{item.Id}/consents/{centre}", new { answer = "accept" })).IsStatus(
+        await gateway.Operator.Post($"/v1/updates/{item.Id}/consents/{centre}", new { answer = "accept" }).IsStatus(
             200
         );
         Note(item, centre, [("joint", ["yes"]), ("place", [centres[centre].Near])]);
@@ -340,7 +332,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
     private async Task AcceptAsMember(WrittenItem item, string owner)
     {
         Tick();
-        (await gateway.Operator.Post($"/v1/updates/{item.Id}/consents/foreningen", new { answer = "accept" })).IsStatus(
+        await gateway.Operator.Post($"/v1/updates/{item.Id}/consents/foreningen", new { answer = "accept" }).IsStatus(
             200
         );
         Note(item, owner, [("member", Choices["member"])]);
@@ -350,14 +342,14 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
     {
         Tick();
         var tags = Some("tag");
-        (await gateway.Operator.Patch($"/v1/updates/{item.Id}", new { tags }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/updates/{item.Id}", new { tags }, IfMatch.Any).IsStatus(200);
         Choices["tag"].Except(tags).ToList().ForEach(it => item.Values.Remove(("tag", it.ToLowerInvariant())));
         Note(item, owner, [("tag", tags)]);
     }
 
     private async Task Withdraw(WrittenItem item)
     {
-        (await gateway.Operator.Post($"/v1/updates/{item.Id}/withdraw", new { reason = "Feil" }, IfMatch.Any)).IsStatus(
+        await gateway.Operator.Post($"/v1/updates/{item.Id}/withdraw", new { reason = "Feil" }, IfMatch.Any).IsStatus(
             200
         );
         Items.Remove(item);

@@ -64,7 +64,7 @@ public sealed partial class SelectingInEveryFormat
         }
 
         // From here on the index exists, and has to follow the changes.
-        (await partner.Get("/v1/tags")).IsStatus(200);
+        await partner.Get("/v1/tags").IsStatus(200);
         foreach (var change in later)
         {
             await change();
@@ -250,7 +250,7 @@ public sealed partial class SelectingInEveryFormat
         List<string> ids = [];
         while (address is not null)
         {
-            (var items, address) = ItemsOf((await partner.Get(address)).IsStatus(200));
+            (var items, address) = ItemsOf(await partner.Get(address).IsStatus(200));
             ids.AddRange(items.Select(it => Id().Match(it).Value).Where(it => it.Length > 0));
         }
 

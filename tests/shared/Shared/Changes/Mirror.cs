@@ -30,7 +30,7 @@ internal sealed class Mirror(Client client, Disk disk, string start, Action die)
     /// <summary>Takes one page in; false where there was nothing new.</summary>
     public async Task<bool> Step()
     {
-        var page = (await client.Get(disk.Next ?? start)).IsStatus(200);
+        var page = await client.Get(disk.Next ?? start).IsStatus(200);
         foreach (var change in page.Items)
         {
             await Take(change);

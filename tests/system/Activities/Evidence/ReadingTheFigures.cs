@@ -88,7 +88,7 @@ public class ReadingTheFigures(RunningGateway gateway)
             )
         );
         Assert.Equal(1, Lines(await gateway.Public.Get($"/v1/evidence/attendance.csv?centre={owner}&year=2021")));
-        (await gateway.Public.Get("/v1/evidence/attendance.csv?year=sometime")).IsProblem(400, "query.invalid");
+        await gateway.Public.Get("/v1/evidence/attendance.csv?year=sometime").IsProblem(400, "query.invalid");
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public class ReadingTheFigures(RunningGateway gateway)
             lines[1].Split(';').Where((_, i) => i is 0 or 2 or 3 or 4)
         );
         Assert.StartsWith("attachment", answer.Header("Content-Disposition"), StringComparison.Ordinal);
-        (await gateway.Public.Get("/v1/evidence/attendance.csv?for=numbers")).IsProblem(400, "query.invalid");
+        await gateway.Public.Get("/v1/evidence/attendance.csv?for=numbers").IsProblem(400, "query.invalid");
     }
 
     private static int Lines(Reply answer) =>

@@ -69,8 +69,8 @@ public sealed class Sandbox : IAsyncLifetime
         )
             .IsStatus(201)
             .Text("id");
-        (await Operator.Post($"/v1/activities/{id}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
-        (await Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any)).IsStatus(200);
+        await Operator.Post($"/v1/activities/{id}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any).IsStatus(200);
         return id;
     }
 
@@ -79,7 +79,7 @@ public sealed class Sandbox : IAsyncLifetime
         List<JsonElement> items = [];
         for (var next = $"{path}?limit=100{filter}"; next is not null; )
         {
-            var page = (await Public.Get(next)).IsStatus(200);
+            var page = await Public.Get(next).IsStatus(200);
             items.AddRange(page.Items);
             next = page.Json.GetProperty("next").GetString();
         }

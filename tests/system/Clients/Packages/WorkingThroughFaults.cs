@@ -99,14 +99,12 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         return async () =>
         {
             var staff = sandbox.Operator;
-            (await staff.Post($"/v1/updates/{withdrawn}/withdraw", new { reason = "Feil" }, IfMatch.Any)).IsStatus(200);
-            (
-                await staff.Put($"/v1/updates/{redacted}/texts/nb", new { title = "Uten navn", body = "" }, IfMatch.Any)
-            ).IsStatus(200);
-            (await staff.Post($"/v1/updates/{redacted}/redactions", new { revision = 1, reason = "Et navn" })).IsStatus(
+            await staff.Post($"/v1/updates/{withdrawn}/withdraw", new { reason = "Feil" }, IfMatch.Any).IsStatus(200);
+            await staff.Put($"/v1/updates/{redacted}/texts/nb", new { title = "Uten navn", body = "" }, IfMatch.Any).IsStatus(200);
+            await staff.Post($"/v1/updates/{redacted}/redactions", new { revision = 1, reason = "Et navn" }).IsStatus(
                 200
             );
-            (await staff.Patch($"/v1/activities/{unlisted}", new { listed = false }, IfMatch.Any)).IsStatus(200);
+            await staff.Patch($"/v1/activities/{unlisted}", new { listed = false }, IfMatch.Any).IsStatus(200);
             var times = new[]
             {
                 new
@@ -116,9 +114,7 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
                     ends = "09:00",
                 },
             };
-            (
-                await staff.Put("/v1/centres/eksempel-mjosa/hours", new { times, visits = "walk-in" }, IfMatch.Any)
-            ).IsStatus(200);
+            await staff.Put("/v1/centres/eksempel-mjosa/hours", new { times, visits = "walk-in" }, IfMatch.Any).IsStatus(200);
         };
     }
 
@@ -127,8 +123,7 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
     {
         const string Network = "/v1/networks/fjorden";
         var staff = sandbox.Operator;
-        (
-            await staff.Put(
+        await staff.Put(
                 Network,
                 new
                 {
@@ -137,14 +132,11 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
                     membersPublish = true,
                 },
                 ("If-None-Match", "*")
-            )
-        ).IsStatus(201);
-        (
-            await staff.Put(
+            ).IsStatus(201);
+        await staff.Put(
                 $"{Network}/members:sync",
                 new { members = new[] { new { member = "klepp", role = "member" } } }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         var texts = ExampleItems.InBokmal("Veileder", "Tekst.");
         var guide = new
         {
@@ -170,13 +162,13 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         )
             .IsStatus(201)
             .Text("id");
-        (await staff.Post($"/v1/activities/{activity}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await staff.Post($"/v1/activities/{activity}/confirm", null, IfMatch.Any).IsStatus(200);
         return async () =>
         {
             staff = sandbox.Operator; // A restarted server has another address.
-            (await staff.Post($"{Network}/activities/{activity}/remove", new { reason = "Reklame" })).IsStatus(204);
-            (await staff.Post($"{Network}/updates/{update}/remove", new { reason = "Reklame" })).IsStatus(204);
-            (await staff.Post("/v1/updates", guide)).IsStatus(201);
+            await staff.Post($"{Network}/activities/{activity}/remove", new { reason = "Reklame" }).IsStatus(204);
+            await staff.Post($"{Network}/updates/{update}/remove", new { reason = "Reklame" }).IsStatus(204);
+            await staff.Post("/v1/updates", guide).IsStatus(201);
         };
     }
 

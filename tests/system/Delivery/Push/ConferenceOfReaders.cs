@@ -58,13 +58,11 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
         await Told(subscriber, "Kafé på fredag");
         Assert.Equal(["Kafé på fredag"], OfKafes(await newsboat.Reload()).Select(it => it.Title));
 
-        (
-            await Editor.Post(
+        await Editor.Post(
                 $"/v1/updates/{id}/withdraw",
                 new { reason = "Den er avlyst" },
                 ("If-Match", (await Editor.Get($"/v1/updates/{id}")).Tag!)
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await PollAll(sources);
         await follower.Until("gone", it => it.GetProperty("update").GetString() == id);
         await Waiting.Until(() =>
@@ -164,7 +162,7 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
 
     private async Task PollAll(string[] sources) =>
         await Task.WhenAll(
-            sources.Select(async it => (await Editor.Post($"/v1/sources/{it}/poll", null)).IsStatus(200))
+            sources.Select(async it => await Editor.Post($"/v1/sources/{it}/poll", null).IsStatus(200))
         );
 
     private async Task Asks(Subscriber subscriber)
@@ -177,7 +175,7 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
                 ["hub.callback"] = subscriber.NewCallback(),
             }
         );
-        (await new Client(Gateway.Public.Http, null).Send("POST", "/websub", form)).IsStatus(202);
+        await new Client(Gateway.Public.Http, null).Send("POST", "/websub", form).IsStatus(202);
         await Waiting.Until(() => subscriber.Has.Count == 1);
     }
 

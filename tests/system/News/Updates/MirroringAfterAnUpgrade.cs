@@ -47,7 +47,7 @@ public class MirroringAfterAnUpgrade
 
         Assert.Equal("unchanged", await Send("kbt/post-17", post));
         Assert.Equal("changed", await Send("kbt/ny-17", post with { texts = texts[..1] }));
-        (await program.Delete("/v1/external-updates/kbt/post-17")).IsStatus(204);
+        await program.Delete("/v1/external-updates/kbt/post-17").IsStatus(204);
         Assert.Equal("changed", await Send("havang/1", new { texts, originalUrl = "https://havang.example.org/a1" }));
 
         Assert.Contains(before, it => it.StartsWith(Mirrored, StringComparison.Ordinal));

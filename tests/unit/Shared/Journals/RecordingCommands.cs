@@ -96,7 +96,7 @@ public class RecordingCommands
         var first = _grain.Take("a");
         Assert.Equal(CommonRefusals.InProgress, (await _grain.Take("a")).Refusal);
         _store.Let();
-        Assert.True((await first).Succeeded);
+        await first.Succeeds();
     }
 
     [Fact]
@@ -155,7 +155,7 @@ public class RecordingCommands
     public async Task a_command_with_the_current_expected_version_succeeds()
     {
         await _grain.Take("a");
-        Assert.True((await _grain.Take("b", expected: 1)).Succeeded);
+        await _grain.Take("b", expected: 1).Succeeds();
     }
 
     [Fact]
@@ -171,6 +171,6 @@ public class RecordingCommands
         SeatsGrain other = new(_store);
         await other.Take("a");
         await _grain.Take("b");
-        Assert.True((await other.Take("b", "again", expected: 2)).Succeeded);
+        await other.Take("b", "again", expected: 2).Succeeds();
     }
 }

@@ -41,7 +41,7 @@ public class WakingUp
         SeatsGrain grain = new(_store);
         _store.FailingReads = 1;
         await Assert.ThrowsAsync<StorageException>(() => grain.Take("a"));
-        Assert.True((await grain.Take("a")).Succeeded);
+        await grain.Take("a").Succeeds();
     }
 
     [Fact]

@@ -58,7 +58,7 @@ public class HavingSignedUpTwice(RunningGateway gateway)
         Assert.Equal(kari.Path, await gateway.MailedLink(hers, 2));
 
         await SendingPeopleWhoSignedUp.Grain(gateway, there).ResendLink(hers, default);
-        (await editor.Post($"{there}/shape", new { to = "cancelled", reason = "Snø" }, IfMatch.Any)).IsStatus(200);
+        await editor.Post($"{there}/shape", new { to = "cancelled", reason = "Snø" }, IfMatch.Any).IsStatus(200);
         Assert.StartsWith("Avlyst", (await gateway.Mail(hers, 3)).Subject, StringComparison.Ordinal);
         Assert.Equal(
             "cancelled",

@@ -53,7 +53,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 1);
         var contact = new { telephone = "62 00 00 00" };
-        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact }, IfMatch.Any).IsStatus(200);
 
         using var solveig = await gateway.SignUp(there, "Solveig", "912 34 567");
 
@@ -100,8 +100,8 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
             phone = "912 34 567",
             externalId = "17",
         };
-        var entered = (await municipality.Post($"{there}/registrations", row)).IsStatus(201);
-        (await municipality.Patch($"{there}/registrations/{entered.Text("id")}", new { email })).IsStatus(200);
+        var entered = await municipality.Post($"{there}/registrations", row).IsStatus(201);
+        await municipality.Patch($"{there}/registrations/{entered.Text("id")}", new { email }).IsStatus(200);
         using var liv = await gateway.Visit(await gateway.MailedLink(email));
         Assert.Contains("til e-postadressen i påmeldingen", Explanation(liv), StringComparison.Ordinal);
 
@@ -124,7 +124,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
             email = gateway.Mailbox("kari"),
             externalId = "17",
         };
-        (await editor.Post($"{there}/registrations", row)).IsStatus(200);
+        await editor.Post($"{there}/registrations", row).IsStatus(200);
 
         await stranger.Open(stranger.Path);
 

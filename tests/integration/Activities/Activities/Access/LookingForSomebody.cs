@@ -140,7 +140,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
             await TakePlace(on, there);
             await Evaluate(on, there, participant);
             seen.AddRange([await Evaluate(on, there, asker), await Evaluate(on, there, asker)]);
-            (await editor.Post($"{there}/hold", null, IfMatch.Any)).IsStatus(200);
+            await editor.Post($"{there}/hold", null, IfMatch.Any).IsStatus(200);
             Note(await on.Public.Get($"/v1/evidence/attendance?centre={centre}"));
         }
 
@@ -151,7 +151,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
     {
         if (leaving == Leaving.IsTakenOff)
         {
-            (await editor.Post($"{place}/cancel", null)).IsStatus(200);
+            await editor.Post($"{place}/cancel", null).IsStatus(200);
         }
         else if (leaving != Leaving.Stays)
         {
@@ -163,8 +163,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
     private static async Task PutOff(RunningGateway on, string there)
     {
         var to = (await on.Operator.Get(there)).Text("format");
-        (
-            await on.Operator.Post(
+        await on.Operator.Post(
                 $"{there}/shape",
                 new
                 {
@@ -173,8 +172,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
                     reason = "Ny dag",
                 },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
     }
 
     private static async Task TakePlace(RunningGateway on, string there)
@@ -186,7 +184,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
             until = "2099-12-31T23:59",
             hiddenBelow = 3,
         };
-        (await on.Operator.Put($"{there}/evaluation", plan, ("If-None-Match", "*"))).IsStatus(201);
+        await on.Operator.Put($"{there}/evaluation", plan, ("If-None-Match", "*")).IsStatus(201);
     }
 
     private static async Task<string> Evaluate(RunningGateway on, string there, Visitor withLink)

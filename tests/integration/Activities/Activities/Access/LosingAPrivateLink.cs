@@ -108,9 +108,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
             }
         );
 
-        var corrected = (
-            await editor.Send("PATCH", $"{there}/registrations/{made.Text("id")}", Client.Raw(correction))
-        ).IsStatus(200);
+        var corrected = await editor.Send("PATCH", $"{there}/registrations/{made.Text("id")}", Client.Raw(correction)).IsStatus(200);
 
         Assert.Equal(isReplaced, await gateway.Behind(made.Text("privateLink")) is null);
         Assert.Equal(
@@ -171,12 +169,12 @@ public class LosingAPrivateLink(RunningGateway gateway)
             }
         );
         var place = $"{there}/registrations/{made.Text("id")}";
-        (await editor.Patch(place, new { name = "Liv Hemmelig", note = Note })).IsStatus(200);
+        await editor.Patch(place, new { name = "Liv Hemmelig", note = Note }).IsStatus(200);
         Assert.Contains(Note, await gateway.Behind(await gateway.MailedLink(hers)), StringComparison.Ordinal);
         Assert.DoesNotMatch($"Hemmelig|{Note}|{hers}", await gateway.Behind(made.Text("privateLink")));
 
         // Neither its own address nor a new link gives it more.
-        (await municipality.Patch(place, new { email = theirs })).IsStatus(200);
+        await municipality.Patch(place, new { email = theirs }).IsStatus(200);
         using var visitor = await gateway.Visit(await gateway.MailedLink(theirs));
         await visitor.Press("Lag ny lenke");
         visitor.Shows("Du har plass");
@@ -193,8 +191,8 @@ public class LosingAPrivateLink(RunningGateway gateway)
             );
         Assert.Equal("registration.seat_only", corrected.Refusal?.Code);
         await gateway.Begin(there);
-        (await editor.Post($"{place}/attend", null)).IsStatus(200);
-        (await municipality.Get($"{place}/certificate.md")).IsProblem(403, "registration.seat_only");
+        await editor.Post($"{place}/attend", null).IsStatus(200);
+        await municipality.Get($"{place}/certificate.md").IsProblem(403, "registration.seat_only");
         Assert.Contains(
             "Det går ikke med denne lenken",
             await gateway.Behind($"{visitor.Path}/kursbevis.docx"),

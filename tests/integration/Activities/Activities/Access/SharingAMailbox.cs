@@ -39,7 +39,7 @@ public class SharingAMailbox(RunningGateway gateway)
         await gateway.Mail(address, confirmations);
         var id = (await editor.Get($"{there}/registrations")).Json.GetProperty("items")[0].GetProperty("id");
 
-        (await editor.Post($"{there}/registrations/{id}/cancel", null)).IsStatus(200);
+        await editor.Post($"{there}/registrations/{id}/cancel", null).IsStatus(200);
 
         var mail = await gateway.Mail(address, confirmations + 1);
         Assert.StartsWith(isMentioned ? "Fortsatt påmeldt" : "Avsluttet", mail.Subject, StringComparison.Ordinal);

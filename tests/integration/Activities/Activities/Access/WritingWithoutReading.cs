@@ -34,7 +34,7 @@ public class WritingWithoutReading(RunningGateway gateway)
             );
 
             Assert.Equal(made, (await next.Post($"{there}/registrations", eva)).IsStatus(200).Text("id"));
-            (await next.Patch(place, new { note = "Tolk" })).IsStatus(200);
+            await next.Patch(place, new { note = "Tolk" }).IsStatus(200);
             foreach (
                 var reply in new[]
                 {
@@ -63,7 +63,7 @@ public class WritingWithoutReading(RunningGateway gateway)
         var writer = await gateway.KeyFor(centre, "editor", "registrations.write");
         var made = (await editor.Post($"{there}/registrations", eva)).IsStatus(201).Text("id");
 
-        (await writer.Post($"{there}/registrations", eva)).IsStatus(201);
+        await writer.Post($"{there}/registrations", eva).IsStatus(201);
 
         Assert.Equal(2, (await editor.Get($"{there}/registrations")).Items.Count());
         Assert.Equal(made, (await editor.Post($"{there}/registrations", eva)).IsStatus(200).Text("id"));
@@ -87,10 +87,9 @@ public class WritingWithoutReading(RunningGateway gateway)
         var newer = await gateway.KeyFor(centre, "editor", "registrations.write");
         using var signedUp = await gateway.SignUp(there, "Ola", "912 34 567");
 
-        (await older.Patch($"{there}/registrations/{made.Value!.Id}", new { note = "Tolk" })).IsStatus(200);
-        (await newer.Patch($"{there}/registrations/{made.Value.Id}", new { note = "Tolk" })).IsStatus(404);
-        (
-            await older.Post(
+        await older.Patch($"{there}/registrations/{made.Value!.Id}", new { note = "Tolk" }).IsStatus(200);
+        await newer.Patch($"{there}/registrations/{made.Value.Id}", new { note = "Tolk" }).IsStatus(404);
+        await older.Post(
                 $"{there}/registrations",
                 new
                 {
@@ -98,7 +97,6 @@ public class WritingWithoutReading(RunningGateway gateway)
                     name = "Ola",
                     phone = "912 34 567",
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
     }
 }

@@ -20,13 +20,11 @@ public class BeingCertified
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Open(silo);
         var person = silo.Grains.Person(Person(1).Person!.Value);
-        Assert.True(
-            (await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded
-        );
+        await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
         var (hers, his) = (await Come(there, 1), await Come(there, 2));
         clock.Now = Starts.AddHours(1);
         Assert.Equal("certificate.not_attended", await Code(there, Person(1), hers));
-        Assert.True((await there.Attend(new(Editor(Sagatun), "attend", ""), hers, none)).Succeeded);
+        await there.Attend(new(Editor(Sagatun), "attend", ""), hers, none).Succeeds();
 
         var file = (await there.Certificate(Person(1), hers, ActivityFileFormat.Markdown, none)).Value!;
         var text = Encoding.UTF8.GetString([.. file.Content]);
@@ -69,22 +67,18 @@ public class BeingCertified
             }
         );
         var person = silo.Grains.Person(Person(1).Person!.Value);
-        Assert.True(
-            (await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded
-        );
+        await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
         var hers = await Come(there, 1);
         foreach (var day in new[] { 0, 1 })
         {
             clock.Now = Starts.AddDays(day);
-            Assert.True((await there.Attend(new(Editor(Sagatun), $"attend-{day}", ""), hers, none)).Succeeded);
+            await there.Attend(new(Editor(Sagatun), $"attend-{day}", ""), hers, none).Succeeds();
         }
 
         Assert.Equal("certificate.too_few_days", await Code(there, Person(1), hers));
-        Assert.True(
-            (await there.AttendOn(new(Editor(Sagatun), "attend-late", ""), hers, new(2026, 9, 15), none)).Succeeded
-        );
+        await there.AttendOn(new(Editor(Sagatun), "attend-late", ""), hers, new(2026, 9, 15), none).Succeeds();
         clock.Now = Starts.AddDays(5);
-        Assert.True((await there.Attend(new(Editor(Sagatun), "attend-last", ""), hers, none)).Succeeded);
+        await there.Attend(new(Editor(Sagatun), "attend-last", ""), hers, none).Succeeds();
         var file = (await there.Certificate(Person(1), hers, ActivityFileFormat.Markdown, none)).Value!;
         Assert.Contains(
             "**Til stede:** 3 av 4 dager\n",
@@ -101,15 +95,13 @@ public class BeingCertified
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Open(silo);
         var person = silo.Grains.Person(Person(1).Person!.Value);
-        Assert.True(
-            (await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded
-        );
+        await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
         var hers = await Come(there, 1);
         clock.Now = Starts.AddHours(1);
-        Assert.True((await there.Attend(new(Editor(Sagatun), "attend", ""), hers, none)).Succeeded);
+        await there.Attend(new(Editor(Sagatun), "attend", ""), hers, none).Succeeds();
         Assert.Null(await Code(there, Editor(Sagatun), hers));
 
-        Assert.True((await person.Erase(new(Person(1), "erase", "e"), none)).Succeeded);
+        await person.Erase(new(Person(1), "erase", "e"), none).Succeeds();
         Assert.Equal("certificate.erased", await Code(there, Editor(Sagatun), hers));
         Assert.Equal("registration.not_found", await Code(there, Person(1), hers));
     }
@@ -120,10 +112,10 @@ public class BeingCertified
     private static async Task<IActivityGrain> Open(SiloHost silo, NewActivity? plan = null)
     {
         var there = silo.Grains.Activity(new("act-aaaaaaaaaaaa"));
-        Assert.True((await there.Propose(Does("propose"), plan ?? Conference, none)).Succeeded);
-        Assert.True((await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none)).Succeeded);
-        Assert.True((await there.Confirm(Does("confirm"), null, none)).Succeeded);
-        Assert.True((await there.Open(Does("open"), null, none)).Succeeded);
+        await there.Propose(Does("propose"), plan ?? Conference, none).Succeeds();
+        await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await there.Confirm(Does("confirm"), null, none).Succeeds();
+        await there.Open(Does("open"), null, none).Succeeds();
         return there;
     }
 

@@ -33,13 +33,9 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
             new($"key-{id}"),
             "Lenke"
         );
-        Assert.True(
-            (
-                await Grains
+        await Grains
                     .Person(colleague.Person)
-                    .RegisterAs(command, colleague.Details, colleague.Authority, default)
-            ).Succeeded
-        );
+                    .RegisterAs(command, colleague.Details, colleague.Authority, default).Succeeds();
 
         var secret = (await Grains.Colleagues.Add(command, colleague, default)).Value?.Secret;
 
@@ -67,8 +63,8 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
             }
         );
         var path = $"/v1/activities/{course.IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{path}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{path}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
         var activity = SendingPeopleWhoSignedUp.Grain(gateway, path);
         var entered = await activity.Enter(
             command,
@@ -99,7 +95,7 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
     public async Task a_patch_of_contact_details_and_party_size_is_atomic(string field, string value, int events)
     {
         var (editor, _, path) = await RegisteringByName.Open(gateway, seats: 3);
-        (await editor.Post($"{path}/registrations", new { mode = "physical", name = "Ola" })).IsStatus(201);
+        await editor.Post($"{path}/registrations", new { mode = "physical", name = "Ola" }).IsStatus(201);
         var entered = await editor.Post(
             $"{path}/registrations",
             new
@@ -113,9 +109,9 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
         var registration = $"{path}/registrations/{entered.Text("id")}";
         Dictionary<string, object> Change(int party) => new() { [field] = value, ["party"] = party };
 
-        (await editor.Patch(registration, Change(party: 3))).IsProblem(409, "registration.group_full");
+        await editor.Patch(registration, Change(party: 3)).IsProblem(409, "registration.group_full");
         Assert.Equal(entered.Text(field), (await editor.Get(registration)).Text(field));
-        (await editor.Patch(registration, Change(party: 2))).IsStatus(200);
+        await editor.Patch(registration, Change(party: 2)).IsStatus(200);
 
         var stored = await editor.Get(registration);
         Assert.Equal((value, 2), (stored.Text(field), stored.Json.GetProperty("party").GetInt32()));

@@ -21,7 +21,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
             name = centre,
             contact = new { telephone = "62 50 97 55", address = "Storgata 1, Hamar" },
         };
-        (await gateway.Operator.Put($"/v1/centres/{centre}", profile, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{centre}", profile, IfMatch.Any).IsStatus(200);
         DateTimeOffset starts = new(2099, 1, 19, 17, 0, 0, TimeSpan.Zero);
         var activity = (
             await gateway.Operator.Post(
@@ -31,10 +31,8 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         )
             .IsStatus(201)
             .Text("id");
-        (
-            await gateway.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)
-        ).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{activity}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{activity}/open", null, IfMatch.Any).IsStatus(200);
         return (centre, activity);
     }
 
@@ -143,7 +141,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
                 await session.Commit();
                 return true;
             });
-        (await gateway.Operator.Post($"{there}/{first}/cancel", null)).IsStatus(200);
+        await gateway.Operator.Post($"{there}/{first}/cancel", null).IsStatus(200);
 
         var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
         await mailer.Start(CancellationToken.None);

@@ -103,7 +103,7 @@ public class HelpingAtTheDoor(RunningGateway gateway)
             .Items.Single()
             .GetProperty("person")
             .GetString();
-        (await gateway.Operator.Delete($"/v1/centres/{centre}/staff/{maker}")).IsStatus(204);
+        await gateway.Operator.Delete($"/v1/centres/{centre}/staff/{maker}").IsStatus(204);
         await Expect(volunteer, (third, 404));
     }
 
@@ -114,7 +114,7 @@ public class HelpingAtTheDoor(RunningGateway gateway)
         using var disposed = organiser;
         var centre = organiser.CurrentOrganisation;
         var there = $"/v1/activities/{activity}/door-link";
-        (await (await gateway.KeyFor(centre, "editor", "activities.write")).Post(there, null)).IsProblem(
+        await (await gateway.KeyFor(centre, "editor", "activities.write")).Post(there, null).IsProblem(
             403,
             "registration.names_out_of_scope"
         );
@@ -123,7 +123,7 @@ public class HelpingAtTheDoor(RunningGateway gateway)
         using var volunteer = await Volunteer(link);
         Assert.Equal(200, volunteer.Status);
 
-        (await gateway.Operator.Delete($"/v1/keys/key-{key.Key!.Split('_')[1]}")).IsStatus(204);
+        await gateway.Operator.Delete($"/v1/keys/key-{key.Key!.Split('_')[1]}").IsStatus(204);
         await Expect(volunteer, (link, 404));
     }
 

@@ -146,7 +146,7 @@ public class MovingAnActivity(RunningGateway gateway)
         Assert.Equal("2099-01-12", Typist.ValueOf(organiser, "frist"));
 
         var activity = $"/v1/activities/{path.Split('/')[^1]}";
-        (await gateway.Operator.Patch(activity, new { signUpUntil = "2020-01-10" }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(activity, new { signUpUntil = "2020-01-10" }, IfMatch.Any).IsStatus(200);
         await organiser.Open(path);
         organiser.Shows("Påmeldingen er stengt");
     }
@@ -168,8 +168,8 @@ public class MovingAnActivity(RunningGateway gateway)
             )
         );
         var id = created.IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/organisers/{other}/accept", null)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/organisers/{other}/accept", null).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
 
         // Another organiser stands in while the owner has no number.

@@ -46,7 +46,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         if (action is "undo" or "erase")
         {
             var cancellation = new { to = "cancelled", reason = "Torunn har reist" };
-            (await gateway.Operator.Post($"{Api}/shape", cancellation, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Post($"{Api}/shape", cancellation, IfMatch.Any).IsStatus(200);
         }
 
         await AssertPublic(shows, isDone: false);
@@ -176,7 +176,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     /// <summary>A colleague's edit, personal data and a mistake each lead back to the form.</summary>
     private async Task MeetFormQuestions(string button, params (string, object?)[] typed)
     {
-        (await gateway.Operator.Patch(Api, new { price = "Gratis" }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(Api, new { price = "Gratis" }, IfMatch.Any).IsStatus(200);
         await staff.Press(button, [("pris", "50 kroner"), ("om", Sensitive), .. typed]);
         Assert.NotNull(staff.Page.QuerySelector("[name=velg-pris]"));
         await PressMain();
@@ -242,8 +242,8 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         partner = await gateway.Centre();
         await Publish(("tittel", "Malekurs"), ("fra", "2099-01-19T18:00"), ("ganger", "3"));
         var together = new { organisers = new[] { partner }, location = new { kind = "house", centre = partner } };
-        (await gateway.Operator.Patch(Api, together, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{Api}/organisers/{partner}/accept", null)).IsStatus(200);
+        await gateway.Operator.Patch(Api, together, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{Api}/organisers/{partner}/accept", null).IsStatus(200);
         foreach (var contact in new[] { gateway.Mailbox("ola"), gateway.Mailbox("per"), "912 34 567" })
         {
             using var guest = await gateway.SignUp(Api, "Ola", contact);

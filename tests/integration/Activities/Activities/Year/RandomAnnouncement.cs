@@ -126,10 +126,10 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
     private Command NewCommand() => new(Caller.System, gateway.Name("step"), "");
 
     private async Task Create(string path, object body) =>
-        (await gateway.Operator.Put(path, body, ("If-None-Match", "*"))).IsStatus(201);
+        await gateway.Operator.Put(path, body, ("If-None-Match", "*")).IsStatus(201);
 
     private async Task Patch(string path, object body) =>
-        (await gateway.Operator.Patch(path, body, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(path, body, IfMatch.Any).IsStatus(200);
 
     private Task RenameCentre()
     {
@@ -141,7 +141,7 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
     {
         memberName = NewWord();
         var profile = new { kind = "ngo", name = memberName };
-        (await gateway.Operator.Put($"/v1/members/{member}", profile, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Put($"/v1/members/{member}", profile, IfMatch.Any).IsStatus(200);
     }
 
     private async Task JoinOrLeave()

@@ -52,8 +52,8 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
                 }
             )
         ).IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"{Path}/confirm", null, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Post($"{Path}/open", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{Path}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{Path}/open", null, IfMatch.Any).IsStatus(200);
         await SignUp(byMail: true);
         await SignUp(byMail: false);
     }
@@ -98,7 +98,7 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
     }
 
     private async Task Leave(CourseGuest guest) =>
-        (await gateway.Operator.Post($"{Path}/registrations/{guest.Id}/cancel", null)).IsStatus(200);
+        await gateway.Operator.Post($"{Path}/registrations/{guest.Id}/cancel", null).IsStatus(200);
 
     private async Task RingEverybody()
     {
@@ -129,14 +129,14 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
                 ["days"] = days,
             };
         change["reason"] = "Været";
-        (await gateway.Operator.Post($"{Path}/shape", change, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"{Path}/shape", change, IfMatch.Any).IsStatus(200);
     }
 
     private async Task Relocate(string? place)
     {
         Plan = Plan with { Elsewhere = place };
         object change = place is null ? new { location = new { kind = "house", centre = Centre } } : new { place };
-        (await gateway.Operator.Patch(Path, change, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(Path, change, IfMatch.Any).IsStatus(200);
     }
 
     private Task ChangeHouse(CoursePlan plan)

@@ -25,7 +25,7 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
     {
         centre = await gateway.Centre();
         var profile = new { kind = "regional", name = network };
-        (await gateway.Operator.Put($"/v1/networks/{network}", profile, isNew)).IsStatus(201);
+        await gateway.Operator.Put($"/v1/networks/{network}", profile, isNew).IsStatus(201);
         var membership = gateway.Services.GetRequiredService<IGrainFactory>().Membership(new(network), new(centre));
         Assert.Null((await membership.Invite(new(Caller.System, "invite", ""), "member", default)).Refusal);
         Assert.Null((await membership.Accept(new(Caller.System, "accept", ""), null, default)).Refusal);
@@ -43,7 +43,7 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
                 },
             },
         };
-        (await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, isNew)).IsStatus(201);
+        await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, isNew).IsStatus(201);
     }
 
     /// <summary>
@@ -92,7 +92,7 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
 
     private async Task Begin()
     {
-        (await gateway.Operator.Patch($"/v1/centres/{centre}/hours", new { @checked = today }, IfMatch.Any)).IsStatus(
+        await gateway.Operator.Patch($"/v1/centres/{centre}/hours", new { @checked = today }, IfMatch.Any).IsStatus(
             200
         );
         var created = await gateway.Operator.Post(
@@ -145,7 +145,7 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
         Assert.InRange(week.Count(it => it.TextContent.Contains("Huset er åpent")), 4, 6);
     }
 
-    private async Task Post(string path) => (await gateway.Operator.Post(path, null, IfMatch.Any)).IsStatus(200);
+    private async Task Post(string path) => await gateway.Operator.Post(path, null, IfMatch.Any).IsStatus(200);
 
-    private async Task Patch(object fields) => (await gateway.Operator.Patch(Path, fields, IfMatch.Any)).IsStatus(200);
+    private async Task Patch(object fields) => await gateway.Operator.Patch(Path, fields, IfMatch.Any).IsStatus(200);
 }

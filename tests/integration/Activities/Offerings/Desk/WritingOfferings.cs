@@ -45,7 +45,7 @@ public class WritingOfferings(RunningGateway gateway)
         var id = (await gateway.Operator.Post("/v1/offerings", offering)).IsStatus(201).Text("id");
         foreach (var monday in new[] { "2025-12-01", "2025-12-08", "2026-01-05" })
         {
-            (await gateway.Operator.Put($"/v1/offerings/{id}/dates/{monday}", new { came = 12 }, IfMatch.Any)).IsStatus(
+            await gateway.Operator.Put($"/v1/offerings/{id}/dates/{monday}", new { came = 12 }, IfMatch.Any).IsStatus(
                 200
             );
         }
@@ -244,7 +244,7 @@ public class WritingOfferings(RunningGateway gateway)
                 },
             },
         };
-        (await gateway.Operator.Post("/v1/offerings", old)).IsStatus(201);
+        await gateway.Operator.Post("/v1/offerings", old).IsStatus(201);
         using var kari = await Visitor.For(gateway, centre);
         kari.Shows("Turgruppa");
 
@@ -309,7 +309,7 @@ public class WritingOfferings(RunningGateway gateway)
             place = "Hamar",
             contact = new { address = "Storgata 1, 2317 Hamar" },
         };
-        (await gateway.Operator.Put($"/v1/centres/{id}", profile, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{id}", profile, IfMatch.Any).IsStatus(200);
         return id;
     }
 

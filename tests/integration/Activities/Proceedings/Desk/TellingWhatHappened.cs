@@ -60,12 +60,12 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         await staff.Press("Lagre", ("tekst-tekst", "Vi snakket om håp."));
         await staff.Press("Lag en sak av teksten");
         var update = staff.CurrentId;
-        (await network.Coordinator.Post($"/v1/updates/{update}/publish", null, IfMatch.Any)).IsStatus(200);
+        await network.Coordinator.Post($"/v1/updates/{update}/publish", null, IfMatch.Any).IsStatus(200);
         string[] outputs = [$"/nyheter/{update}", $"/v1/updates/{update}"];
         await SmallNetwork.Expect(gateway, "samling: Referat", isListed: true, outputs);
         await SmallNetwork.Expect(gateway, id, isListed: true, outputs);
 
-        (await network.Coordinator.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any)).IsStatus(200);
+        await network.Coordinator.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any).IsStatus(200);
 
         await SmallNetwork.Expect(gateway, id, isListed: false, [.. outputs, $"/nettverk/{network.Id}"]);
     }
@@ -85,7 +85,7 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         };
         id = (await gateway.Operator.Post("/v1/activities", course)).IsStatus(201).Text("id");
 
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
 
         await SmallNetwork.Expect(gateway, "Dette er over", isListed: true, $"/aktiviteter/{id}");
         await SmallNetwork.Expect(gateway, "kurs.example", isListed: false, $"/aktiviteter/{id}");

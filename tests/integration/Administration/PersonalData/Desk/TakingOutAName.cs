@@ -23,8 +23,8 @@ public class TakingOutAName(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open(page);
         var openPage = kari.Page;
-        (await gateway.Operator.Patch(resource, new { firstTime = $"{Named} Velkommen!" }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Patch(resource, new { firstTime = Unnamed }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(resource, new { firstTime = $"{Named} Velkommen!" }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Patch(resource, new { firstTime = Unnamed }, IfMatch.Any).IsStatus(200);
 
         await Typist.Type(
             kari,
@@ -73,13 +73,13 @@ public class TakingOutAName(RunningGateway gateway)
     public async Task an_ended_offering_can_be_corrected_and_stays_ended()
     {
         var (centre, resource, page) = await Offering();
-        (await gateway.Operator.Put($"{resource}/dates/2098-03-03", new { reason = "Navngitt er syk" })).IsStatus(200);
-        (await gateway.Operator.Post($"{resource}/end", null)).IsStatus(200);
+        await gateway.Operator.Put($"{resource}/dates/2098-03-03", new { reason = "Navngitt er syk" }).IsStatus(200);
+        await gateway.Operator.Post($"{resource}/end", null).IsStatus(200);
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open(page);
 
-        (await gateway.Operator.Patch(resource, new { price = "20 kroner" }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Patch(resource, new { access = "referral" }, IfMatch.Any)).IsStatus(409);
+        await gateway.Operator.Patch(resource, new { price = "20 kroner" }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Patch(resource, new { access = "referral" }, IfMatch.Any).IsStatus(409);
         await kari.Press("Lagre endringen", ("forste-gang", Unnamed), ("grunn-2098-03-03-0", "Sykdom"));
 
         var stored = await gateway.Operator.Get(resource);
@@ -88,7 +88,7 @@ public class TakingOutAName(RunningGateway gateway)
             (stored.Text("state"), stored.Text("firstTime"), stored.Text("price"))
         );
         Assert.Equal("Sykdom", stored.Json.GetProperty("exceptions")[0].GetProperty("reason").GetString());
-        (await gateway.Public.Get(resource)).IsStatus(404);
+        await gateway.Public.Get(resource).IsStatus(404);
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public class TakingOutAName(RunningGateway gateway)
         foreach (var code in kari.Page.QuerySelectorAll(".slips span + span").Select(it => it.TextContent))
         {
             var answers = new[] { new { key = "best", text = Answer } };
-            (await gateway.Public.Post($"{evaluation}/answers", new { code, answers })).IsStatus(200);
+            await gateway.Public.Post($"{evaluation}/answers", new { code, answers }).IsStatus(200);
         }
 
         await kari.Open(kari.Address);
@@ -115,9 +115,8 @@ public class TakingOutAName(RunningGateway gateway)
 
         const string Left = "[…] og […]\nlyttet til Ola.";
         string[] words = ["Ola"];
-        (await gateway.Operator.Post($"{evaluation}/redactions", new { words, reason = "Et navn" })).IsStatus(422);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post($"{evaluation}/redactions", new { words, reason = "Et navn" }).IsStatus(422);
+        await gateway.Operator.Post(
                 $"{evaluation}/redactions",
                 new
                 {
@@ -125,10 +124,8 @@ public class TakingOutAName(RunningGateway gateway)
                     words,
                     reason = "Et navn",
                 }
-            )
-        ).IsStatus(422);
-        (
-            await gateway.Operator.Post(
+            ).IsStatus(422);
+        await gateway.Operator.Post(
                 $"{evaluation}/redactions",
                 new
                 {
@@ -136,8 +133,7 @@ public class TakingOutAName(RunningGateway gateway)
                     words,
                     reason = "Et navn",
                 }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await kari.Open(kari.Address);
         Assert.Equal(
             Enumerable.Repeat("[…] og […]\nlyttet til […].", 3),
@@ -176,7 +172,7 @@ public class TakingOutAName(RunningGateway gateway)
         )
             .IsStatus(201)
             .Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         return (centre, id);
     }
 

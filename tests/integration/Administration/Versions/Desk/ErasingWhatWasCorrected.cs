@@ -37,7 +37,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
                 ("bilde", Drawings.Jpeg(900, 600)),
                 ("alt", "Et tomt rom")
             );
-            (await gateway.Operator.Get($"/v1/pictures/{picture}")).IsStatus(200);
+            await gateway.Operator.Get($"/v1/pictures/{picture}").IsStatus(200);
             Assert.Equal(404, (await gateway.Public.Get($"/pictures/{picture}-960.jpg")).Status);
 
             await writer.Press("Lagre endringen", ("tekst-nb", "En deltaker fortalte."), ("slett-gammelt", "on"));
@@ -48,9 +48,9 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
                 await Earlier(update, 1) + await Earlier(update, 2),
                 StringComparison.Ordinal
             );
-            (await gateway.Operator.Get($"/v1/pictures/{picture}")).IsStatus(404);
+            await gateway.Operator.Get($"/v1/pictures/{picture}").IsStatus(404);
             var now = await gateway.Public.Get($"/v1/updates/{update}");
-            (await gateway.Public.Get($"/pictures/{now.Text("picture")}-960.jpg")).IsStatus(200);
+            await gateway.Public.Get($"/pictures/{now.Text("picture")}-960.jpg").IsStatus(200);
         }
     }
 

@@ -41,8 +41,8 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         var closed = await gateway.Centre();
         var former = await gateway.Centre();
         await AddMembers(closed, former, await gateway.Member());
-        (await gateway.Operator.Post($"/v1/networks/{network}/members/{former}/leave", null)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/networks/{network}/members/{former}/leave", null).IsStatus(200);
+        await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any).IsStatus(200);
 
         await Ask();
 
@@ -72,9 +72,8 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     {
         await Register("ny");
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
-        (await gateway.Operator.Post($"/v1/consultations/{id}/open", null)).IsStatus(200);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
+        await gateway.Operator.Post(
                 Response,
                 new
                 {
@@ -82,13 +81,12 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
                     centres = new[] { partyId },
                     quorum,
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
 
         await lead.Press("Be om svar", ("tekst-del", Draft));
 
         Assert.Matches($"(?s)allerede begynt.*{partyId} leder arbeidet.*{Draft}", lead.Text);
-        (await gateway.Operator.Post($"{Response}/abandon", new { reason = "Ingen tid" })).IsStatus(200);
+        await gateway.Operator.Post($"{Response}/abandon", new { reason = "Ingen tid" }).IsStatus(200);
         await lead.Open($"/desk/{leadId}/svar/{id}");
         lead.Shows($"{partyId} begynte på et felles svar, men arbeidet er gitt opp");
     }
@@ -105,9 +103,9 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         await party.Follow("Ny lov");
         Assert.Matches($"(?s){request}.*{Draft}", party.Text);
 
-        (await gateway.Operator.Post($"{Response}/abandon", new { reason = "Ingen tid" })).IsStatus(200);
+        await gateway.Operator.Post($"{Response}/abandon", new { reason = "Ingen tid" }).IsStatus(200);
         await MailToParty();
-        (await gateway.Operator.Post($"/v1/consultations/{id}/close", null)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/consultations/{id}/close", null).IsStatus(200);
 
         Assert.Single(await MailToParty(), it => it.Contains("er gitt opp\n«Ny lov»\n", StringComparison.Ordinal));
         Assert.Contains("den felles teksten er gitt opp", await FirstPage(), StringComparison.Ordinal);
@@ -126,7 +124,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
 
         Assert.Equal(isWarned, lead.Text.Contains("kan ikke få alle signaturene", StringComparison.Ordinal));
         Assert.DoesNotContain("Ny lov", await FirstPage(), StringComparison.Ordinal);
-        (await (await gateway.KeyFor(partyId, "leader")).Get(Response)).IsStatus(404);
+        await (await gateway.KeyFor(partyId, "leader")).Get(Response).IsStatus(404);
     }
 
     [Theory]
@@ -163,7 +161,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         await lead.Open($"/desk/{leadId}/svar/{id}");
         var editor = await gateway.KeyFor(leadId, "editor");
 
-        (await editor.Delete($"{Response}/centres/{partyId}")).IsStatus(status);
+        await editor.Delete($"{Response}/centres/{partyId}").IsStatus(status);
 
         Assert.Equal(status == 204, lead.Page.QuerySelector("[name=feil-part]") is not null);
     }
@@ -171,7 +169,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     private async Task AddMembers(params string[] organisations)
     {
         var members = organisations.Select(it => new { member = it, role = it == partyId ? "coordinator" : "member" });
-        (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members }).IsStatus(200);
     }
 
     private async Task Register(string kind)

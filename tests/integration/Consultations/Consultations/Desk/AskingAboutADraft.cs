@@ -106,7 +106,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     public async Task personal_data_in_a_draft_must_be_confirmed_before_the_parties_are_asked()
     {
         await Ask(draft: "Ring 912 34 567.");
-        (await gateway.Operator.Get($"/v1/consultations/{id}/response")).IsStatus(404);
+        await gateway.Operator.Get($"/v1/consultations/{id}/response").IsStatus(404);
         await lead.Press("Rett teksten");
         await lead.Press("Be om svar", ("med", partyId));
         await lead.Press(Confirm);
@@ -165,7 +165,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Matches("(?s)slettet for godt.*Den ferdige filen er slettet", lead.Text);
         Assert.DoesNotContain(name, await PublicPage(), StringComparison.Ordinal);
         party.Shows(kept);
-        (await gateway.Public.Get($"/v1/consultations/{id}/submission/file")).IsStatus(410);
+        await gateway.Public.Get($"/v1/consultations/{id}/submission/file").IsStatus(410);
         var first = await gateway.Operator.Get($"/v1/consultations/{id}/response/sections/1/versions/1");
         Assert.DoesNotContain(name, first.Text("text"), StringComparison.Ordinal);
         await lead.Open(search);
@@ -222,7 +222,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Empty(await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), "Vårbakk"));
         await lead.Press(Finish);
         await lead.Press(Sent);
-        (await gateway.Public.Get($"/v1/consultations/{id}/submission/file")).IsStatus(200);
+        await gateway.Public.Get($"/v1/consultations/{id}/submission/file").IsStatus(200);
     }
 
     [Fact]
@@ -347,7 +347,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
 
         await lead.Press("Ferdig snakket", ("kommentar", reply));
 
-        (await gateway.Operator.Send("GET", section, null, ("If-None-Match", before.Header("ETag")!))).IsStatus(304);
+        await gateway.Operator.Send("GET", section, null, ("If-None-Match", before.Header("ETag")!)).IsStatus(304);
         await ReadAndDismiss($"har avsluttet samtalen.*{reply}");
     }
 

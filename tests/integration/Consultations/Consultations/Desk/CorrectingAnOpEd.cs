@@ -19,8 +19,8 @@ public class CorrectingAnOpEd(RunningGateway gateway)
         var path = $"/v1/consultations/{id}";
         await leader.Open($"/desk/{network.Centre}/svar/{id}/signer");
 
-        (await network.Coordinator.Post($"{path}/response/reopen", new { reason = "Retting" })).IsStatus(200);
-        (await network.Coordinator.Patch(path, new { title = "Gå av" }, IfMatch.Any)).IsStatus(200);
+        await network.Coordinator.Post($"{path}/response/reopen", new { reason = "Retting" }).IsStatus(200);
+        await network.Coordinator.Patch(path, new { title = "Gå av" }, IfMatch.Any).IsStatus(200);
         await BeginSigning(network, path);
         await leader.Press("Gi svar", ("svar", "Sign"));
 
@@ -67,7 +67,7 @@ public class CorrectingAnOpEd(RunningGateway gateway)
         await SmallNetwork.Expect(gateway, Name, isListed: false, outputs);
         leader.ShowsNo(Name);
         Assert.False(await HasName($"/v1/audit?stream=consultation/{id}&limit=100"));
-        (await gateway.Public.Get($"{path}/submission/file")).IsStatus(410);
+        await gateway.Public.Get($"{path}/submission/file").IsStatus(410);
     }
 
     private static async Task<string> Sign(SmallNetwork network, Visitor leader)
@@ -81,8 +81,8 @@ public class CorrectingAnOpEd(RunningGateway gateway)
         );
         var id = (await network.Coordinator.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
         var path = $"/v1/consultations/{id}";
-        (await network.Coordinator.Post($"{path}/open", null)).IsStatus(200);
-        (await network.Coordinator.Post($"{path}/response", ExampleItems.Response(network.Centre))).IsStatus(201);
+        await network.Coordinator.Post($"{path}/open", null).IsStatus(200);
+        await network.Coordinator.Post($"{path}/response", ExampleItems.Response(network.Centre)).IsStatus(201);
         await BeginSigning(network, path);
         await leader.Open($"/desk/{network.Centre}/svar/{id}/signer");
         await leader.Press("Gi svar", ("svar", "Sign"));
@@ -91,8 +91,8 @@ public class CorrectingAnOpEd(RunningGateway gateway)
 
     private static async Task BeginSigning(SmallNetwork network, string path)
     {
-        (await network.Coordinator.Post($"{path}/response/freeze", null)).IsStatus(200);
-        (await network.Coordinator.Post($"{path}/response/signing", null)).IsStatus(200);
+        await network.Coordinator.Post($"{path}/response/freeze", null).IsStatus(200);
+        await network.Coordinator.Post($"{path}/response/signing", null).IsStatus(200);
     }
 
     private async Task<bool> HasName(string path) =>

@@ -119,7 +119,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
         }
 
         await Erase(desk, (await Search(desk, "91234567"))[0]);
-        (await gateway.Public.Get($"{Hearing}/submission/file")).IsStatus(410);
+        await gateway.Public.Get($"{Hearing}/submission/file").IsStatus(410);
     }
 
     [Fact]
@@ -183,7 +183,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
             }
         );
         id = created.IsStatus(201).Text("id");
-        (await lead.Post($"{Hearing}/open", null)).IsStatus(200);
+        await lead.Post($"{Hearing}/open", null).IsStatus(200);
         object[] sections =
         [
             new { title = $"Om Siri {name}", text = $"Det sa Siri {name}." },
@@ -191,8 +191,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
             new { title = "Vedlegg", text = $"Brev fra Siri {name}." },
         ];
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
-        (
-            await lead.Post(
+        await lead.Post(
                 Response,
                 new
                 {
@@ -202,14 +201,13 @@ public class ErasingANameInAJointText(RunningGateway shared)
                     sections,
                     hidesVerdicts,
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
     }
 
     private async Task Discuss()
     {
         await Post(party, "sections/3/comments", new { text = $"Vet Siri {name} om dette?" });
-        (await lead.Delete($"{Response}/sections/3", IfMatch.Any)).IsStatus(200);
+        await lead.Delete($"{Response}/sections/3", IfMatch.Any).IsStatus(200);
         await Suggest(section: 1, version: 1, $"Siri {name} ventet. ");
         await Suggest(section: 1, version: 1, "Hun kom. ");
         await Post(lead, "amendments/1/accept");
@@ -224,7 +222,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
         await Post(lead, "signing");
         var sections = (await lead.Get(Response)).Json.GetProperty("sections").EnumerateArray();
         var read = sections.Select(it => new { section = it.GetProperty("number"), hash = it.GetProperty("hash") });
-        (await lead.Put($"{Response}/verdicts/{leadId}", new { verdict = "sign", read })).IsStatus(200);
+        await lead.Put($"{Response}/verdicts/{leadId}", new { verdict = "sign", read }).IsStatus(200);
         await Dissent($"Siri {name} angrer.");
         await Dissent($"Siri {name} er uenig.");
     }
@@ -257,7 +255,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
                 note = $"Siri {name} ble hørt",
             },
         ];
-        (await lead.Put($"{Hearing}/submission/outcome", new { points }, IfMatch.Any)).IsStatus(200);
+        await lead.Put($"{Hearing}/submission/outcome", new { points }, IfMatch.Any).IsStatus(200);
     }
 
     private async Task CorrectDescription()
@@ -271,12 +269,12 @@ public class ErasingANameInAJointText(RunningGateway shared)
             questions = none,
             documents = none,
         };
-        (await lead.Patch(Hearing, description, IfMatch.Any)).IsStatus(200);
+        await lead.Patch(Hearing, description, IfMatch.Any).IsStatus(200);
     }
 
     private async Task CorrectReceipt()
     {
-        (await lead.Put($"{Hearing}/submission/outcome", new { points = Array.Empty<object>() }, IfMatch.Any)).IsStatus(
+        await lead.Put($"{Hearing}/submission/outcome", new { points = Array.Empty<object>() }, IfMatch.Any).IsStatus(
             200
         );
         var receipt = new
@@ -286,7 +284,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
             reference = "1",
             eraseEarlier = true,
         };
-        (await lead.Patch($"{Hearing}/submission", receipt, IfMatch.Any)).IsStatus(200);
+        await lead.Patch($"{Hearing}/submission", receipt, IfMatch.Any).IsStatus(200);
     }
 
     private async Task<string[]> Search(Visitor desk, string words)
@@ -367,7 +365,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
         );
 
     private async Task Dissent(string text) =>
-        (await party.Put($"{Response}/verdicts/{partyId}", new { verdict = "dissent", text })).IsStatus(200);
+        await party.Put($"{Response}/verdicts/{partyId}", new { verdict = "dissent", text }).IsStatus(200);
 
     private async Task Post(Client by, string step, object? body = null)
     {

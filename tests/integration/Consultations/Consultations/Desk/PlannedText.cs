@@ -15,9 +15,8 @@ internal static class PlannedText
         var hearing = $"/v1/consultations/{page.Split('/')[^1]}";
         var quorum = new { atLeast = centres.Length + 1, ifMissed = "submit-for-signers" };
         object[] sections = [new { title = "Hva mener dere?", text = "" }];
-        (await gateway.Operator.Post($"{hearing}/open", null)).IsStatus(200);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post($"{hearing}/open", null).IsStatus(200);
+        await gateway.Operator.Post(
                 $"{hearing}/response",
                 new
                 {
@@ -26,8 +25,7 @@ internal static class PlannedText
                     quorum,
                     sections,
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         await desk.Open(page);
     }
 }

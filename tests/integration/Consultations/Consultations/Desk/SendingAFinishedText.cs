@@ -58,7 +58,7 @@ public class SendingAFinishedText(RunningGateway gateway)
         lead.ShowsNo(Warning);
         var deadline = (await gateway.Operator.Get(text.Api)).Json.GetProperty("deadline").GetDateTimeOffset();
 
-        (await gateway.Operator.Patch(text.Api, new { heldAt = deadline.AddDays(17) }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(text.Api, new { heldAt = deadline.AddDays(17) }, IfMatch.Any).IsStatus(200);
 
         await lead.Open($"/desk/{text.Lead}/svar/{text.Id}");
         lead.Shows(Warning);
@@ -76,7 +76,7 @@ public class SendingAFinishedText(RunningGateway gateway)
         await colleague.Press(Sent);
 
         colleague.Shows("den fila gjelder ikke lenger");
-        (await gateway.Public.Get($"{text.Api}/submission")).IsStatus(404);
+        await gateway.Public.Get($"{text.Api}/submission").IsStatus(404);
     }
 
     [Theory]
@@ -95,12 +95,12 @@ public class SendingAFinishedText(RunningGateway gateway)
                 number,
             };
 
-        var response = (await gateway.Operator.Post($"{text.Api}/response/{step}", body)).IsStatus(200);
+        var response = await gateway.Operator.Post($"{text.Api}/response/{step}", body).IsStatus(200);
 
         Assert.Equal(step == "abandon" ? "abandoned" : "signing", response.Text("state"));
         Assert.Null(await text.FixedFile());
         Assert.Equal(0, await text.StoredFilesAndContacts());
-        (await gateway.Operator.Patch($"{text.Api}/submission", new { sent = true }, IfMatch.Any)).IsStatus(404);
+        await gateway.Operator.Patch($"{text.Api}/submission", new { sent = true }, IfMatch.Any).IsStatus(404);
     }
 
     [Theory, OnDatabases, Trait("Size", "long")]
@@ -137,7 +137,7 @@ public class SendingAFinishedText(RunningGateway gateway)
         var text = await Staged.On(gateway, TextStage.FileFixed);
         var program = await gateway.KeyFor(text.Lead, "editor");
         var file = await text.FixedFile();
-        (await program.Post($"{text.Api}/response/submit", new { channel = "Post" })).IsProblem(
+        await program.Post($"{text.Api}/response/submit", new { channel = "Post" }).IsProblem(
             409,
             "response.file_fixed"
         );
@@ -158,8 +158,8 @@ public class SendingAFinishedText(RunningGateway gateway)
         var text = await Staged.On(gateway, TextStage.FileFixed);
         var path = $"{text.Api}/submission";
         var program = await gateway.KeyFor(text.Lead, "editor", "responses.submit");
-        var unsent = (await program.Get(path)).IsStatus(200);
-        var file = (await program.Get($"{path}/file")).IsStatus(200);
+        var unsent = await program.Get(path).IsStatus(200);
+        var file = await program.Get($"{path}/file").IsStatus(200);
         Assert.True(unsent.Json.GetProperty("unsent").GetBoolean());
         Client[] others =
         [
@@ -171,11 +171,11 @@ public class SendingAFinishedText(RunningGateway gateway)
         ];
         foreach (var other in others)
         {
-            (await other.Get(path)).IsProblem(404, "submission.not_found");
-            (await other.Get($"{path}/file")).IsProblem(404, "submission.not_found");
+            await other.Get(path).IsProblem(404, "submission.not_found");
+            await other.Get($"{path}/file").IsProblem(404, "submission.not_found");
         }
 
-        (await program.Patch(path, new { sent = true, receipt = "Takk" }, ("If-Match", unsent.Tag!))).IsStatus(200);
+        await program.Patch(path, new { sent = true, receipt = "Takk" }, ("If-Match", unsent.Tag!)).IsStatus(200);
 
         var sent = (await program.Get(path)).Json;
         Assert.False(sent.TryGetProperty("unsent", out _));
@@ -193,15 +193,15 @@ public class SendingAFinishedText(RunningGateway gateway)
         using var lead = await text.Open(text.Lead);
 
         await lead.Press("Åpne teksten igjen");
-        (await program.Get(path)).IsStatus(404);
-        (await Report(discarded)).IsProblem(409, "submission.file_discarded");
+        await program.Get(path).IsStatus(404);
+        await Report(discarded).IsProblem(409, "submission.file_discarded");
 
         await lead.Press(Finish, ("kontakt", "Åsmund Li"));
-        (await Report(discarded)).IsProblem(409, "submission.file_discarded");
-        (await Report($"W/{discarded[..^1]}-gzip\"")).IsProblem(409, "submission.file_discarded");
+        await Report(discarded).IsProblem(409, "submission.file_discarded");
+        await Report($"W/{discarded[..^1]}-gzip\"").IsProblem(409, "submission.file_discarded");
 
-        var current = (await program.Get(path, ("If-None-Match", discarded))).IsStatus(200);
-        (await Report(current.Tag!)).IsStatus(200);
+        var current = await program.Get(path, ("If-None-Match", discarded)).IsStatus(200);
+        await Report(current.Tag!).IsStatus(200);
 
         Task<Reply> Report(string tag) => program.Patch(path, new { sent = true }, ("If-Match", tag));
     }

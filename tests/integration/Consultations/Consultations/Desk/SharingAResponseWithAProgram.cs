@@ -34,12 +34,12 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
         await lead.Press("Slett for godt", ("hva", "ukjent"));
         Assert.Equal(422, lead.Status);
 
-        (await program.Post($"{api}/response/freeze?requireReview=true", null)).IsProblem(
+        await program.Post($"{api}/response/freeze?requireReview=true", null).IsProblem(
             409,
             "response.findings_open"
         );
-        (await program.Post($"{api}/response/freeze", null)).IsStatus(200);
-        (await program.Post($"{api}/response/signing?requireReview=true", null)).IsProblem(
+        await program.Post($"{api}/response/freeze", null).IsStatus(200);
+        await program.Post($"{api}/response/signing?requireReview=true", null).IsProblem(
             409,
             "response.findings_open"
         );
@@ -58,7 +58,7 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
             publishedUrl = "https://example.org/svar",
             unsent = true,
         };
-        (await program.Post($"{api}/response/submit", submission)).IsStatus(201);
+        await program.Post($"{api}/response/submit", submission).IsStatus(201);
         await lead.Open(page);
         await lead.Press(
             "Lagre",
@@ -67,7 +67,7 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
         );
         await lead.Press("Vi har sendt svaret", ("knapp", null));
         Assert.NotNull(lead.Page.QuerySelector("[value=sendt]"));
-        var sent = (await program.Patch($"{api}/submission", new { sent = true }, IfMatch.Any)).IsStatus(200);
+        var sent = await program.Patch($"{api}/submission", new { sent = true }, IfMatch.Any).IsStatus(200);
         Assert.Equal(
             (submission.publishedUrl, 1),
             (sent.Text("publishedUrl"), sent.Json.GetProperty("outcome").GetArrayLength())

@@ -61,10 +61,10 @@ public class SigningInAnOldSession(AgeingSessions gateway)
             quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
             sections = new[] { new { title = "Tilskudd", text = "Behold det." } },
         };
-        (await api.Post($"{text}/open", null)).IsStatus(200);
-        (await api.Post($"{text}/response", response)).IsStatus(201);
-        (await api.Post($"{text}/response/freeze", null)).IsStatus(200);
-        (await api.Post($"{text}/response/signing", null)).IsStatus(200);
+        await api.Post($"{text}/open", null).IsStatus(200);
+        await api.Post($"{text}/response", response).IsStatus(201);
+        await api.Post($"{text}/response/freeze", null).IsStatus(200);
+        await api.Post($"{text}/response/signing", null).IsStatus(200);
 
         await leader.Open($"/desk/{centre}/svar/{id}/signer");
         await leader.Press("Gi svar", ("svar", "Dissent"), ("ord", Objection));

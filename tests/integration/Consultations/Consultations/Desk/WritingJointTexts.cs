@@ -19,7 +19,7 @@ public class WritingJointTexts(RunningGateway gateway)
         Assert.True(await Has(outsider, "/v1/consultations?kind=op-ed", id));
         Assert.False(await Has(outsider, $"/v1/consultations?centre={former}", id));
 
-        (await outsider.Delete($"{text}/response/centres/{former}")).IsStatus(204);
+        await outsider.Delete($"{text}/response/centres/{former}").IsStatus(204);
 
         foreach (var caller in new[] { outsider, gateway.Public })
         {
@@ -27,11 +27,11 @@ public class WritingJointTexts(RunningGateway gateway)
             Assert.False(await Has(caller, $"/v1/search?q=ettervern&centre={lead}", id));
             foreach (var path in new[] { "", "/submission", "/submission/file", "/response/export.md" })
             {
-                (await caller.Get(text + path)).IsProblem(404, "consultation.not_found");
+                await caller.Get(text + path).IsProblem(404, "consultation.not_found");
             }
         }
 
-        (await outsider.Post($"{text}/centres/{former}/decline", null)).IsProblem(404, "consultation.not_found");
+        await outsider.Post($"{text}/centres/{former}/decline", null).IsProblem(404, "consultation.not_found");
         var printed = await Submit(text, (lead, "sign"), (critic, "dissent"));
 
         Assert.DoesNotContain(critic, printed.Said(), StringComparison.Ordinal);
@@ -61,8 +61,7 @@ public class WritingJointTexts(RunningGateway gateway)
         await reader.Open($"/horingssvar/{id}");
         reader.Shows("fire uker");
 
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post(
                 $"{text}/response/redactions",
                 new
                 {
@@ -71,8 +70,7 @@ public class WritingJointTexts(RunningGateway gateway)
                     version = 1,
                     reason = "Navn",
                 }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
 
         await reader.Open($"/horingssvar/{id}");
         reader.ShowsNo("fire uker");
@@ -83,22 +81,18 @@ public class WritingJointTexts(RunningGateway gateway)
     {
         var (lead, critic, silent) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var network = gateway.Name("nettverk");
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/networks/{network}",
                 new { kind = "regional", name = network },
                 ("If-None-Match", "*")
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         var (id, text) = await Begin("response", lead, critic, silent);
         var editor = await gateway.PersonFor(lead, "editor");
         Assert.Equal("consultation.not_your_network", (await editor.Patch(text, new { network }, IfMatch.Any)).Code);
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new { members = new[] { new { member = lead, role = "member" } } }
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         Assert.Equal(network, (await editor.Patch(text, new { network }, IfMatch.Any)).Text("network"));
         Assert.False(
             (await editor.Patch(text, new { network = "" }, IfMatch.Any))
@@ -108,7 +102,7 @@ public class WritingJointTexts(RunningGateway gateway)
         using var desk = await Visitor.For(gateway, lead);
         await desk.Open($"/desk/{lead}/svar/{id}/rett?nettverk={network}");
         await desk.Press("Lagre", ("tema", new[] { "hope" }));
-        (await editor.Patch(text, new { reference = network }, IfMatch.Any)).IsStatus(200);
+        await editor.Patch(text, new { reference = network }, IfMatch.Any).IsStatus(200);
 
         var sent = await Submit(text, (lead, "sign"), (critic, "dissent"), (silent, "abstain"));
 
@@ -141,14 +135,12 @@ public class WritingJointTexts(RunningGateway gateway)
         var (hidden, opEd) = await Begin("op-ed", lead);
         const string Period = "from=2098-10-26&to=2098-10-26&q=ettervern";
         string[] outputs = [$"/feeds/consultations.rss?{Period}", $"/calendars/consultations.ics?{Period}"];
-        (
-            await gateway.Operator.Patch(
+        await gateway.Operator.Patch(
                 hearing,
                 new { deadline = "2098-10-26T00:30", heldAt = "2098-11-05T10:00" },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
-        (await gateway.Operator.Patch(opEd, new { deadline = "2098-10-26T12:00" }, IfMatch.Any)).IsStatus(200);
+            ).IsStatus(200);
+        await gateway.Operator.Patch(opEd, new { deadline = "2098-10-26T12:00" }, IfMatch.Any).IsStatus(200);
 
         using var webmaster = await Visitor.For(gateway, lead);
         await webmaster.Open($"/del?list=consultations&{Period}");
@@ -163,8 +155,8 @@ public class WritingJointTexts(RunningGateway gateway)
             );
         }
 
-        (await gateway.Operator.Post($"{hearing}/response/abandon", new { reason = "Avlyst" })).IsStatus(200);
-        (await gateway.Operator.Post($"{hearing}/close", null)).IsStatus(200);
+        await gateway.Operator.Post($"{hearing}/response/abandon", new { reason = "Avlyst" }).IsStatus(200);
+        await gateway.Operator.Post($"{hearing}/close", null).IsStatus(200);
         Assert.False(await Has(gateway.Public, outputs[0], id));
     }
 
@@ -178,7 +170,7 @@ public class WritingJointTexts(RunningGateway gateway)
 
         foreach (var day in new[] { "10", "12" })
         {
-            (await gateway.Operator.Patch(hearing, new { heldAt = $"2099-03-{day}T10:30" }, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Patch(hearing, new { heldAt = $"2099-03-{day}T10:30" }, IfMatch.Any).IsStatus(200);
             await desk.Open($"/desk/{speaker}");
             Assert.Matches($@"(?s)Høringen har fått ny tid.*Ny\s.*{day}\. mars 2099 kl\. 10\.30", desk.Text);
         }
@@ -190,7 +182,7 @@ public class WritingJointTexts(RunningGateway gateway)
         var lead = await gateway.Centre();
         var member = gateway.Name("lag");
         var profile = new { kind = "user-organisation", name = member };
-        (await gateway.Operator.Put($"/v1/members/{member}", profile, ("If-None-Match", "*"))).IsStatus(201);
+        await gateway.Operator.Put($"/v1/members/{member}", profile, ("If-None-Match", "*")).IsStatus(201);
         var (_, text) = await Begin("op-ed", lead, member);
 
         var update = (await Submit(text, (lead, verdictOfLead), (member, "sign"))).Text("update");
@@ -208,7 +200,7 @@ public class WritingJointTexts(RunningGateway gateway)
         var (_, shared) = await Begin("response", lead, successor);
         var (_, alone) = await Begin("op-ed", lead);
 
-        (await gateway.Operator.Post($"/v1/centres/{lead}/close", new { successor }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/centres/{lead}/close", new { successor }, IfMatch.Any).IsStatus(200);
 
         await Waiting.Until(async () => (await gateway.Operator.Get($"{shared}/response")).Text("lead") == successor);
         Assert.Equal(lead, (await gateway.Operator.Get($"{alone}/response")).Text("lead"));
@@ -252,23 +244,23 @@ public class WritingJointTexts(RunningGateway gateway)
         await author.Open($"/desk/{other}/svar/{id}/del/1");
         await author.Press("Foreslå endring", ("tekst-del", "Vi ber om åtte uker. Det haster. Tusen takk."));
         var rewritten = new { title = "Frist", text = "Vi ber om seks uker. Det brenner. Takk." };
-        (await editor.Put($"{text}/response/sections/1", rewritten, ("If-Match", "\"1\""))).IsStatus(200);
-        (await editor.Post($"{first}/accept", null)).IsProblem(409, "amendment.collides");
-        (await editor.Post($"{first}/renew", new { basedOn = 2 })).IsProblem(403, "amendment.not_author");
+        await editor.Put($"{text}/response/sections/1", rewritten, ("If-Match", "\"1\"")).IsStatus(200);
+        await editor.Post($"{first}/accept", null).IsProblem(409, "amendment.collides");
+        await editor.Post($"{first}/renew", new { basedOn = 2 }).IsProblem(403, "amendment.not_author");
         Assert.True(await Has(gateway.Operator, $"/v1/centres/{other}/waiting", "response.discussion"));
         if (isRejected)
         {
-            (await editor.Post($"{first}/reject", new { reason = "Endret siden" })).IsStatus(200);
+            await editor.Post($"{first}/reject", new { reason = "Endret siden" }).IsStatus(200);
         }
 
         await author.Open($"/desk/{other}/svar/{id}");
         await author.Press("Foreslå på nytt");
 
-        (await gateway.Operator.Post($"{first}/renew", new { basedOn = 2 })).IsProblem(
+        await gateway.Operator.Post($"{first}/renew", new { basedOn = 2 }).IsProblem(
             409,
             "amendment.nothing_to_renew"
         );
-        (await editor.Post($"{text}/response/amendments/2/accept", null)).IsStatus(200);
+        await editor.Post($"{text}/response/amendments/2/accept", null).IsStatus(200);
         Assert.Equal(
             "Vi ber om åtte uker. Det brenner. Tusen takk.\n",
             (await editor.Get($"{text}/response/sections/1")).Text("text")
@@ -300,9 +292,8 @@ public class WritingJointTexts(RunningGateway gateway)
         var path = $"/v1/consultations/{id}";
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         object[] sections = [new { title = "Frist", text = "Vi ber om fire uker. Det haster. Takk." }];
-        (await gateway.Operator.Post($"{path}/open", null)).IsStatus(200);
-        (
-            await gateway.Operator.Post(
+        await gateway.Operator.Post($"{path}/open", null).IsStatus(200);
+        await gateway.Operator.Post(
                 $"{path}/response",
                 new
                 {
@@ -311,15 +302,14 @@ public class WritingJointTexts(RunningGateway gateway)
                     quorum,
                     sections,
                 }
-            )
-        ).IsStatus(201);
+            ).IsStatus(201);
         return (id, path);
     }
 
     private async Task<Reply> Submit(string path, params (string Centre, string Verdict)[] verdicts)
     {
-        (await gateway.Operator.Post($"{path}/response/freeze", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/response/signing", null)).IsStatus(200);
+        await gateway.Operator.Post($"{path}/response/freeze", null).IsStatus(200);
+        await gateway.Operator.Post($"{path}/response/signing", null).IsStatus(200);
         object[] read =
         [
             new { section = 1, hash = (await gateway.Operator.Get($"{path}/response/sections/1")).Text("hash") },
@@ -327,11 +317,9 @@ public class WritingJointTexts(RunningGateway gateway)
         foreach (var (centre, verdict) in verdicts)
         {
             object given = verdict == "dissent" ? new { verdict, text = "For kort." } : new { verdict, read };
-            (await gateway.Operator.Put($"{path}/response/verdicts/{centre}", given)).IsStatus(200);
+            await gateway.Operator.Put($"{path}/response/verdicts/{centre}", given).IsStatus(200);
         }
 
-        return (
-            await gateway.Operator.Post($"{path}/response/submit", new { format = "markdown", channel = "E-post" })
-        ).IsStatus(201);
+        return await gateway.Operator.Post($"{path}/response/submit", new { format = "markdown", channel = "E-post" }).IsStatus(201);
     }
 }

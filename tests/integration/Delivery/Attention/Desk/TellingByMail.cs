@@ -171,7 +171,7 @@ public class TellingByMail(RunningGateway gateway)
             name = centre,
             contact,
         };
-        (await gateway.Operator.Put($"/v1/centres/{centre}", profile, ("If-None-Match", "*"))).IsStatus(201);
+        await gateway.Operator.Put($"/v1/centres/{centre}", profile, ("If-None-Match", "*")).IsStatus(201);
         return (centre, contact.email);
     }
 

@@ -58,9 +58,9 @@ public class RefusingWrongWaysIn(AgeingSessions gateway)
         var link = await kari.Link();
         var role = $"/v1/centres/{kari.Centre}/staff/{kari.Person}";
 
-        (await gateway.Operator.Send("DELETE", role, null)).IsStatus(204);
+        await gateway.Operator.Send("DELETE", role, null).IsStatus(204);
         Assert.False(await kari.Opens(link));
-        (await gateway.Operator.Put(role, new { role = "editor" })).IsStatus(200);
+        await gateway.Operator.Put(role, new { role = "editor" }).IsStatus(200);
 
         Assert.False(await kari.Opens(link));
         gateway.Clock.Now += TimeSpan.FromMinutes(15);

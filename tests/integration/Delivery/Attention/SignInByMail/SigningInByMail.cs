@@ -302,7 +302,7 @@ public class SigningInByMail(AgeingSessions gateway)
             name = id,
             recoveryContacts = "Kontoret (post@lag.example) eller vakt@lag.example",
         };
-        (await gateway.Operator.Put($"/v1/members/{id}", profile, ("If-None-Match", "*"))).IsStatus(201);
+        await gateway.Operator.Put($"/v1/members/{id}", profile, ("If-None-Match", "*")).IsStatus(201);
 
         var published = await gateway.Services.GetRequiredService<MailSignInPolicy>().AddressesPublishedBy(new(id), default);
 
@@ -393,7 +393,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     private async Task Publish(string centre, string email) =>
-        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact = new { email } }, IfMatch.Any)).IsStatus(
+        await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact = new { email } }, IfMatch.Any).IsStatus(
             200
         );
 

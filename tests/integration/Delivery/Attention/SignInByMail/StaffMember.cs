@@ -27,7 +27,7 @@ internal sealed class StaffMember(RunningGateway gateway, string centre, string 
     {
         centre ??= await gateway.Centre();
         person ??= (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Kari") })).Text("id");
-        (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role }).IsStatus(200);
         var leader = await gateway.KeyFor(centre, "leader");
         var link = await leader.Post(
             "/v1/keys",

@@ -35,7 +35,7 @@ public class EditingAGallery(RunningGateway gateway)
 
         var discarded = Rows(kari)[1];
         await kari.Press("Publiser", ($"uten-{discarded}", "on"));
-        (await gateway.Operator.Get($"/v1/pictures/{discarded}")).IsStatus(404);
+        await gateway.Operator.Get($"/v1/pictures/{discarded}").IsStatus(404);
     }
 
     [Fact]

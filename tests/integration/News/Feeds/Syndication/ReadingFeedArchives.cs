@@ -139,7 +139,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
         Assert.Equal((302, $"{path}/archives/1-0.atom?lang=nn"), (first.Status, first.Header("Location")));
         var next = await gateway.Public.Get($"{path}/archives/2.atom");
         Assert.Equal((302, $"{path}.atom"), (next.Status, next.Header("Location")));
-        (await gateway.Public.Get($"{path}/archives/3.atom")).IsProblem(404, "feed.archive_not_found");
+        await gateway.Public.Get($"{path}/archives/3.atom").IsProblem(404, "feed.archive_not_found");
     }
 
     [Fact]
@@ -170,7 +170,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
         );
         foreach (var (path, _) in before)
         {
-            (await gateway.Public.Get(path)).IsProblem(410, "feed.archive_cleared");
+            await gateway.Public.Get(path).IsProblem(410, "feed.archive_cleared");
         }
 
         var (known, after) = await Walk($"/feeds/centres/{centre}.atom");

@@ -32,7 +32,7 @@ public partial class ReadingFeedFiles
             ),
             it => Assert.DoesNotContain("Hemmelig", Encoding.UTF8.GetString(it.Body))
         );
-        (await gateway.Public.Get($"/updates/{update.Text("id")}.html")).IsProblem(410, "update.withdrawn");
+        await gateway.Public.Get($"/updates/{update.Text("id")}.html").IsProblem(410, "update.withdrawn");
     }
 
     /// <summary>RFC 6721, section 3: readers pass over an entry that is no newer than its tombstone.</summary>
@@ -43,7 +43,7 @@ public partial class ReadingFeedFiles
         var update = await Joint(owner, other, "Sammen", "");
         var first = Entries(await Got($"/feeds/centres/{other}.atom")).Single();
         Assert.Equal(first.Element(Atom + "published")!.Value, first.Element(Atom + "updated")!.Value);
-        (await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "withdraw" })).IsStatus(
+        await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "withdraw" }).IsStatus(
             200
         );
         var tombstone = Parse((await Got($"/feeds/centres/{other}.atom")).Body)
@@ -54,7 +54,7 @@ public partial class ReadingFeedFiles
             tombstone.Element(Atom + "source")!.Element(Atom + "id")!.Value
         );
         var gone = tombstone.Attribute("when")!.Value;
-        (await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "accept" })).IsStatus(
+        await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "accept" }).IsStatus(
             200
         );
         var back = Entries(await Got($"/feeds/centres/{other}.atom")).Single().Element(Atom + "updated")!.Value;
@@ -78,11 +78,11 @@ public partial class ReadingFeedFiles
             [new OrganisationId(other)],
             new DateTimeOffset(2019, 5, 17, 12, 0, 0, TimeSpan.Zero)
         );
-        Assert.True((await story.Draft(new(Caller.System, $"{id}-1", "1"), draft, default)).Succeeded);
-        Assert.True((await story.Publish(new(Caller.System, $"{id}-2", "2"), default)).Succeeded);
+        await story.Draft(new(Caller.System, $"{id}-1", "1"), draft, default).Succeeds();
+        await story.Publish(new(Caller.System, $"{id}-2", "2"), default).Succeeds();
         foreach (var answer in new[] { "accept", "withdraw" })
         {
-            (await gateway.Operator.Post($"/v1/updates/{id}/consents/{other}", new { answer })).IsStatus(200);
+            await gateway.Operator.Post($"/v1/updates/{id}/consents/{other}", new { answer }).IsStatus(200);
         }
 
         var gone = Parse((await Got($"/feeds/centres/{other}.atom")).Body)
@@ -91,7 +91,7 @@ public partial class ReadingFeedFiles
             .Attribute("when")!
             .Value;
         await RunningGateway.Published(gateway.Operator, other, "Nytt");
-        (await gateway.Operator.Post($"/v1/updates/{id}/consents/{other}", new { answer = "accept" })).IsStatus(200);
+        await gateway.Operator.Post($"/v1/updates/{id}/consents/{other}", new { answer = "accept" }).IsStatus(200);
         var entries = Entries(await Got($"/feeds/centres/{other}.atom")).ToArray();
         Assert.Equal(["Nytt", "Gammelt"], entries.Select(it => it.Element(Atom + "title")!.Value));
         var back = entries[1].Element(Atom + "updated")!.Value;
@@ -132,6 +132,6 @@ public partial class ReadingFeedFiles
                 )
             ).Status
         );
-        (await gateway.Public.Get($"/updates/{update.Text("id")}.html")).IsProblem(410, "update.no_text_left");
+        await gateway.Public.Get($"/updates/{update.Text("id")}.html").IsProblem(410, "update.no_text_left");
     }
 }

@@ -224,8 +224,8 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         Assert.Equal(["Fire", "To", "Ett"], await Titles($"/feeds/all.json?centre={one}"));
         Assert.Equal(["Fire"], await Titles($"/feeds/joint.json?centre={one}"));
         Assert.Equal(["Fire"], await Titles($"/feeds/centres/{two}.json?centre={one}"));
-        (await gateway.Public.Get("/feeds/all.atom?centre=nobody")).IsProblem(404, "feed.not_found");
-        (await gateway.Public.Get("/feeds/all.atom?topic=money")).IsProblem(400, "query.invalid");
+        await gateway.Public.Get("/feeds/all.atom?centre=nobody").IsProblem(404, "feed.not_found");
+        await gateway.Public.Get("/feeds/all.atom?topic=money").IsProblem(400, "query.invalid");
     }
 
     [Theory]
@@ -250,7 +250,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         }
 
         Assert.Equal(Enumerable.Range(0, 7).Select(i => $"Nr {6 - i}"), seen);
-        (await gateway.Public.Get($"/feeds/centres/{centre}.json?cursor=abc")).IsProblem(400, "cursor.invalid");
+        await gateway.Public.Get($"/feeds/centres/{centre}.json?cursor=abc").IsProblem(400, "cursor.invalid");
     }
 
     [Fact]
@@ -401,8 +401,8 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         );
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
         var (member, path) = (await gateway.KeyFor(inside, "reader"), $"/feeds/networks/{network}/members.atom");
-        (await gateway.Public.Get(path)).IsProblem(404, "feed.not_found");
-        (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get(path)).IsProblem(404, "feed.not_found");
+        await gateway.Public.Get(path).IsProblem(404, "feed.not_found");
+        await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get(path).IsProblem(404, "feed.not_found");
         var seen = await member.Get(path);
         Assert.Equal(
             ("Inne", "no-cache, private"),
@@ -470,7 +470,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [InlineData("/feeds/joint/archives/-1.atom", "feed.archive_not_found")]
     [InlineData("/feeds/joint/archives/x-y.atom", "feed.archive_not_found")]
     public async Task an_unknown_feed_or_update_gets_404_with_its_problem_code(string path, string code) =>
-        (await gateway.Public.Get(path)).IsProblem(404, code);
+        await gateway.Public.Get(path).IsProblem(404, code);
 
     private static IEnumerable<XElement> Entries(Reply reply) => Parse(reply.Body).Descendants(Atom + "entry");
 

@@ -23,7 +23,7 @@ public class PublishingACentresPage(RunningGateway gateway)
         await editor.Press("Slett for godt");
 
         Assert.StartsWith($"{centre}-", first, StringComparison.Ordinal);
-        (await gateway.Public.Get($"/sider/{second}")).IsStatus(404);
+        await gateway.Public.Get($"/sider/{second}").IsStatus(404);
         await editor.Open($"/sentre/{centre}");
         await editor.Follow(title);
         editor.Shows("Mandatet.");
@@ -38,7 +38,7 @@ public class PublishingACentresPage(RunningGateway gateway)
         string[] lists = ["/v1/search?q=tindvedstua", "/sok?q=tindvedstua", "/sitemap-sider.xml"];
         await SmallNetwork.Expect(gateway, page, isListed: true, lists);
 
-        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any).IsStatus(200);
 
         await SmallNetwork.Expect(gateway, page, isListed: false, lists);
     }

@@ -32,7 +32,7 @@ public class BringingItemsBack(RunningGateway gateway)
 
         Assert.Equal($"/desk/{centre}/saker/{update}", writer.Address);
         await writer.Press("Publiser");
-        (await gateway.Public.Get($"/v1/updates/{update}")).IsStatus(200);
+        await gateway.Public.Get($"/v1/updates/{update}").IsStatus(200);
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public class BringingItemsBack(RunningGateway gateway)
         await writer.Follow("Slett utkastet");
         await writer.Press("Slett utkastet");
 
-        (await gateway.Operator.Delete($"/v1/updates/{update}", IfMatch.Any)).IsStatus(204);
+        await gateway.Operator.Delete($"/v1/updates/{update}", IfMatch.Any).IsStatus(204);
 
         await writer.Open($"/desk/{centre}/saker?vis=slettet");
         writer.ShowsNo("Halvferdig");
@@ -113,13 +113,11 @@ public class BringingItemsBack(RunningGateway gateway)
             ("tema", new[] { "hope" })
         );
         var old = writer.CurrentId;
-        (
-            await gateway.Operator.Put(
+        await gateway.Operator.Put(
                 $"/v1/updates/{old}/texts/nn",
                 new { title = "Sommarfest", body = "Kom." },
                 IfMatch.Any
-            )
-        ).IsStatus(200);
+            ).IsStatus(200);
         await writer.Follow("Trekk saken tilbake");
         await writer.Press("Trekk saken tilbake", ("grunn", "Feil dato"));
         writer.Shows("Kom, alle sammen.");
@@ -138,7 +136,7 @@ public class BringingItemsBack(RunningGateway gateway)
         Assert.All(new[] { "texts", "topics", "picture", "audience" }, it =>
             Assert.Equal(before.GetProperty(it).ToString(), after.GetProperty(it).ToString())
         );
-        (await gateway.Public.Get($"/v1/updates/{old}")).IsStatus(410);
+        await gateway.Public.Get($"/v1/updates/{old}").IsStatus(410);
     }
 
     private async Task<(int Status, string Code)> Refusal(string path)

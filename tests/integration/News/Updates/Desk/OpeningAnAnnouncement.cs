@@ -67,7 +67,7 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
         var (_, update) = await Dinner(gateway, await gateway.Centre(), house);
         foreach (var name in new[] { "Lånehuset", "Nabohuset", "Lånehuset" })
         {
-            (await gateway.Operator.Patch($"/v1/centres/{house}", new { name }, IfMatch.Any)).IsStatus(200);
+            await gateway.Operator.Patch($"/v1/centres/{house}", new { name }, IfMatch.Any).IsStatus(200);
             var shown = await gateway.Public.Get($"/v1/updates/{update}");
             var body = shown.Json.GetProperty("texts")[0].GetProperty("body").GetString();
             Assert.Contains($"Sted: {name}.", body, StringComparison.Ordinal);
@@ -89,7 +89,7 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
         await ola.Follow("Gå til aktiviteten");
         Assert.Equal($"/desk/{partner}/aktiviteter/{activity}", ola.Address);
 
-        (await gateway.Operator.Post($"/v1/activities/{activity}/organisers/{partner}/leave", null)).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{activity}/organisers/{partner}/leave", null).IsStatus(200);
         await ola.Open(page);
         Assert.DoesNotContain(activity, ola.Page.Body!.OuterHtml, StringComparison.Ordinal);
     }
@@ -125,7 +125,7 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
 
         await kari.Press("Publiser nyheten");
 
-        (await gateway.Public.Get($"/v1/updates/{update}")).IsStatus(200);
+        await gateway.Public.Get($"/v1/updates/{update}").IsStatus(200);
         kari.ShowsNo("Publiser nyheten");
     }
 }

@@ -209,7 +209,7 @@ public class WritingTogether(RunningGateway gateway)
         await writer.Press("Publiser", ("tittel-nn", "På tur"), ("tekst-nn", "Bli med."));
 
         writer.Shows("Saken er publisert");
-        var update = (await gateway.Public.Get($"/v1/updates/{writer.CurrentId}")).IsStatus(200);
+        var update = await gateway.Public.Get($"/v1/updates/{writer.CurrentId}").IsStatus(200);
         Assert.Equal(
             ["nn"],
             update.Json.GetProperty("texts").EnumerateArray().Select(it => it.GetProperty("language").GetString())

@@ -80,8 +80,8 @@ public class ConnectingAProgram(RunningGateway gateway)
         Assert.Equal(draft.Text("id"), (await Draft(third)).Text("id"));
 
         await leader.Press("Sperr nøkkelen");
-        (await Draft(third)).IsStatus(401);
-        (await Draft(first)).IsStatus(201);
+        await Draft(third).IsStatus(401);
+        await Draft(first).IsStatus(201);
         Assert.Equal(2, leader.Page.QuerySelectorAll(".tasks .state").Length);
 
         Task<Reply> Draft(Client program) =>

@@ -57,8 +57,8 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
     public async Task EndAndReturnRole()
     {
         var role = $"/v1/centres/{staff.Centre}/staff/{staff.Person}";
-        (await server().Operator.Delete(role)).IsStatus(204);
-        (await server().Operator.Put(role, new { role = "leader" })).IsStatus(200);
+        await server().Operator.Delete(role).IsStatus(204);
+        await server().Operator.Put(role, new { role = "leader" }).IsStatus(200);
     }
 
     /// <summary>Tries each credential, which uses up the links, and returns the names of those that work.</summary>
@@ -151,7 +151,7 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
         {
             // Operators link identities only for people who work in several places.
             var secondJob = $"/v1/centres/{await server().Centre()}/staff/{staff.Person}";
-            (await server().Operator.Put(secondJob, new { role = "reader" })).IsStatus(200);
+            await server().Operator.Put(secondJob, new { role = "reader" }).IsStatus(200);
         }
 
         var identity = $"{staff.Person} {name}";

@@ -96,7 +96,7 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
                 sections,
             }
         );
-        (await program.Put($"{consultation}/response/verdicts/{owner}", new { verdict = "sign" })).IsStatus(403);
+        await program.Put($"{consultation}/response/verdicts/{owner}", new { verdict = "sign" }).IsStatus(403);
 
         using var leader = await Visitor.For(gateway, owner, "leader");
         await leader.Open($"/desk/{owner}/svar/{consultation.Split('/')[^1]}");

@@ -42,8 +42,8 @@ public class ChoosingOrganisations(RunningGateway gateway)
         var centre = await gateway.Centre();
         var member = await gateway.Member();
         var town = gateway.Name("Åsen");
-        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { place = town }, IfMatch.Any)).IsStatus(200);
-        (await gateway.Operator.Patch($"/v1/members/{member}", new { name = $"{town} kommune" }, IfMatch.Any)).IsStatus(
+        await gateway.Operator.Patch($"/v1/centres/{centre}", new { place = town }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/members/{member}", new { name = $"{town} kommune" }, IfMatch.Any).IsStatus(
             200
         );
         using var writer = await Visitor.For(gateway, centre);

@@ -45,7 +45,7 @@ public sealed class RecordingAYes(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task an_acceptance_cannot_be_recorded_after_the_operator_declined_for_the_organisation()
     {
-        (await gateway.Operator.Post($"{Membership}/leave", null)).IsStatus(200);
+        await gateway.Operator.Post($"{Membership}/leave", null).IsStatus(200);
         await Invite();
 
         var again = await network.Coordinator.Post($"{Membership}/record-yes", new { takesPart = true });
@@ -89,10 +89,10 @@ public sealed class RecordingAYes(RunningGateway gateway) : IAsyncLifetime
     }
 
     private async Task Invite() =>
-        (await network.Coordinator.Post($"{network.Path}/invitations", new { member = town })).IsStatus(201);
+        await network.Coordinator.Post($"{network.Path}/invitations", new { member = town }).IsStatus(201);
 
     private async Task EndNetwork() =>
-        (await gateway.Operator.Patch(network.Path, new { to = "2020-01-01" }, IfMatch.Any)).IsStatus(200);
+        await gateway.Operator.Patch(network.Path, new { to = "2020-01-01" }, IfMatch.Any).IsStatus(200);
 
     private Task ExpectNamed(bool isNamed) =>
         SmallNetwork.Expect(gateway, town, isNamed, $"/nettverk/{network.Id}", $"{network.Path}/report");

@@ -29,7 +29,7 @@ public class ManagingColleagues(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Siri" })).Text("id");
-        (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" }).IsStatus(200);
 
         await leader.Follow("Kolleger");
         Only(leader, "Siri");

@@ -112,7 +112,7 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     private async Task<(Visitor Phone, Visitor Laptop)> Devices(string centre)
     {
         var person = (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Kari") })).Text("id");
-        (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).IsStatus(200);
+        await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" }).IsStatus(200);
         List<Visitor> devices = [];
         for (var i = 0; i < 2; i++)
         {
