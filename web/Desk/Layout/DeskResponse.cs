@@ -4,6 +4,14 @@ using Microsoft.AspNetCore.Http;
 using NetworkBackend.Files;
 using NetworkBackend.Keys;
 using NetworkBackend.Web.Desk.Responses;
+using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Discussions;
+using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Responses.Signing;
+using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Desk.Words;
 

@@ -2,6 +2,14 @@ using System.Collections.Immutable;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Discussions;
+using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Responses.Signing;
+using NetworkBackend.Web.Desk.Responses.Starting;
 
 namespace NetworkBackend.Web.Desk.Responses;
 

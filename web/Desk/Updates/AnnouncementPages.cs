@@ -1,7 +1,24 @@
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Activities;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses;
+using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Discussions;
+using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Responses.Signing;
+using NetworkBackend.Web.Desk.Responses.Starting;
 
 namespace NetworkBackend.Web.Desk.Updates;
 

@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+
+namespace NetworkBackend.Web.Desk.Activities.Attendance;
+
+/// <summary>The values of the buttons of the organisers' list of participants.</summary>
+internal static class AttendanceButtons
+{
+    public const string ShowLink = "privat";
+    public const string ReplaceLink = "ny-lenke";
+    public const string Correct = "rett";
+    public const string Add = "ny";
+    public const string SendMessage = "beskjed";
+    public const string MakeDoorLink = "lenke";
+    public const string WithdrawDoorLink = "trekk";
+    public const string AcceptOffer = "ja";
+    public const string UndoTick = "angre";
+    public const string KeepSeat = "behold";
+    public const string TickOff = "her";
+    public const string Erase = "slett";
+    public const string Remove = "fjern";
+    public const string CompleteFollowUp = "kontaktet";
+
+    public static ImmutableArray<string> All { get; } =
+    [
+        ShowLink,
+        ReplaceLink,
+        Correct,
+        Add,
+        SendMessage,
+        MakeDoorLink,
+        WithdrawDoorLink,
+        AcceptOffer,
+        UndoTick,
+        KeepSeat,
+        TickOff,
+        Erase,
+        Remove,
+        CompleteFollowUp,
+    ];
+}

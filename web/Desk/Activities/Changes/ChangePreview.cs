@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+
+namespace NetworkBackend.Web.Desk.Activities.Changes;
+
+/// <summary>What saving the form of an activity would do.</summary>
+/// <param name="Activity">The activity as it is.</param>
+/// <param name="DryRunOutcome">The result of the dry run.</param>
+/// <param name="PeopleToNotify">Those who would be told.</param>
+/// <param name="TypedReason">The reason that staff have typed so far.</param>
+public sealed record ChangePreview(ActivityView Activity, ShapeOutcome DryRunOutcome, AffectedPeople PeopleToNotify, string TypedReason)
+{
+    /// <summary>The participants who would lose their seats.</summary>
+    public ImmutableArray<ShapeConsequence> LosingSeats => [.. DryRunOutcome.Consequences.Where(LosesSeat)];
+
+    /// <summary>The same people, as far as the caller may see them just now.</summary>
+    public IEnumerable<RegistrationView> VisiblePeopleLosingSeats =>
+        LosingSeats.Join(PeopleToNotify.ToEmail.Concat(PeopleToNotify.ToCall), it => it.Id, it => it.Id, (_, who) => who);
+
+    /// <summary>How many of the others have to choose again.</summary>
+    public int MustChooseAgainCount => DryRunOutcome.Consequences.Count(it => it.HasToChoose && !LosesSeat(it));
+
+    /// <summary>How many of the rest get each state.</summary>
+    public IEnumerable<KeyValuePair<RegistrationState, int>> OtherStateCounts =>
+        DryRunOutcome.Consequences.Where(it => !it.HasToChoose && !LosesSeat(it)).CountBy(it => it.State);
+
+    private static bool LosesSeat(ShapeConsequence change) =>
+        change is { Was: not RegistrationState.Waitlisted, State: RegistrationState.Waitlisted };
+}

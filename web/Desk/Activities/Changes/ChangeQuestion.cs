@@ -1,0 +1,61 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Activities.Changes;
+
+/// <summary>Shows whom a change to a centre's opening hours or an offering affects, before it is saved.</summary>
+/// <param name="FormPath">Where the form was sent.</param>
+/// <param name="AffectedByActivity">The people, by activity.</param>
+public sealed record ChangeQuestion(string FormPath, ImmutableArray<AffectedPeople> AffectedByActivity)
+{
+    /// <summary>The name of the buttons that answer whether to tell them, and the value that marks a correction.</summary>
+    internal const string Answer = "varsle",
+        Correction = "retting";
+
+    internal ScheduleAspects ChangedAspects =>
+        AffectedByActivity.SelectMany(it => it.AllParticipants).Aggregate(ScheduleAspects.None, (all, it) => all | it.Aspects);
+
+    /// <summary>False if the form has the answer, or has conflicts, which come first.</summary>
+    internal static bool MustAsk(DeskRequest request) => !request.HasField(Answer) && request.Context.MergeConflicts.IsEmpty;
+
+    internal static bool IsCorrection(DeskRequest request) => request.ReadText(Answer) == Correction;
+
+    /// <summary>An answer has the number of the form, so that saving also ends the text kept meanwhile.</summary>
+    internal static DeskContext ContextWithFormNonce(DeskRequest request) =>
+        request.HasFormNonce ? request.Context with { FormNonce = request.ReadLine("nr", 100) } : request.Context;
+
+    /// <summary>The page with the question about a centre or an offering; null if there is nothing to ask.</summary>
+    internal static async Task<DeskResponse?> AskIfNeeded(
+        PageRenderer renderer,
+        DeskRequest request,
+        PlannedChange planned,
+        CancellationToken cancellation
+    )
+    {
+        if (!MustAsk(request))
+        {
+            return null;
+        }
+
+        var affected = await request.Context.Grains.AgendaQueries.AffectedBy(request.By, planned, cancellation);
+        List<AffectedPeople> people = [];
+        foreach (var (activity, participants) in affected.Where(it => !it.Participants.IsEmpty))
+        {
+            people.Add(await AffectedPeople.Load(request, activity, participants, cancellation));
+        }
+
+        ChangeQuestion question = new(request.Path, [.. people]);
+        return people.Count == 0 ? null : await renderer.RenderDeskPage<AffectedPeoplePage>(ContextWithFormNonce(request), question);
+    }
+}

@@ -1,0 +1,95 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Activities.Changes;
+
+/// <summary>The texts about changes that participants are notified of.</summary>
+internal static class NotifyingWords
+{
+    extension(DeskWords words)
+    {
+        public string ChangedSinceSignUp => words[
+            "Endret etter påmeldingen:",
+            "Endra etter påmeldinga:",
+            "Changed since the sign-up:"];
+        public string LastChangedOn(string day) => words[
+            $"Sist endret {day}. Dette gjelder nå:",
+            $"Sist endra {day}. Dette gjeld no:",
+            $"Last changed on {day}. This applies now:"];
+        public string ChangeTouchesPeople => words[
+            "Endringen gjelder folk som er påmeldt",
+            "Endringa gjeld folk som er påmelde",
+            "The change affects people who have signed up"];
+        public string NotSavedYetChanges => words[
+            "Ingenting er lagret ennå. Dette blir endret for dem:",
+            "Ingenting er lagra enno. Dette blir endra for dei:",
+            "Nothing is saved yet. This changes for them:"];
+        public string TheseGetMail => words["Disse får e-post:", "Desse får e-post:", "These people get an e-mail:"];
+        public string SaveAndTell => words["Lagre og gi beskjed", "Lagre og gi beskjed", "Save and tell them"];
+        public string OnlyNewSpelling => words[
+            "Samme sted, bare rettet",
+            "Same stad, berre retta",
+            "Same place, only corrected"];
+        public string BackToTheForm => words["Tilbake til skjemaet", "Tilbake til skjemaet", "Back to the form"];
+        public string ContactThese => words["Ta kontakt med disse", "Ta kontakt med desse", "Contact these people"];
+        public string RingAboutChange => words[
+            "Får ikke e-post. Ring og si fra.",
+            "Får ikkje e-post. Ring og sei frå.",
+            "Gets no e-mail. Ring and tell them."];
+        public string MayBeDuplicate => words[
+            "Kan være påmeldt flere ganger. Snakk med personen før dere melder av noen: hvem som helst kan skrive et navn.",
+            "Kan vere påmeld fleire gonger. Snakk med personen før de melder av nokon: kven som helst kan skrive eit namn.",
+            "May have signed up more than once. Talk to them before you cancel either entry: anyone can type a name."];
+        public string WasRepeatWithoutSeat => words[
+            "Denne påmeldingen ble før regnet som en gjentakelse, og teller nå for seg. Si fra om personen har plass eller venter.",
+            "Denne påmeldinga vart før rekna som ei gjentaking, og tel no for seg. Sei frå om personen har plass eller ventar.",
+            "This sign-up used to count as a repeat, and now counts on its own. Tell them whether they have a seat or are waiting."];
+        public string HasBeenTold => words["Har fått beskjed", "Har fått beskjed", "Has been told"];
+        public string EntryStays => words["Avklart, den skal stå", "Avklart, ho skal stå", "Settled, it stays"];
+        public string ActivityOfOthers => words[
+            "En aktivitet som andre arrangerer hos dere",
+            "Ein aktivitet som andre arrangerer hos dykk",
+            "An activity that others organise at your centre"];
+        public string OrganiserRingsTheRest => words[
+            "Arrangøren får i oppgave å ringe dem som ikke får e-post.",
+            "Arrangøren får i oppgåve å ringje dei som ikkje får e-post.",
+            "The organiser gets a task to ring those who get no e-mail."];
+        public string ActivityIsNotCancelled => words[
+            "På en stengt eller avlyst dag ber vi de påmeldte ringe først. Blir aktiviteten ikke noe av, må arrangøren avlyse den også.",
+            "På ein stengd eller avlyst dag ber vi dei påmelde ringje først. Blir ikkje aktiviteten noko av, må arrangøren avlyse han òg.",
+            "On a closed or cancelled day, we ask those who signed up to ring first. If the activity is off, its organiser must cancel it too."];
+
+        public string SignUpHasClosed => words["Påmeldingen er stengt", "Påmeldinga er stengd", "Sign-up has closed"];
+        public string SignUpDayHasPassed => words[
+            "Siste dag for påmelding har vært. Se på årstallet, og velg i dag eller senere.",
+            "Siste dag for påmelding har vore. Sjå på årstalet, og vel i dag eller seinare.",
+            "The last day for signing up has passed. Check the year, and choose today or later."];
+        public string EnterScheduleAgain => words[
+            "Legg inn tid og sted på nytt",
+            "Legg inn tid og stad på nytt",
+            "Enter the time and place again"];
+        public string ScheduleWasLost => words[
+            "En endring gikk tapt ved en teknisk feil. Skriv både tid og sted, også det som er som før.",
+            "Ei endring gjekk tapt ved ein teknisk feil. Skriv både tid og stad, også det som er som før.",
+            "A change was lost in a technical fault. Enter both the time and the place, even if one is as before."];
+
+        /// <summary>For example "4 får e-post. 2 må ringes."; empty for nobody.</summary>
+        public string MailsAndCalls(int mails, int calls)
+        {
+            var byMail = words[$"{mails} får e-post.", $"{mails} får e-post.", $"{mails} will get an e-mail."];
+            var byPhone = words[$"{calls} må ringes.", $"{calls} må ringjast.", $"{calls} will need a call."];
+            return $"{(mails > 0 ? byMail : "")} {(calls > 0 ? byPhone : "")}".Trim();
+        }
+
+        /// <summary>What has changed, e.g. "tid, sted".</summary>
+        public string DescribeAspects(ScheduleAspects aspects) => ScheduleAspectWords.Of(aspects, words.Language);
+    }
+}

@@ -1,0 +1,63 @@
+using Microsoft.Extensions.Primitives;
+using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Activities.Copies;
+
+/// <summary>Makes an activity of one date of an offering, because that date needs seats.</summary>
+internal static class OfferingDateActivity
+{
+    /// <summary>Fills the form for a new activity with what the offering says. Without one in the query string, it stays empty.</summary>
+    public static async Task<DeskRequest> PrefillForm(
+        IGrainFactory grains,
+        DeskRequest request,
+        CancellationToken cancellation
+    )
+    {
+        if (
+            !OfferingId.TryFrom(request.Query["tilbud"], out var id)
+            || HoursForm.ParseDate(request.Query["dag"].ToString()) is not { } day
+            || (await grains.Offering(id).Get(request.By, cancellation)).Value is not { } offering
+            || offering.Owner != request.Organisation
+        )
+        {
+            return request;
+        }
+
+        var midnight = NorwegianDates.StartOfDay(day.ToDateTime(default));
+        var days = await grains.OfferingQueries.DaysOf(
+            request.By,
+            request.Organisation,
+            midnight,
+            0,
+            int.MaxValue,
+            cancellation
+        );
+        var date = days.Dates.FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
+        var place = offering.Facts.Place;
+        var text = offering.Facts.Texts.FirstOrDefault();
+        (string, StringValues)[] fields =
+        [
+            ("tilbud", id.Value),
+            ("tittel", text?.Title),
+            ("om", text?.Body),
+            ("fra", Field.FormatLocalTime(date?.Starts)),
+            ("til", Field.FormatLocalTime(date?.Ends)),
+            ("sted", string.Join(", ", new[] { place.Venue, place.Address ?? place.Town }.OfType<string>())),
+            (LocationField.Name, place.Town is null ? LocationField.Online : LocationField.ToFormValue(place.Location)),
+            ("adgang", nameof(OfferingAccess.SignUp)),
+        ];
+        return request.WithFields(fields);
+    }
+}

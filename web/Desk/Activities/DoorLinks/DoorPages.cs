@@ -1,0 +1,85 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Http;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Activities.DoorLinks;
+
+/// <summary>The model of the volunteers' check-in list.</summary>
+/// <param name="CheckInList">The activity and who comes.</param>
+/// <param name="DoorLinkCode">The code of the link.</param>
+public sealed record CheckInModel(DoorView CheckInList, string DoorLinkCode)
+{
+    /// <summary>True after the button that opens the list.</summary>
+    public bool IsListOpened { get; init; }
+
+    /// <summary>The participants, by name.</summary>
+    public IEnumerable<DoorPerson> ParticipantsByName => CheckInList.People.OrderBy(it => it.Name, NorwegianOrder.NameComparer);
+}
+
+/// <summary>The page that the link for the door opens.</summary>
+internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
+{
+    public ImmutableArray<DeskPage> Pages =>
+        [
+            new("volunteersPage", "GET", ActivityPaths.DoorLinkPath(new ActivityId("{id}"), "{kode}"), Role.None, ShowCheckInList),
+            new("tickOff", "POST", ActivityPaths.DoorLinkPath(new ActivityId("{id}"), "{kode}"), Role.None, CheckInParticipant)
+            {
+                AllowedButtonValues = CheckInButtons.All,
+            },
+        ];
+
+    private async Task<DeskResponse> ShowCheckInList(DeskRequest request, CancellationToken cancellation)
+    {
+        var code = request.RouteValues["kode"];
+        return
+            request.RouteId<ActivityId>() is { } id && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
+            ? await renderer.RenderDeskPage<DoorPage>(request.Context, new CheckInModel(door, code) { IsListOpened = request.HasOpenedPage })
+            : (await renderer.RenderDeskPage<DoorLinkEndedPage>(request.Context)) with
+            {
+                StatusCode = StatusCodes.Status404NotFound,
+                CountsAsGuess = true,
+            };
+    }
+
+    private async Task<DeskResponse> CheckInParticipant(DeskRequest request, CancellationToken cancellation)
+    {
+        var button = request.PressedButton;
+        if (
+            button == CheckInButtons.Open
+            || request.RouteId<ActivityId>() is not { } id
+            || !RegistrationId.TryFrom(request.ReadText("hvem"), out var who)
+        )
+        {
+            return DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(request.Path)) with { MarksPageOpened = button == CheckInButtons.Open };
+        }
+
+        var refusal = await grains
+            .Activity(id)
+            .TickOff(
+                request.CreateCommand(),
+                request.RouteValues["kode"],
+                who,
+                isHere: button != CheckInButtons.UndoTick,
+                cancellation
+            );
+        if (refusal is null)
+        {
+            return DeskResponse.Redirect($"{request.Context.PublicUrlWithLanguage(request.Path)}#{who}");
+        }
+
+        // The script shows the page only if the status says that nothing was recorded.
+        var page = await ShowCheckInList(request.WithError(refusal), cancellation);
+        return page.StatusCode == StatusCodes.Status200OK ? page with { StatusCode = StatusCodes.Status409Conflict } : page;
+    }
+}

@@ -1,0 +1,270 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Closings;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Desk.Offerings;
+using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Pictures;
+using NetworkBackend.Web.Desk.UnsavedTexts;
+using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
+using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
+
+namespace NetworkBackend.Web.Desk.Activities.Editing;
+
+/// <summary>The model of an activity's edit form.</summary>
+/// <param name="Activity">The stored activity; null for a new one.</param>
+/// <param name="OtherOwnCentres">The caller's other centres, where the same activity can take place again.</param>
+/// <param name="IsCourse">True if the caller has said that a new activity takes place several times.</param>
+public sealed record ActivityFormModel(
+    ActivityView? Activity,
+    Form<ActivityProfile> Form,
+    ImmutableArray<OrganisationId> OtherOwnCentres,
+    bool IsCourse
+) : IFormModel<ActivityProfile>
+{
+    /// <summary>True if a task has led here to complete the form.</summary>
+    public bool IsOpenedFromTask { get; init; }
+
+    /// <summary>The networks that it can name.</summary>
+    public NetworkChoice NetworkOptions { get; init; } = NetworkChoice.None;
+
+    /// <summary>Its days, once it is public.</summary>
+    public ImmutableArray<Occurrence> Days { get; init; } = [];
+}
+
+/// <summary>Creates and edits activities, and changes their format or schedule.</summary>
+internal sealed class ActivityEditPages(
+    IGrainFactory grains,
+    PageRenderer renderer,
+    FormEditor editor,
+    ActivityWriter writer
+) : IDeskSection
+{
+    private static readonly ImmutableArray<string> buttons =
+    [
+        ActivityButtons.Publish,
+        ActivityButtons.Cancel,
+        ActivityButtons.Postpone,
+        ActivityButtons.Resume,
+        ActivityButtons.OnlySave,
+        ActivityButtons.Open,
+        ActivityButtons.Confirm,
+    ];
+
+    // csharpier-ignore
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new("newActivityPage", "GET", DeskLinks.Routes.NewActivity, Role.Editor, ShowNew),
+        new("proposeActivity", "POST", DeskLinks.Routes.NewActivity, Role.Editor, Save) { AllowedButtonValues = buttons },
+        new("unclearPage", "GET", DeskLinks.Routes.UnclearActivities, Role.Reader, ShowUnclearActivities),
+        new("activityPage", "GET", ActivityLinks.Route, Role.Reader, Show),
+        new("saveActivity", "POST", ActivityLinks.Route, Role.Editor, Save) { AllowedButtonValues = buttons },
+        new("moveActivity", "POST", ActivityLinks.Route.ChangeState, Role.Editor, Resolving(FindOwnActivity, ChangeState))
+            { FindPublicTexts = ProceedingsPages.TextsPublishedWithReport, AllowedButtonValues = ActivityButtons.StepButtons },
+        new("startAgain", "POST", ActivityLinks.Route.ProposeAgain, Role.Editor, Resolving(FindOwnActivity, ProposeAgain)),
+        new("changeDates", "POST", ActivityLinks.Route.DatePoll, Role.Editor, Resolving(FindOwnActivity, ChangeDatePoll))
+            { AllowedButtonValues = [ActivityButtons.ProposeDate, ActivityButtons.AnswerDates] },
+
+        // Earlier releases had a page of its own for changes.
+        new("shapePage", "GET", ActivityLinks.Route.LegacyEdit, Role.Editor, Resolving(FindOwnActivity, RedirectToForm)),
+        new("changeShape", "POST", ActivityLinks.Route.LegacyEdit, Role.Editor, ShowFormMovedNotice)
+            { AllowedButtonValues = [ActivityButtons.LegacyApply] },
+    ];
+
+    private DeskHandler Show =>
+        (request, cancellation) =>
+            renderer.ShowHandler<PlanningPage, ActivityFormModel>(LoadFormModel)(SaveResult.CompleteSuccessMessage(request), cancellation);
+
+    private DeskHandler Save =>
+        (request, cancellation) =>
+            editor.SaveHandler<PlanningPage, ActivityFormModel>(LoadFormModel, writer.ValidateAndSave)(
+                PendingStep.ApplyTo(request),
+                cancellation
+            );
+
+    /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
+    private async Task<DeskResponse> ShowNew(DeskRequest request, CancellationToken cancellation) =>
+        request.Context.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty
+            ? await renderer.RenderDeskPage<NoOpenNetworkPage>(request.Context)
+            : await Show(await OfferingDateActivity.PrefillForm(grains, request, cancellation), cancellation);
+
+    private async Task<DeskResponse> ShowUnclearActivities(DeskRequest request, CancellationToken cancellation) =>
+        await renderer.RenderDeskPage<UnclearPage>(
+            request.Context,
+            await grains.AgendaQueries.Unclear(request.By, request.Organisation, cancellation)
+        );
+
+    private async Task<ActivityFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
+    {
+        var activity = await FindOwnActivity(request, cancellation);
+        var stored = activity is null ? null : new[] { activity.Profile.Network }.OfType<NetworkId>();
+        var open = activity is null
+            ? await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)
+            : await grains.Activity(activity.Id).OpenNetworks(request.By, cancellation);
+        var networks = await NetworkChoice.LoadAmong(request, open, stored, cancellation);
+        if (activity is null && request.RouteValues.ContainsKey("id"))
+        {
+            return null;
+        }
+
+        var id = activity?.Id.Value ?? DeskLinks.New;
+        var typed = await UnsavedForms.WithUnsavedText(request, $"{request.Context.Links.Activity(new(id))}#aktivitet-{id}");
+        var days = activity is null ? [] : (await grains.AgendaQueries.OfActivity(activity.Id, cancellation)).OrEmpty();
+        var picture = await PictureUploads.LoadFields(request.Context, activity?.Profile.Picture, cancellation);
+        var form = ActivityForm.Build(typed, activity, networks).AddFields(picture);
+        var isCourse = request.Query.ContainsKey("ganger") || CourseDates.DateInputNumbers.Any(it => typed.HasField($"dato-{it}"));
+        return new(activity, form, [.. ActivityRepetition.OtherOwnCentres(request)], isCourse)
+        {
+            IsOpenedFromTask = request.Query.ContainsKey("rett"),
+            NetworkOptions = networks,
+            Days = days,
+        };
+    }
+
+    private static Task<DeskResponse> RedirectToForm(DeskRequest request, ActivityView activity, CancellationToken _) =>
+        Task.FromResult(DeskResponse.Redirect(request.Context.Links.Activity(activity.Id).Edit));
+
+    private Task<DeskResponse> ShowFormMovedNotice(DeskRequest request, CancellationToken cancellation) =>
+        Show(request.WithError(request.Context.Words.FormHasMoved), cancellation);
+
+    private static ActivityStep RequestedStep(DeskRequest request) =>
+        request.PressedButton == ActivityButtons.Open ? ActivityStep.Open : ActivityStep.Confirm;
+
+    /// <summary>Confirms the activity, opens registration, overrules a closing, records that it was held, or publishes its report.</summary>
+    private async Task<DeskResponse> ChangeState(DeskRequest request, ActivityView activity, CancellationToken cancellation)
+    {
+        if (
+            request.PressedButton == ActivityButtons.GoAhead
+            && await AskIfHostAgreed(request, activity.Id, cancellation) is { } question
+        )
+        {
+            return question;
+        }
+
+        var grain = grains.Activity(activity.Id);
+        var moved = request.PressedButton switch
+        {
+            ActivityButtons.MarkHeld or ActivityButtons.SaveCount => await RecordAsHeld(request, grain, cancellation),
+            ActivityButtons.GoAhead or ActivityButtons.Undo when HoursForm.ParseDate(request.ReadLine("dag")) is { } day =>
+                await grain.GoOn(
+                    request.CreateCommand(),
+                    day,
+                    goesOn: request.PressedButton == ActivityButtons.GoAhead,
+                    cancellation
+                ),
+            ActivityButtons.PublishReport => await grain.Report(request.CreateCommand(), null, cancellation),
+            ActivityButtons.Open or ActivityButtons.Confirm => await grain.Change(
+                request.CreateCommand(),
+                null,
+                ActivityChange.None with
+                {
+                    Then = RequestedStep(request),
+                },
+                cancellation
+            ),
+            _ => request.Context.Words.UnknownButton,
+        };
+        await grains.Mailer.LookNow(cancellation);
+        return moved.Succeeded
+            ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), SharedMessages.Saved)
+            : await Show(request.WithError(moved.Refusal), cancellation);
+    }
+
+    private static async Task<Outcome<ActivityView>> RecordAsHeld(
+        DeskRequest request,
+        IActivityGrain activity,
+        CancellationToken cancellation
+    )
+    {
+        if (!HeadCountFields.AreCountsValid(request))
+        {
+            return DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople);
+        }
+
+        var counted = HeadCountFields.Read(request);
+        if (request.PressedButton == ActivityButtons.SaveCount)
+        {
+            return await activity.HoldCounted(request.CreateCommand(), basedOn: null, counted, cancellation);
+        }
+
+        // Empty fields must not remove a count that a colleague has just entered.
+        var isEmpty = counted is { Physical: null, Digital: null };
+        return await activity.HoldAndAsk(request.CreateCommand(), basedOn: null, isEmpty ? null : counted, cancellation);
+    }
+
+    private async Task<DeskResponse?> AskIfHostAgreed(DeskRequest request, ActivityId id, CancellationToken cancellation)
+    {
+        var days = (await grains.AgendaQueries.OfActivity(id, cancellation)).OrEmpty();
+        var house = days.LastOrDefault()?.Place.House;
+        return await HostQuestion.AskIfNeeded(renderer, request, house, request.Context.Links.Activity(id));
+    }
+
+    private Task<DeskResponse> ProposeAgain(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>
+        ActivityRepetition.ProposeCopy(grains, request, activity, refused => Show(refused, cancellation), cancellation);
+
+    /// <summary>Proposes a date, records which dates suit the organisation, or chooses one.</summary>
+    private async Task<DeskResponse> ChangeDatePoll(
+        DeskRequest request,
+        ActivityView activity,
+        CancellationToken cancellation
+    )
+    {
+        var grain = grains.Activity(activity.Id);
+        var chosen = activity.Dates.FirstOrDefault(date => NorwegianDates.FormatRfc3339(date.Starts) == request.ReadText("velg"));
+        var changed = await Change();
+        return changed.Succeeded
+            ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), SharedMessages.Saved)
+            : await Show(request.WithError(changed.Refusal), cancellation);
+
+        async Task<Outcome<ActivityView>> Change()
+        {
+            if (chosen is not null)
+            {
+                return await grain.ChooseDate(request.CreateCommand(), chosen.Starts, cancellation);
+            }
+
+            if (request.HasField("velg"))
+            {
+                return request.Context.Words.UnknownButton;
+            }
+
+            if (request.HasField("dato-fra"))
+            {
+                return await grain.AddDate(
+                    request.CreateCommand(),
+                    new ActivityTime(request.ReadTime("dato-fra"), request.ReadTime("dato-til"), null),
+                    cancellation
+                );
+            }
+
+            var suitable = activity
+                .Dates.Select(date => date.Starts)
+                .Where(date => request.SubmittedFields["passer"].Contains(NorwegianDates.FormatRfc3339(date)));
+            return await grain.AnswerDates(request.CreateCommand(), request.Organisation, [.. suitable], cancellation);
+        }
+    }
+
+    private async Task<ActivityView?> FindOwnActivity(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<ActivityId>() is { } id
+        && (await grains.Activity(id).Get(request.By, cancellation)).Value is { } activity
+        && activity.OrganisersAndMembers().Any(centre => centre.Id == request.Organisation)
+            ? activity
+            : null;
+}

@@ -1,0 +1,141 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Activities.Editing;
+
+/// <summary>The model of the question whether something unusual is meant.</summary>
+/// <param name="WarningText">What is unusual.</param>
+/// <param name="CanSkipHolidays">True if leaving out the holidays is an answer.</param>
+public sealed record UnusualInput(string WarningText, bool CanSkipHolidays);
+
+/// <summary>
+/// What is missing or contradictory in the form of an activity. A draft may be incomplete,
+/// and a public activity is asked only about what the form changes.
+/// </summary>
+internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
+{
+    /// <summary>True if a new course can leave out the holidays that it is asked about.</summary>
+    public bool CanSkipHolidays => typed.StoredActivity is null && HolidaysAmongComputedDates.Length > 0;
+
+    private DeskRequest Request => typed.Request;
+
+    private DeskWords Words => Request.Context.Words;
+
+    private bool IsPublishing => typed.IsDraft && Request.PressedButton == ActivityButtons.Publish;
+
+    private bool DropsSignUpInUse =>
+        ChangesPublishedInput("adgang")
+        && typed.StoredActivity is { Profile.Access: OfferingAccess.SignUp, State: ActivityState.Open or ActivityState.Full }
+        && typed.StoredActivity.Pools.Any(it => it.Taken + it.Offered + it.Waiting > 0);
+
+    /// <summary>Only among dates that nobody has typed: a party on 17 May is meant.</summary>
+    private string[] HolidaysAmongComputedDates
+    {
+        get
+        {
+            var computed = typed.StoredActivity is null
+                ? CourseDates.FollowingWeeklyDates(Request)
+                : typed.Schedule.CourseDayFields?.AutomaticallyComputedDates(IsPublishing) ?? [];
+            return [.. computed.Where(CourseDates.IsHolidayOrEve).Select(it => CourseDates.DescribeDay(it, Request.Context.Site))];
+        }
+    }
+
+    public async Task<PlaceDoubt> FindPlaceDoubt(CancellationToken cancellation)
+    {
+        var isDue = ActivityForm.IsPublishRequest(Request) || ChangesPublishedInput(LocationField.Name) || ChangesPublishedInput("sted");
+        if (!isDue || typed.Format == ActivityFormat.Digital || LocationField.Read(Request) is not { } location)
+        {
+            return PlaceDoubt.None;
+        }
+
+        return await Request.Context.Grains.AgendaQueries.CheckPlace(location, typed.Profile.Place, cancellation);
+    }
+
+    /// <summary>What staff have to correct, in the order of the form; empty for nothing.</summary>
+    public string DescribeErrors(PlaceDoubt place)
+    {
+        string?[] all = [TimeError(), PlaceError(place), AccessError(), DeadlineError(), ProgrammeError()];
+        return string.Join(' ', all.OfType<string>());
+    }
+
+    /// <summary>What is unusual, but may be meant; empty for nothing.</summary>
+    public string DescribeWarnings(PlaceDoubt place)
+    {
+        string?[] all =
+        [
+            IsPublishing && typed.StartsInPast ? Words.TimeIsOver : null,
+            HolidaysAmongComputedDates.Length > 0 ? Words.MeetsOnHolidays(Words.JoinWithAnd([.. HolidaysAmongComputedDates])) : null,
+            place == PlaceDoubt.UnknownTown ? Words.TownIsUnknown(typed.Profile.Place!) : null,
+            DropsSignUpInUse ? Words.SignUpStaysOpen : null,
+        ];
+        return string.Join(' ', all.OfType<string>());
+    }
+
+    private bool ChangesPublishedInput(string input) => !typed.IsDraft && typed.IsInputChanged(input);
+
+    private string? TimeError() =>
+        typed.Schedule switch
+        {
+            { IsChanged: true } when Request.HasField("utkast") && !typed.IsDraft => Words.PublishedMeanwhile,
+            _ when typed.StoredActivity is { } stored && CourseFields.HasOutdatedInput(Request, stored) =>
+                Words.DaysChangedMeanwhile,
+            { CourseDayFields: { } course } => course.ValidationError,
+            { Start: null } or { End: null } when IsPublishing && typed.StoredActivity?.Period is null => Words.SayWhen,
+            { End: null, HasChangedEnd: true, HasChangedStart: false, AreTimesAnnounced: true } => Words.SayWhen,
+            { Start: null, HasChangedStart: true, AreTimesAnnounced: true } when Request.PressedButton is "" or DeskButtons.Save =>
+                Words.SayWhen,
+            _ => null,
+        };
+
+    private string? PlaceError(PlaceDoubt doubt) =>
+        doubt switch
+        {
+            PlaceDoubt.NoTown => Words.SayTown,
+            PlaceDoubt.OutsideHouse => Words.PlaceIsOutsideHouse,
+            _ when typed.Format == ActivityFormat.Digital || LocationField.Read(Request) is not null => null,
+            _ when IsPublishing || ChangesPublishedInput(LocationField.Name) => Words.SayWhere,
+            _ => null,
+        };
+
+    private string? AccessError()
+    {
+        var isDue = IsPublishing || ChangesPublishedInput("adgang");
+        var isOnline = typed.Format == ActivityFormat.Digital;
+        var hasSignUp = typed.Profile.SignUpUrl is not null || typed.SignUpUntil is not null;
+        var hasSeats = Request.ReadNumber("plasser") > 0;
+        return typed.Profile.Access switch
+        {
+            null when isDue => Words.SayHowToJoin,
+            OfferingAccess.WalkIn when isOnline && (isDue || ChangesPublishedInput(LocationField.Name)) => Words.OnlineNeedsLink,
+            OfferingAccess.WalkIn when isDue && (hasSignUp || hasSeats) => Words.WalkInHasSignUp,
+            _ => null,
+        };
+    }
+
+    private string? DeadlineError()
+    {
+        if (typed.SignUpUntil is not { } day)
+        {
+            return Request.ReadLine("frist").Length > 0 ? Words.NoSuchDay : null;
+        }
+
+        var isDue = typed.IsInputChanged("frist") || (IsPublishing && !typed.StartsInPast);
+        return isDue && day < Request.Context.Site.Today ? Words.SignUpDayHasPassed : null;
+    }
+
+    private string? ProgrammeError() =>
+        typed.Schedule.ReadProgramme().Wrong is { } line ? Words.ProgrammeLineError(line) : null;
+}

@@ -1,0 +1,62 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Calendars;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Web.Desk.Activities.Editing;
+
+/// <summary>Reads the seats of an activity from the forms of the desk.</summary>
+internal static class ActivitySeats
+{
+    /// <summary>The seats of a new activity.</summary>
+    public static SeatPlan ReadNewSeatPlan(DeskRequest request, ActivityFormat format) =>
+        PlanOf(format, new(ReadSeatLimit(request, "plasser"), []), new(ReadSeatLimit(request, "nettplasser"), []));
+
+    /// <summary>The seats after a change; null if they stay. Reserved seats follow into another format.</summary>
+    public static SeatPlan? ReadChangedSeatPlan(DeskRequest request, ActivityView activity, ActivityFormat format)
+    {
+        var stored = activity.Pools.Select(it => new PoolPlan(it.Capacity, it.Shares)).ToArray();
+        var shares =
+            from centre in activity.Organisers
+            let kept = request.ReadNumber($"holdt-{centre.Id}")
+            where kept > 0
+            select new SeatShare(centre.Id, kept.Value);
+        var keepsShares = activity.Organisers.Length == 1 || shares.ToHashSet().SetEquals(stored[0].Shares);
+        var wasHybrid = activity.Format == ActivityFormat.Hybrid;
+        PoolPlan first = new(ReadSeatLimit(request, "plasser"), keepsShares ? stored[0].Shares : [.. shares]);
+        PoolPlan online = new(ReadSeatLimit(request, "nettplasser"), wasHybrid ? stored[^1].Shares : []);
+        var plan = PlanOf(format, wasHybrid && format == ActivityFormat.Digital ? online : first, online);
+        if (plan.Equals(PlanOf(activity.Format, stored[0], stored[^1])))
+        {
+            return null;
+        }
+
+        var hasShares = !first.Shares.IsEmpty || !online.Shares.IsEmpty;
+        return hasShares ? plan with { SharesUntil = ReservedSeatsDeadline(activity, request.Context.Site.Now) } : plan;
+    }
+
+    /// <summary>The number in a field; null for no limit.</summary>
+    private static int? ReadSeatLimit(DeskRequest request, string field) =>
+        request.ReadNumber(field) is > 0 and var seats ? seats : null;
+
+    private static SeatPlan PlanOf(ActivityFormat format, PoolPlan first, PoolPlan online) =>
+        format switch
+        {
+            ActivityFormat.Physical => new(first, Digital: null, SharesUntil: null),
+            ActivityFormat.Digital => new(Physical: null, first, SharesUntil: null),
+            _ => new(first, online, SharesUntil: null),
+        };
+
+    /// <summary>A week before the activity, or halfway to it if it starts within two weeks.</summary>
+    private static Moment? ReservedSeatsDeadline(ActivityView activity, DateTimeOffset now) =>
+        activity.Starts is { } starts
+            ? new(starts - new[] { TimeSpan.FromDays(7), (starts - now) / 2 }.Min(), null)
+            : null;
+}

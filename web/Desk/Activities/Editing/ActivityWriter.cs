@@ -1,0 +1,125 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Activities.Editing;
+
+/// <summary>Saves the form of an activity with one command, after the questions that it raises.</summary>
+internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer) : ISingleton
+{
+    /// <summary>The button that says that something unusual is meant.</summary>
+    public const string IsMeant = "stemmer";
+
+    public async Task<Outcome<DeskResponse>> ValidateAndSave(SubmittedEdit edit, ActivityFormModel model, CancellationToken cancellation)
+    {
+        var request = edit.MergedRequest;
+        SubmittedActivityForm typed = new(edit, model);
+        ActivityFormValidator mistakes = new(typed);
+        var place = await mistakes.FindPlaceDoubt(cancellation);
+        if (mistakes.DescribeErrors(place) is { Length: > 0 } wrong)
+        {
+            return DeskWords.InvalidInputRefusal(wrong);
+        }
+
+        var unusual = mistakes.DescribeWarnings(place);
+        if (unusual.Length > 0 && !request.HasField(IsMeant) && request.Context.MergeConflicts.IsEmpty)
+        {
+            UnusualInput question = new(unusual, mistakes.CanSkipHolidays);
+            return await renderer.RenderDeskPage<IsItMeantPage>(ChangeQuestion.ContextWithFormNonce(request), question);
+        }
+
+        if (model.Activity is not { } activity)
+        {
+            var proposal = typed.ToProposal();
+            var grain = grains.Activity(request.DeriveId<ActivityId>("act"));
+            var saved = proposal.Refusal ?? await grain.Propose(request.CreateCommand(), proposal.Value!, cancellation);
+            return saved.Select(it => SaveResult.RedirectAfterSaving(request, it));
+        }
+
+        var hasDays = typed.Schedule.IsCourse && !IsPostponedOrCancelled(activity);
+        var lacksDay = hasDays && request.PressedButton == ActivityButtons.Cancel && !request.HasField(ScheduleFields.Cancelled);
+        if (lacksDay && request.Context.MergeConflicts.IsEmpty)
+        {
+            return await renderer.RenderDeskPage<CancelledDayPage>(ChangeQuestion.ContextWithFormNonce(request), model);
+        }
+
+        return await SaveChanges(edit, activity, typed, cancellation);
+    }
+
+    public static bool IsPostponedOrCancelled(ActivityView activity) =>
+        activity.State is ActivityState.Postponed or ActivityState.Cancelled;
+
+    private async Task<Outcome<DeskResponse>> SaveChanges(
+        SubmittedEdit edit,
+        ActivityView activity,
+        SubmittedActivityForm typed,
+        CancellationToken cancellation
+    )
+    {
+        var request = edit.MergedRequest;
+        var grain = grains.Activity(activity.Id);
+        var (change, shape) = typed.ToChange(activity);
+        var resumes = IsPostponedOrCancelled(activity) && shape.To is not (ActivityShape.Postponed or ActivityShape.Cancelled);
+
+        // An answer must not undo a cancellation that a colleague made while the question was open.
+        var isOutdated = request.Context.MergeConflicts.IsEmpty && request.FormAsSubmitted?["versjon"].ToString() != $"{activity.Revision}";
+        if (ChangeQuestion.MustAsk(request) || (resumes && isOutdated))
+        {
+            var preview = await grain.PreviewSave(request.By, change, shape, cancellation);
+            var halts = request.PressedButton is ActivityButtons.Cancel or ActivityButtons.Postpone;
+            if (halts || resumes || preview.Value is { Affected.IsEmpty: false })
+            {
+                return await preview.Then(Ask);
+            }
+        }
+
+        var saved = await grain.Save(request.CreateCommand(), edit.ExpectedVersion, change, shape, cancellation);
+        if (saved.Refusal?.Code == "activity.no_reason")
+        {
+            // Somebody can have signed up since the preview.
+            request = request.WithError(saved.Refusal);
+            return await (await grain.PreviewSave(request.By, change, shape, cancellation)).Then(Ask);
+        }
+
+        return await saved.Then(it => RedirectAfterSaving(request, it, cancellation));
+
+        async Task<DeskResponse> Ask(ShapeOutcome outcome)
+        {
+            var people = await AffectedPeople.Load(request, activity, outcome.Affected, cancellation);
+            var unanswered = PendingStep.WithoutPreviewAnswers(request);
+            ChangePreview model = new(activity, outcome, people, PendingStep.TypedReason(request.Context) ?? shape.Reason);
+            return await renderer.RenderDeskPage<ChangePreviewPage>(ChangeQuestion.ContextWithFormNonce(unanswered), model);
+        }
+    }
+
+    /// <summary>Leads to the list of whom to ring, if there is anybody.</summary>
+    private async Task<DeskResponse> RedirectAfterSaving(
+        DeskRequest request,
+        ActivityView saved,
+        CancellationToken cancellation
+    )
+    {
+        if (saved.Told.IsEmpty && !request.HasField(ChangeQuestion.Answer))
+        {
+            return SaveResult.RedirectAfterSaving(request, saved);
+        }
+
+        var told = await AffectedPeople.Load(request, activity: null, saved.Told, cancellation);
+        var followUps = await grains.Activity(saved.Id).FollowUps(request.By, told.CanSendMail, cancellation);
+
+        // The list asks an old session to sign in again, which would hide the result.
+        var showsList = followUps.Any(it => it.Kind == FollowUpKind.Change) && !request.By.IsOldSession;
+        return SaveResult.RedirectAfterSaving(request, saved, told, showsList);
+    }
+}

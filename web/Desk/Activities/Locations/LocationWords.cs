@@ -1,0 +1,45 @@
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Activities.Locations;
+
+/// <summary>The texts that ask where something is, and who may come.</summary>
+internal static class LocationWords
+{
+    extension(DeskWords words)
+    {
+        public string UnclearMeans => words[
+            "Åpne hver av disse. Si hvor det er, med by, og hvordan folk blir med. Til da kan de være vanskelige å finne.",
+            "Opne kvar av desse. Sei kvar det er, med by, og korleis folk blir med. Til då kan dei vere vanskelege å finne.",
+            "Open each of these. Say where it is, with the town, and how people join. Until then they may be hard to find."];
+        public string NotChosenYet => words["Ikke valgt", "Ikkje valt", "Not chosen"];
+        public string InOurHouse => words["Hos oss", "Hos oss", "At our centre"];
+        public string AtCentreLabel(string centre) => words[$"Hos {centre}", $"Hos {centre}", $"At {centre}"];
+        public string AtAnotherPlace => words["Et annet sted", "Ein annan stad", "Somewhere else"];
+        public string OnlyOnline => words["Bare på nett", "Berre på nett", "Online only"];
+        public string RoomOrAddress => words[
+            "Rom, eller adresse og by",
+            "Rom, eller adresse og by",
+            "A room, or an address and town"];
+        public string SignUpUntil => words[
+            "Siste dag for påmelding. Tomt betyr til det begynner",
+            "Siste dag for påmelding. Tomt tyder til det byrjar",
+            "Last day to sign up. Empty means until it starts"];
+        public string SignUpOnOtherSite => words[
+            "Nettadresse, hvis påmeldingen er et annet sted",
+            "Nettadresse, om påmeldinga er ein annan stad",
+            "Web address, if people sign up somewhere else"];
+        public string SayWhereAndWho => words[
+            "Si hvor det er, og hvem som kan komme",
+            "Sei kvar det er, og kven som kan kome",
+            "Say where it is, and who can come"];
+        public string NothingIsUnclear => words["Alt er avklart.", "Alt er avklart.", "Everything is settled."];
+    }
+}

@@ -1,0 +1,38 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Activities.Reports;
+
+/// <summary>Shows and reads how many people came to an activity.</summary>
+internal static class HeadCountFields
+{
+    private const string Physical = "kom";
+    private const string Digital = "kom-nett";
+    private const int MostPeople = 1_000_000;
+
+    public static Field ToField(ActivityView activity, AttendanceMode mode, DeskWords words)
+    {
+        var counted = activity.Counted?.Of(mode);
+        return mode == AttendanceMode.Physical
+            ? Field.Number(words.HeadCountInPerson, Physical, counted, min: 0, MostPeople)
+            : Field.Number(words.HeadCountOnline, Digital, counted, min: 0, MostPeople);
+    }
+
+    public static bool AreCountsValid(DeskRequest request) =>
+        IsCountValidOrEmpty(request, Physical) && IsCountValidOrEmpty(request, Digital);
+
+    public static HeadCount Read(DeskRequest request) => new(request.ReadNumber(Physical), request.ReadNumber(Digital));
+
+    private static bool IsCountValidOrEmpty(DeskRequest request, string input) =>
+        request.ReadLine(input).Length == 0 || request.ReadNumber(input) <= MostPeople;
+}

@@ -1,0 +1,84 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Versions;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Versions;
+
+namespace NetworkBackend.Web.Desk.Activities.Reports;
+
+/// <summary>The versions of minutes, and of questions and answers of group work.</summary>
+internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
+{
+    public const string Name = "referat";
+
+    public string PathSegment => Name;
+
+    /// <summary>Finds a text. For the organisers' editors.</summary>
+    public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
+    {
+        var part = ProceedingsPages.ParseUrlName(request.RouteValues["del"]);
+        var words = request.Context.Words;
+        if (
+            request.RouteId<ActivityId>() is not { } id
+            || (await grains.Activity(id).Standing(request.By, cancellation)).Value
+                is not { NotArranging: null } standing
+            || (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value?.Part is not { } current
+        )
+        {
+            return null;
+        }
+
+        var texts = grains.Proceedings(id);
+        return new(current.Title, request.Context.Links.Activity(id).GroupNotes(ProceedingsPages.ToUrlName(part)), current.Version)
+        {
+            IsPublic = standing.IsReported,
+            ListVersionsBefore = async (before, limit) =>
+            {
+                var last = (int)Math.Min(before - 1, current.Version);
+                var versions = await texts.Versions(
+                    request.By,
+                    part,
+                    Math.Max(0, last - limit),
+                    Math.Min(limit, last),
+                    cancellation
+                );
+                return versions
+                    .OrEmpty()
+                    .Reverse()
+                    .Select(version => new VersionInList(
+                        version.Number,
+                        new Authorship(version.At, version.Person, version.Organisation),
+                        version.Redacted is not null
+                    ));
+            },
+            ReadVersion = async number =>
+                (await texts.Get(request.By, part, (int)number, cancellation)).Value is not { } earlier
+                    ? null
+                    : new(
+                        [
+                            Field.SingleLine(words.Title, "tittel", earlier.Part.Title),
+                            Field.TextArea(words.Text, "tekst", earlier.Text),
+                        ],
+                        async (command, expected) =>
+                        {
+                            var written = await texts.Write(
+                                command,
+                                part,
+                                (int)expected,
+                                new(earlier.Part.Title, earlier.Text),
+                                cancellation
+                            );
+                            return written.Refusal;
+                        }
+                    ),
+        };
+    }
+}

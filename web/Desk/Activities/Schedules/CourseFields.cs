@@ -1,0 +1,169 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Calendars;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Activities.Schedules;
+
+/// <summary>Shows and reads a stored course's list of days.</summary>
+internal sealed class CourseFields(DeskRequest request, ActivityView course)
+{
+    /// <summary>The box that repeats the change of a day on the days after it.</summary>
+    public const string LaterDaysFollow = "senere-dager";
+
+    public IEnumerable<Field> Fields =>
+        course.CourseDays.Select(it => DayFields.Of(it).ToField(LabelOf(it), it, Words, hasStart: !NeedsStartRetyped(it)));
+
+    /// <summary>The days that get another date or other hours, or that a draft loses.</summary>
+    public IEnumerable<DayMove> DayMoves => Rows.Where(it => it.IsChanged).Select(it => it.ToMove());
+
+    /// <summary>One more day, by default at the hours of the last one.</summary>
+    public ProgrammeSession? AddedDay
+    {
+        get
+        {
+            var last = Rows[^1].Typed ?? TypedDay.Of(course.CourseDays[^1]);
+            if (DayFields.ExtraDay.Read(request, last) is not { } day)
+            {
+                return null;
+            }
+
+            DeskWords words = new(course.Profile.Language);
+            var isNumbered =
+                day.Date > last.Date
+                && course.Programme.Any(it => it.Title == words.SessionLabel(Rows.Count))
+                && course.Programme.All(it => it.Title != words.SessionLabel(Rows.Count + 1));
+            var title = isNumbered ? words.SessionLabel(Rows.Count + 1) : words.UnnumberedDay;
+            return new(
+                new Moment(null, day.Starts),
+                new Moment(null, day.Ends),
+                title,
+                Track: null,
+                Room: null,
+                Speakers: []
+            );
+        }
+    }
+
+    /// <summary>When the first day begins after the changes.</summary>
+    public DateTime? FirstDayStart => Rows.Min(it => it.Typed?.Starts);
+
+    /// <summary>What staff have to correct; null for nothing.</summary>
+    public string? ValidationError
+    {
+        get
+        {
+            if (Rows.FirstOrDefault(it => it.Typed is null && !IsRemovedFromDraft(it.StoredDay)) is { } row)
+            {
+                return $"{LabelOf(row.StoredDay)}: {Words.SayDateAndHours} {(IsDraft ? "" : Words.HowToCancelDay)}".Trim();
+            }
+
+            if (AddedDay is null && !DayFields.ExtraDay.IsEmpty(request))
+            {
+                return $"{Words.OneMoreDate}: {Words.SayDateAndHours}";
+            }
+
+            return null;
+        }
+    }
+
+    private DeskWords Words => request.Context.Words;
+
+    private bool IsDraft => course.State == ActivityState.Proposed;
+
+    private List<DayRow> Rows => field ??= ReadRows();
+
+    /// <summary>
+    /// True if times were typed into inputs that the form no longer has: a colleague has changed the days, or the page
+    /// is from an earlier release. Merging alone would drop them without a word.
+    /// </summary>
+    public static bool HasOutdatedInput(DeskRequest request, ActivityView activity)
+    {
+        var bases = (request.FormAsSubmitted ?? request.SubmittedFields)[FormMerge.Base].ToString().Split(' ');
+        var stored = activity.CourseDays.Select(it => DayFields.Of(it).ToField("", it, request.Context.Words)).ToArray();
+        var sent = request
+            .SubmittedFields.Keys.Where(it => it.StartsWith(DayFields.Prefix, StringComparison.Ordinal))
+            .Select(it => new DayFields(it[DayFields.Prefix.Length..]).ToField("", day: null, request.Context.Words))
+            .ExceptBy(stored.Select(it => it.Name), it => it.Name)
+            .ToList();
+        if (stored.Length > 0)
+        {
+            sent.Add(Field.Group("", Field.DateTime("", "fra"), Field.DateTime("", "til")));
+        }
+
+        var movesOneDay = HoursForm.ParseDate(request.ReadLine("dag")) is not null;
+        return movesOneDay || sent.Select(it => it.WithSubmittedValues(request.SubmittedFields)).Any(IsUnsaved);
+
+        // A form that is sent twice finds its own change stored.
+        bool IsUnsaved(Field typed) =>
+            bases.Any(it => it.StartsWith($"{typed.Name}:", StringComparison.Ordinal))
+            && !bases.Contains($"{typed.Name}:{typed.ValueDigest}")
+            && stored.All(it => it.ValueDigest != typed.ValueDigest);
+    }
+
+    /// <summary>
+    /// The new dates that nobody has typed. In a draft, copying or choosing a date may have computed them.
+    /// </summary>
+    public IEnumerable<DateOnly> AutomaticallyComputedDates(bool publishes)
+    {
+        var dates = Rows.Skip(1).Where(it => it.Typed is not null && !it.HasTypedDate).Select(it => it.Typed!.Date);
+        return publishes ? dates : dates.Except(course.CourseDays.Select(it => it.Day));
+    }
+
+    private List<DayRow> ReadRows()
+    {
+        List<DayRow> rows = [];
+        (TypedDay Before, TypedDay After)? example = null;
+        foreach (var day in course.CourseDays)
+        {
+            var inputs = DayFields.Of(day);
+            var before = TypedDay.Of(day);
+            var typed = inputs.Read(request, before);
+            var after = typed;
+            if (typed is not null && request.HasField(LaterDaysFollow))
+            {
+                var followed = example is var (from, to) ? before.WithSameChange(from, to) : before;
+                var date = typed.Date == before.Date ? followed.Date : typed.Date;
+                after = (followed with { Date = before.Date }).WithSameChange(before, typed with { Date = date });
+                example = typed == before ? example : (before, after);
+            }
+
+            var isConfirmed = NeedsStartRetyped(day) && inputs.HasStart(request);
+            rows.Add(new(day, after, after != before || isConfirmed, HasTypedDate: typed?.Date != before.Date));
+        }
+
+        return rows;
+    }
+
+    /// <summary>People know the days of a public course, so these are cancelled instead.</summary>
+    private bool IsRemovedFromDraft(CourseDay day) => IsDraft && !DayFields.Of(day).HasDate(request);
+
+    /// <summary>
+    /// After a restore has lost a change, the next start is empty, so that nobody confirms it unread.
+    /// </summary>
+    private bool NeedsStartRetyped(CourseDay day) =>
+        course.Doubts.IsScheduleLost
+        && day == course.CourseDays.FirstOrDefault(it => it.Starts > request.Context.Site.Now, course.CourseDays[^1]);
+
+    private string LabelOf(CourseDay day) => NorwegianDates.Capitalise(CourseDates.DescribeDay(day.Day, request.Context.Site));
+
+    /// <summary>A stored day and what the form makes of it, which is null if that cannot be read.</summary>
+    private sealed record DayRow(CourseDay StoredDay, TypedDay? Typed, bool IsChanged, bool HasTypedDate)
+    {
+        public DayMove ToMove() =>
+            Typed is null
+                ? new(StoredDay.Day, Starts: null)
+                : new(StoredDay.Day, new Moment(null, Typed.Starts)) { Ends = new(null, Typed.Ends) };
+    }
+}

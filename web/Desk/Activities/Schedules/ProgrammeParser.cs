@@ -1,0 +1,177 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using NetworkBackend.Web.Desk.Activities.Attendance;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Copies;
+using NetworkBackend.Web.Desk.Activities.DoorLinks;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Reports;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Activities.Schedules;
+
+/// <summary>
+/// Reads a programme as people write it, or paste it from Word, Excel or an e-mail: <c>Kl. 10–11: Velkommen</c>, <c>10:00 Velkommen</c>, and dates such as
+/// <c>Onsdag</c>, <c>28. april</c>, <c>28.4.</c> or <c>Dag 2</c>, on a line of their own or before a time.
+/// </summary>
+internal static partial class ProgrammeParser
+{
+    private const int LongestTitle = 300;
+
+    /// <summary>How the weekdays begin in all three languages, from Sunday on.</summary>
+    private static readonly string[][] weekdays =
+    [
+        ["søn", "sun"],
+        ["man", "mån", "mon"],
+        ["tirs", "tys", "tue"],
+        ["ons", "wed"],
+        ["tors", "thu"],
+        ["fre", "fri"],
+        ["lør", "laur", "sat"],
+    ];
+
+    /// <summary>A session in local time.</summary>
+    internal sealed record Session(DateTime Starts, DateTime Ends, string Title);
+
+    /// <param name="starts">The start of the activity.</param>
+    /// <param name="ends">Its end.</param>
+    /// <param name="moved">By how much the activity moved since the text was written. Dates that were right before it move, too.</param>
+    /// <returns>The sessions, and the first line that is none.</returns>
+    public static (ImmutableArray<Session> Sessions, string? Wrong) Parse(
+        string text,
+        DateTime starts,
+        DateTime ends,
+        TimeSpan moved
+    )
+    {
+        List<(DateTime Starts, DateTime? Ends, string Title)> sessions = [];
+        var day = starts.Date;
+        foreach (var line in text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+        {
+            var rest = line;
+            if (
+                LeadingDatePattern().Match(line) is { Success: true, Length: > 0 } date
+                && ParseDay(date, day, starts, ends, moved) is { } on
+            )
+            {
+                day = on;
+                rest = line[date.Length..];
+            }
+
+            if (rest.Length == 0)
+            {
+                continue;
+            }
+
+            if (
+                TimesAndTitlePattern().Match(rest) is not { Success: true } found
+                || ParseTime(found, "from") is not { } from
+                || (found.Groups["to"].Success && ParseTime(found, "to") is null)
+                || found.Groups["title"].Value.Trim() is not { Length: > 0 and <= LongestTitle } title
+            )
+            {
+                return ([], line);
+            }
+
+            var to = ParseTime(found, "to");
+            var overnight = to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero;
+            sessions.Add((day + from, to is null ? null : day + to + overnight, title));
+        }
+
+        // Without an end, a session lasts until the next one begins.
+        return ([.. sessions.Select(it => new Session(it.Starts, it.Ends ?? EndOf(it.Starts), it.Title))], null);
+
+        DateTime EndOf(DateTime from) =>
+            sessions
+                .Where(it => it.Starts > from && it.Starts.Date == from.Date)
+                .Select(it => (DateTime?)it.Starts)
+                .Min()
+            ?? (ends.Date == from.Date && ends > from ? ends : from);
+    }
+
+    private static DateTime? ParseDay(Match date, DateTime current, DateTime starts, DateTime ends, TimeSpan moved)
+    {
+        if (date.Groups["number"] is { Success: true, Value: var number })
+        {
+            return starts.Date.AddDays(int.Parse(number, CultureInfo.InvariantCulture) - 1);
+        }
+
+        if (date.Groups["day"] is { Success: true, Value: var digits })
+        {
+            var month = date.Groups["name"] is { Success: true, Value: var name }
+                ? NorwegianDates.ParseMonthName(name)
+                : int.Parse(date.Groups["month"].Value, CultureInfo.InvariantCulture);
+            var day = int.Parse(digits, CultureInfo.InvariantCulture);
+            DateTime[] possible =
+            [
+                .. from year in new[] { starts.Year, starts.Year + 1, starts.Year - 1 }
+                where day >= 1 && day <= DateTime.DaysInMonth(year, month)
+                select new DateTime(year, month, day),
+            ];
+            return possible
+                .SelectMany(it => new[] { it, it + moved })
+                .Select(it => (DateTime?)it)
+                .FirstOrDefault(it => it >= starts.Date && it <= ends.Date)
+                ?? possible.OrderBy(it => (it - current).Duration()).Select(it => (DateTime?)it).FirstOrDefault();
+        }
+
+        var weekday = Array.FindIndex(weekdays, names =>
+            names.Any(it => date.Groups["weekday"].Value.StartsWith(it, StringComparison.OrdinalIgnoreCase))
+        );
+        return current.AddDays(((weekday - (int)current.DayOfWeek) + 7) % 7);
+    }
+
+    private static TimeSpan? ParseTime(Match found, string groupName)
+    {
+        if (found.Groups[groupName] is not { Success: true, Value: var typed })
+        {
+            return null;
+        }
+
+        var digits = string.Concat(typed.Where(char.IsAsciiDigit));
+        var (hours, minutes) = digits.Length <= 2 ? (digits, "0") : (digits[..^2], digits[^2..]);
+        TimeSpan clock = new(
+            int.Parse(hours, CultureInfo.InvariantCulture),
+            int.Parse(minutes, CultureInfo.InvariantCulture),
+            0
+        );
+        return clock <= TimeSpan.FromDays(1) ? clock : null;
+    }
+
+    /// <summary><c>10.30</c> is a time. As a date it needs a point at its end, or a time after it.</summary>
+    private const string NorwegianDate =
+        @"(?<day>\d{1,2})\.\s*(?:(?<name>januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember)\b"
+        + @"|(?<month>0?[1-9]|1[0-2])(?:\.(?:20)?\d\d(?![\d.:]\d)\b|\.(?!\d)|(?=\s+(?:kl\.?\s*)?\d{1,2}(?:[.:]\d{2})?\s*[-–—])))";
+
+    private const string EnglishDate =
+        @"(?<day>\d{1,2})(?:st|nd|rd|th)?\s+"
+        + @"(?<name>january|february|march|april|may|june|july|august|september|october|november|december)\b";
+
+    /// <summary>As spreadsheets write it: <c>2027-02-10</c> or <c>10/02/2027</c>.</summary>
+    private const string NumericDate =
+        @"20\d\d-(?<month>0[1-9]|1[0-2])-(?<day>\d\d)\b|(?<day>\d{1,2})/(?<month>0?[1-9]|1[0-2])(?:/(?:20)?\d\d)?\b";
+
+    private const string DayAndMonth = $"(?:{NorwegianDate}|{EnglishDate}|{NumericDate})";
+
+    /// <summary>A date at the beginning of a line.</summary>
+    [GeneratedRegex(
+        @"^(?:da[gy]\s+(?<number>[1-9]\d?)\b|(?<weekday>(?:man|mån|tirs|tys|ons|tors|fre|lør|laur|søn|sun)dag"
+            + @"|(?:mon|tues|wednes|thurs|fri|satur|sun)day)\b(?:,?\s+(?:den\s+)?"
+            + DayAndMonth
+            + ")?|"
+            + DayAndMonth
+            + @")(?:\s*20\d\d\b(?!\s*[-–—]))?[\s:,]*",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex LeadingDatePattern();
+
+    /// <summary>A time or two, and the title. A single time needs minutes or "kl.", because a title can begin with a number.</summary>
+    [GeneratedRegex(
+        @"^(?:(?:kl\.?|klokk[ae]n?)\s*)?(?:(?<from>\d{1,2}(?:[.:]?[0-5]\d)?)(?:\s*(?:[-–—]|\b(?:til|to)\b)\s*(?:kl\.?\s*)?(?<to>\d{1,2}(?:[.:]?[0-5]\d)?)|\s*\t\s*(?<to>\d{1,2}[.:][0-5]\d))|(?<from>\d{1,2}[.:][0-5]\d)|(?<=kl\.?\s*)(?<from>\d{1,2}))(?:\s*[:;,–-]\s*|\s+)(?<title>.*\p{L}.*)$",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex TimesAndTitlePattern();
+}

@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using NetworkBackend.Consultations;
+using NetworkBackend.Web.Consultations;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Desk.Responses.Discussions;
+using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Responses.Signing;
+using NetworkBackend.Web.Desk.Responses.Starting;
+using NetworkBackend.Web.Updates;
+
+namespace NetworkBackend.Web.Desk.Responses.Consultations;
+
+/// <summary>The fields that describe a consultation, an oral hearing or an op-ed.</summary>
+internal static class ConsultationForm
+{
+    public static Form<ConsultationProfile> Build(
+        DeskContext at,
+        ConsultationView? stored,
+        JointTextKind kind,
+        NetworkChoice networks
+    )
+    {
+        var words = at.Words;
+        var profile = stored?.Profile ?? new("", "", Reference: null, Documents: [], Questions: []) { Kind = kind };
+        var isOral = kind == JointTextKind.OralHearing;
+
+        // An oral hearing without a deadline of its own has its time as the deadline.
+        var deadline = stored?.Deadline == profile.HeldAt ? null : stored?.Deadline;
+        var form = new Form<ConsultationProfile>(profile)
+        {
+            StoredVersion = stored?.Revision ?? 0,
+            EventStreamKey = ("consultation", $"{stored?.Id}"),
+        };
+        var time = Field.DateTime(words.WhenIsHearing, "tid", profile.HeldAt) with
+        {
+            IsRequired = profile.HeldAt is not null,
+        };
+        var due = DeadlineFields.MainDeadline.BuildInputs(words.ForKind(kind).AskDeadline, deadline, isRequired: !isOral, words);
+        if (stored?.Response == ResponseState.Submitted)
+        {
+            // The rest is in the submitted file.
+            return WithNetwork(isOral ? form.Add(time).AddFields(due) : form);
+        }
+
+        var notes = DeadlineFields.WrittenNotesDeadline.BuildInputs(
+            at.Site.Words.DeadlineForNotes,
+            profile.NotesDue,
+            isRequired: profile.NotesDue is not null,
+            words
+        );
+        form.AddText(ConsultationProfileFields.Title, words.ForKind(kind).WhatIsItAbout, "tittel")
+            .AddText(ConsultationProfileFields.Issuer, words.ForKind(kind).WhoAsks, "fra")
+            .Add(isOral ? time : null)
+            .AddFields(due)
+            .AddFields(isOral ? notes : []);
+        if (kind != JointTextKind.OpEd)
+        {
+            form.AddText(ConsultationProfileFields.Reference, words.TheirReference, "saksnummer")
+                .Add(
+                    Field.For(
+                        ConsultationDocumentFields.Url,
+                        words.ConsultationAddress,
+                        "adresse",
+                        profile.Documents.FirstOrDefault()?.Url
+                    ),
+                    (it, typed) => it with { Documents = [.. ReadDocuments(typed), .. it.Documents.Skip(1)] }
+                )
+                .AddText(ConsultationProfileFields.Questions, words.QuestionsAsked, "sporsmal");
+        }
+
+        return WithNetwork(form)
+            .BeginFold(at.Site.Words.Topics)
+            .Add(LabelFields.TopicsField(at, profile), (it, typed) => it with { Topics = LabelFields.ReadTopics(typed) });
+
+        Form<ConsultationProfile> WithNetwork(Form<ConsultationProfile> others) =>
+            others
+                .BeginFold(Form.Unplaced)
+                .Add(LabelFields.NetworkField(at, networks, profile), (consultationProfile, typed) =>
+                    consultationProfile with
+                    {
+                        Network = LabelFields.ReadNetwork(typed),
+                    }
+                );
+    }
+
+    private static ImmutableArray<ConsultationDocument> ReadDocuments(DeskRequest request) =>
+        request.ReadUrl("adresse") is { } address ? [new(request.Context.Words.TheConsultation, address)] : [];
+}

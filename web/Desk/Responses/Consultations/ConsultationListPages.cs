@@ -1,0 +1,302 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Http;
+using NetworkBackend.Calendars;
+using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Selections;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Desk.Responses.Discussions;
+using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Responses.Signing;
+using NetworkBackend.Web.Desk.Responses.Starting;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Responses.Consultations;
+
+/// <summary>The model of the list of consultations.</summary>
+/// <param name="OwnConsultations">Those that the organisation added or responds to.</param>
+/// <param name="OtherOpenConsultations">Other open consultations.</param>
+public sealed record ConsultationListModel(
+    ImmutableArray<ConsultationView> OwnConsultations,
+    ImmutableArray<ConsultationView> OtherOpenConsultations
+)
+{
+    /// <summary>Who leads the responses to the other consultations, as far as the caller may know.</summary>
+    public ImmutableDictionary<ConsultationId, ResponseLead?> Leads { get; init; } =
+        ImmutableDictionary<ConsultationId, ResponseLead?>.Empty;
+
+    /// <summary>The query that passes on the network from whose page somebody came.</summary>
+    public string NetworkQueryString { get; init; } = "";
+
+    /// <summary>The words that the listed texts contain; null for the whole list.</summary>
+    public string? SearchText { get; init; }
+
+    /// <summary>The parts of each listed text that contain all those words.</summary>
+    public IReadOnlyDictionary<ConsultationId, ImmutableArray<TextPart>> MatchingParts { get; init; } =
+        ImmutableDictionary<ConsultationId, ImmutableArray<TextPart>>.Empty;
+}
+
+/// <summary>The model of a consultation's edit form.</summary>
+/// <param name="Consultation">The stored consultation; null for a new one.</param>
+/// <param name="PossibleDuplicates">Registered consultations that may be the same one.</param>
+public sealed record ConsultationFormModel(
+    ConsultationView? Consultation,
+    Form<ConsultationProfile> Form,
+    ImmutableArray<ConsultationView> PossibleDuplicates
+) : IFormModel<ConsultationProfile>
+{
+    public JointTextKind Kind { get; init; }
+
+    public NetworkChoice Networks { get; init; } = NetworkChoice.None;
+
+    /// <summary>True if another title, issuer or reference would set answers aside.</summary>
+    public bool HasAnswers { get; init; }
+
+    /// <summary>True if the title, issuer and reference are in a file that waits to be sent.</summary>
+    public bool IsFileFixed { get; init; }
+}
+
+/// <summary>The list of consultations, and the form that adds or edits one.</summary>
+internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor)
+    : IDeskSection
+{
+    private const int SearchedAtOnce = 8;
+
+    public static DeskMenuEntry Menu { get; } =
+        new(5, links => links.Responses, at => at.Words.JointTexts)
+        {
+            HelpTopics = words => [.. words.HelpWithResponses, .. JointTextHelp.HelpTopics(words)],
+            IsVisibleTo = _ => true,
+        };
+
+    // csharpier-ignore
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new("hearingsPage", "GET", DeskLinks.Routes.Responses, Role.Reader, List),
+        new("searchJointTexts", "POST", DeskLinks.Routes.Responses, Role.Reader, List) { KeepsNoUnsavedText = true, HasPersonalData = true },
+        new("newHearingPage", "GET", DeskLinks.Routes.NewConsultation, Role.Editor, ShowForm),
+        new("addHearing", "POST", DeskLinks.Routes.NewConsultation, Role.Editor, SaveForm) { AllowedButtonValues = [ResponseButtons.AddAnyway] },
+        new("newOpEdPage", "GET", DeskLinks.Routes.NewOpEd, Role.Editor, ShowForm),
+        new("addOpEd", "POST", DeskLinks.Routes.NewOpEd, Role.Editor, SaveForm),
+        new("newOralHearingPage", "GET", DeskLinks.Routes.NewOralHearing, Role.Editor, ShowForm),
+        new("addOralHearing", "POST", DeskLinks.Routes.NewOralHearing, Role.Editor, SaveForm) { AllowedButtonValues = [ResponseButtons.AddAnyway] },
+        new("correctingPage", "GET", ResponseLinks.Route.Edit, Role.Editor, ShowForm),
+        new("correctHearing", "POST", ResponseLinks.Route.Edit, Role.Editor, SaveForm),
+    ];
+
+    private DeskHandler ShowForm => renderer.ShowHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel);
+
+    private DeskHandler SaveForm => editor.SaveHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel, SaveConsultation);
+
+    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
+    {
+        var own = await LoadConsultations(request, null, request.Organisation, cancellation);
+        if (SearchForm.ReadSearchWords(request) is { Length: > 0 } words)
+        {
+            return await SearchOwnConsultations(request, own, words, cancellation);
+        }
+
+        var open = await LoadConsultations(request, ConsultationState.Open, null, cancellation);
+        var found = await LoadConsultations(request, ConsultationState.Discovered, null, cancellation);
+
+        // Lists have no forecast of the sign-off; only the consultation's grain does.
+        var active = await Task.WhenAll(
+            own.Select(async consultation =>
+                consultation.State == ConsultationState.Closed
+                    ? consultation
+                    : (await grains.Consultation(consultation.Id).Get(request.By, cancellation)).Value ?? consultation
+            )
+        );
+        ConsultationListModel all = new(
+            [
+                .. active
+                    .Where(consultation => consultation.State != ConsultationState.Closed)
+                    .OrderBy(consultation => consultation.Deadline),
+                .. active.Where(consultation => consultation.State == ConsultationState.Closed),
+            ],
+            [
+                .. open.Concat(found)
+                    .Where(consultation => own.All(other => other.Id != consultation.Id))
+                    .OrderBy(consultation => consultation.Deadline),
+            ]
+        );
+        var leads = await LoadLeads(request.By, all.OtherOpenConsultations, cancellation);
+        return await renderer.RenderDeskPage<ConsultationsPage>(
+            request.Context,
+            all with
+            {
+                NetworkQueryString = NetworkChoice.NetworkQueryString(request),
+                Leads = leads,
+            }
+        );
+    }
+
+    private async Task<ImmutableDictionary<ConsultationId, ResponseLead?>> LoadLeads(
+        Caller by,
+        ImmutableArray<ConsultationView> consultations,
+        CancellationToken cancellation
+    )
+    {
+        var leads = ImmutableDictionary.CreateBuilder<ConsultationId, ResponseLead?>();
+        foreach (var consultation in consultations.Where(it => it.State == ConsultationState.Open))
+        {
+            leads[consultation.Id] = (await grains.Consultation(consultation.Id).Lead(by, cancellation)).Value;
+        }
+
+        return leads.ToImmutable();
+    }
+
+    /// <summary>No index has the texts, so their grains are asked. A centre takes part in some tens a year.</summary>
+    private async Task<DeskResponse> SearchOwnConsultations(
+        DeskRequest request,
+        ImmutableArray<ConsultationView> own,
+        string words,
+        CancellationToken cancellation
+    )
+    {
+        List<ConsultationView> found = [];
+        foreach (var some in own.Chunk(SearchedAtOnce))
+        {
+            var matches = await Task.WhenAll(
+                some.Select(it => grains.Consultation(it.Id).Mentions(request.By, words, cancellation))
+            );
+            found.AddRange(some.Where((_, index) => matches[index]));
+        }
+
+        Dictionary<ConsultationId, ImmutableArray<TextPart>> parts = [];
+        foreach (var text in found)
+        {
+            parts[text.Id] = await grains.Consultation(text.Id).Parts(request.By, words, cancellation);
+        }
+
+        ConsultationListModel list = new([.. found], OtherOpenConsultations: []) { SearchText = words, MatchingParts = parts };
+        return await renderer.RenderDeskPage<ConsultationsPage>(request.Context, list);
+    }
+
+    private async Task<ConsultationFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
+    {
+        var consultation = request.RouteId<ConsultationId>() is { } id
+            ? (await grains.Consultation(id).Get(request.By, cancellation)).Value
+            : null;
+        var kind = consultation?.Profile.Kind
+            ?? Enum.GetValues<JointTextKind>()
+                .FirstOrDefault(candidate =>
+                    request
+                        .Path.TrimEnd('/')
+                        .EndsWith(DeskLinks.Relative.NewJointText(candidate), StringComparison.OrdinalIgnoreCase)
+                );
+        var networks = await LabelFields.LoadNetworkChoice(request, consultation?.Profile, cancellation);
+        var form = ConsultationForm.Build(request.Context, consultation, kind, networks);
+        ConsultationFormModel model = new(consultation, form, PossibleDuplicates: []) { Kind = kind, Networks = networks };
+        if (consultation is null)
+        {
+            return request.RouteValues.ContainsKey("id") ? null : model;
+        }
+
+        var text = (await grains.Consultation(consultation.Id).Response(request.By, cancellation)).Value;
+        return model with
+        {
+            HasAnswers = text is not null && text.Verdicts.Any(it => it.HasAnswered),
+            IsFileFixed = text?.FixedFile is not null,
+        };
+    }
+
+    /// <summary>Edits a consultation, or adds one. One that may be registered already leads to a question first.</summary>
+    private async Task<Outcome<DeskResponse>> SaveConsultation(
+        SubmittedEdit edit,
+        ConsultationFormModel model,
+        CancellationToken cancellation
+    )
+    {
+        var request = edit.MergedRequest;
+        var profile = model.Form.ApplySubmittedChanges(edit.MergedRequest);
+        if (DeadlineFields.MainDeadline.HasUnusableHour(request) || DeadlineFields.WrittenNotesDeadline.HasUnusableHour(request))
+        {
+            return DeskWords.InvalidInputRefusal(request.Context.Words.GiveDayAndHour);
+        }
+
+        var isOral = model.Kind == JointTextKind.OralHearing;
+        var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.ReadTime("tid") : null;
+        var notesDue = DeadlineFields.WrittenNotesDeadline.ReadDeadline(request, profile.NotesDue);
+        Moment? settled = model.Consultation is { Response: ResponseState.Submitted } sent
+            ? new(sent.Deadline, null)
+            : null;
+        var givenDeadline = DeadlineFields.MainDeadline.ReadDeadline(request, model.Consultation?.Deadline)
+            ?? (isOral ? request.ReadTime("tid") : settled);
+        if (givenDeadline is not { } deadline)
+        {
+            return DeskWords.InvalidInputRefusal(isOral ? request.Context.Words.GiveTimeOrDeadline : request.Context.Words.GiveDate);
+        }
+
+        if (
+            model.Consultation is null
+            && request.PressedButton != ResponseButtons.AddAnyway
+            && await grains.ConsultationQueries.Same(request.ReadUrl("adresse"), profile.Reference, cancellation)
+                is { IsEmpty: false } same
+        )
+        {
+            var question = await renderer.RenderDeskPage<ConsultationFormPage>(request.Context, model with { PossibleDuplicates = same });
+            return question with { StatusCode = StatusCodes.Status422UnprocessableEntity };
+        }
+
+        var grain = grains.Consultation(model.Consultation?.Id ?? request.DeriveId<ConsultationId>("con"));
+        var reference = profile.Reference == model.Consultation?.Profile.Reference ? null : profile.Reference ?? "";
+        ConsultationChange change = new(
+            profile.Title,
+            profile.Issuer,
+            reference,
+            deadline,
+            profile.Documents,
+            profile.Questions,
+            null
+        )
+        {
+            HeldAt = heldAt,
+            NotesDue = notesDue,
+            Network = profile.Network,
+            RemovesNetwork = profile.Network is null,
+            Topics = profile.Topics,
+        };
+        NewConsultation added = new(request.Organisation, profile, deadline, PlanRule.Usual)
+        {
+            HeldAt = heldAt,
+            NotesDue = notesDue,
+        };
+        var saved = model.Consultation is not null
+            ? await grain.Change(request.CreateCommand(), edit.ExpectedVersion, change, cancellation)
+            : await grain.Discover(request.CreateCommand(), added, cancellation);
+        return saved.Select(it => DeskResponse.Redirect(request.Context.Links.Response(it.Id), SharedMessages.Saved));
+    }
+
+    /// <summary>A centre's own list has every kind.</summary>
+    private Task<ImmutableArray<ConsultationView>> LoadConsultations(
+        DeskRequest request,
+        ConsultationState? state,
+        OrganisationId? centre,
+        CancellationToken cancellation
+    )
+    {
+        var selection = centre is { } own
+            ? new Selection { Centres = [own], Kinds = SelectionRules.Responses.Kinds }
+            : Selection.All;
+        return AllPages.ReadAll<ConsultationView>(
+            (last, limit) =>
+                grains.ConsultationQueries.Select(
+                    request.By,
+                    state,
+                    selection,
+                    last is null ? null : new(last.Deadline, last.Id),
+                    limit,
+                    cancellation
+                )
+        );
+    }
+}

@@ -1,0 +1,18 @@
+using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Responses.Signing;
+using NetworkBackend.Web.Desk.Responses.Starting;
+
+namespace NetworkBackend.Web.Desk.Responses.Discussions;
+
+/// <summary>The values of the buttons for comments and suggestions.</summary>
+internal static class DiscussionButtons
+{
+    public const string Resolve = "ferdig";
+    public const string Accept = "godta";
+    public const string Reject = "avvis";
+    public const string Renew = "pa-nytt";
+}

@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Discussions;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Responses.Signing;
+using NetworkBackend.Web.Desk.Responses.Starting;
+using NetworkBackend.Web.Desk.Updates;
+using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
+
+namespace NetworkBackend.Web.Desk.Responses.Erasures;
+
+/// <summary>Erases a part of a joint text.</summary>
+internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : IDeskSection
+{
+    // csharpier-ignore
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new(
+            "eraseInJointText", "POST", ResponseLinks.Route.ErasePart, Role.Editor, Resolving<ConsultationId>(EraseChosenPart))
+            { AllowedButtonValues = [DeskButtons.Erase] },
+    ];
+
+    /// <summary>The value of a part in the form.</summary>
+    public static string FormValueOf(TextPart part) =>
+        part.Kind switch
+        {
+            TextPartKind.Section => $"del:{part.Number}",
+            TextPartKind.Statement => $"ord:{part.Party}",
+            _ => $"{part.Kind}:{part.Number}{part.Party}",
+        };
+
+    private async Task<DeskResponse> EraseChosenPart(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    {
+        var text = grains.Consultation(id);
+        var parts = await text.Parts(request.By, words: "", cancellation);
+        var chosen = parts.FirstOrDefault(it => FormValueOf(it) == request.ReadText("hva"));
+        if (request.PressedButton != DeskButtons.Erase || chosen?.Erasure is not { } erasure)
+        {
+            return await page.Show(request.WithError(request.Context.Words.ChooseWhatToErase), cancellation);
+        }
+
+        var refusal = await RedactWithEarlierVersions(
+            request,
+            text,
+            erasure with
+            {
+                Reason = request.Context.Words.ErasedByCentre,
+            },
+            cancellation
+        );
+        var done =
+            chosen.Kind == TextPartKind.Statement ? ResponseMessages.StatementErased : ResponseMessages.PartErased;
+        return await page.RespondAfterCommand(request, id, refusal, done, cancellation);
+    }
+
+    /// <summary>
+    /// Earlier versions go first, so that the page still offers the section after a crash in between.
+    /// </summary>
+    private static async Task<Refusal?> RedactWithEarlierVersions(
+        DeskRequest request,
+        IConsultationGrain text,
+        ResponseRedaction redaction,
+        CancellationToken cancellation
+    )
+    {
+        if (redaction.Version > 1)
+        {
+            var earlier = await text.Redact(
+                request.CreateCommand("earlier"),
+                redaction with
+                {
+                    Version = null,
+                },
+                cancellation
+            );
+
+            // In texts of early releases, an earlier version can be the very text that is erased next.
+            if (earlier.Refusal is { Code: not "response.text_still_stands" } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        return (await text.Redact(request.CreateCommand(), redaction, cancellation)).Refusal;
+    }
+}

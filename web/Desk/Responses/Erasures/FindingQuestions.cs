@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Http;
+using NetworkBackend.Consultations;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Discussions;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Responses.Signing;
+using NetworkBackend.Web.Desk.Responses.Starting;
+using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Responses.Erasures;
+
+/// <summary>Asks about personal data in a form before the parties of a joint text get to read it.</summary>
+internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
+{
+    public static ImmutableArray<FindingId> ReadConfirmedIds(DeskRequest request) =>
+        [
+            .. from id in PersonalDataQuestion.ReadConfirmedIds(request.SubmittedFields)
+            where FindingId.TryFrom(id, out _)
+            select new FindingId(id),
+        ];
+
+    /// <summary>Returns the page with the question; null if the form confirms all findings.</summary>
+    public async Task<DeskResponse?> AskAboutUnconfirmed(DeskRequest request, Outcome<ImmutableArray<FindingView>> found)
+    {
+        var open = found.OrEmpty().ExceptBy(ReadConfirmedIds(request), it => it.Id).ToArray();
+        if (open is [])
+        {
+            return null;
+        }
+
+        var passages = open.Select(it => new MarkedPassage(it.Part!.Excerpt, [(0, it.Part.Excerpt.Length)], [it.Kind]));
+        var ids = open.Select(it => it.Id.Value);
+        PersonalDataQuestion question = new(request.Path, [.. request.SubmittedFields], [.. passages], [.. ids])
+        {
+            IsIntermediateStep = true,
+            CanBeConfirmed = open.All(it => it.CanBeConfirmed),
+        };
+        var page = await renderer.RenderDeskPage<PersonalDataPage>(request.Context, question);
+        return page with { StatusCode = StatusCodes.Status422UnprocessableEntity };
+    }
+}

@@ -1,0 +1,271 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
+using NetworkBackend.Html;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Discussions;
+using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Signing;
+using NetworkBackend.Web.Desk.Responses.Starting;
+using NetworkBackend.Web.Desk.Updates;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
+using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
+
+namespace NetworkBackend.Web.Desk.Responses.Sections;
+
+/// <summary>The model of a section's page.</summary>
+/// <param name="Consultation">The consultation.</param>
+/// <param name="SectionNumber">The section's number.</param>
+/// <param name="Section">The stored section; null for a new one.</param>
+public sealed record SectionModel(
+    ConsultationView Consultation,
+    ResponseView Response,
+    int SectionNumber,
+    SectionView? Section
+) : IFormModel<SectionText>
+{
+    /// <summary>Its fields; see <see cref="WithForm"/>.</summary>
+    public Form<SectionText> Form { get; private init; } = null!;
+
+    /// <summary>Unconfirmed findings of possible personal data in the text.</summary>
+    public ImmutableArray<FindingView> UnconfirmedFindings { get; init; } = [];
+
+    /// <summary>Other organisations that are editing the section now.</summary>
+    public ImmutableArray<OrganisationId> OtherCurrentEditors { get; init; } = [];
+
+    /// <summary>The organisation's own text that another one replaced; null if there is none, or if somebody has seen it.</summary>
+    public ReplacedText? OwnReplacedText { get; init; }
+
+    /// <summary>True if the caller may write the section now.</summary>
+    public bool MayWrite =>
+        Section is null ? Response.Allows(ResponseAction.AddSection) : Response.WritableSections.Contains(SectionNumber);
+
+    /// <summary>True if the caller may choose who writes the section.</summary>
+    public bool CanChooseWriters =>
+        MayWrite && Response is { CallerLeads: true, Centres.Length: > 1, LeadFinishes: false };
+
+    internal SectionModel WithForm(DeskContext at)
+    {
+        var others = Response.Centres.Where(it => it != Response.Lead).Select(it => (it.Value, at.Site.NameOf(it)));
+        var writers = Field.Checkboxes(
+            "",
+            "skriver",
+            others,
+            (Section?.Section.Contributors ?? Response.Centres).Select(it => it.Value)
+        );
+        Form<SectionText> form = new(
+            new SectionText(
+                Section?.Section.Title ?? "",
+                Section?.Text,
+                Section is null && CanChooseWriters ? Response.Centres : null
+            )
+        )
+        {
+            StoredVersion = Section?.Section.Version ?? 0,
+            VersionFieldName = "fra-versjon",
+            VersionHistoryKey = new(SectionVersions.Name, Consultation.Id.Value, $"{SectionNumber}"),
+        };
+        form.AddText(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite ? it : null)
+            .AddText(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, input =>
+                input with
+                {
+                    Type = InputType.Editor,
+                    TextLanguage = Response.Language,
+                }
+            )
+            .BeginFold(at.Words.WhoWrites)
+            .Add(CanChooseWriters ? writers : null, (text, typed) =>
+                text with
+                {
+                    Contributors =
+                    [
+                        .. Response.Centres.Where(id =>
+                            id == Response.Lead || typed.SubmittedFields["skriver"].Contains(id.Value)
+                        ),
+                    ],
+                }
+            );
+        return this with { Form = form };
+    }
+}
+
+/// <summary>Edits a section of a joint text, or suggests a change to it.</summary>
+internal sealed class SectionPages(
+    IGrainFactory grains,
+    PageRenderer renderer,
+    FormEditor editor,
+    FindingQuestions questions
+) : IDeskSection
+{
+    /// <summary>The name of the field for the text.</summary>
+    internal const string TextField = "tekst-del";
+
+    private const int Most = 200;
+
+    // csharpier-ignore
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new("sectionPage", "GET", ResponseLinks.Route.Section("{del}"), Role.Reader, renderer.ShowHandler<SectionPage, SectionModel>(LoadModel)),
+        new("saveSection", "POST", ResponseLinks.Route.Section("{del}"), Role.Editor, SubmitForm)
+            { AllowedButtonValues = [SectionButtons.Acknowledge, SectionButtons.Suggest, DeskButtons.Erase] },
+    ];
+
+    private Task<DeskResponse> SubmitForm(DeskRequest request, CancellationToken cancellation) =>
+        (
+            request.PressedButton switch
+            {
+                SectionButtons.Acknowledge => Resolving<SectionModel>(LoadModel, AcknowledgeReplacedText),
+                SectionButtons.Suggest => Resolving<SectionModel>(LoadModel, ProposeAmendment),
+                DeskButtons.Erase => Resolving<SectionModel>(LoadModel, EraseCommentOrEarlierVersions),
+                _ => editor.SaveHandler<SectionPage, SectionModel>(LoadModel, SaveSection),
+            }
+        )(request, cancellation);
+
+    private async Task<Outcome<DeskResponse>> SaveSection(SubmittedEdit edit, SectionModel shown, CancellationToken cancellation)
+    {
+        var request = edit.MergedRequest;
+        var typed = shown.Form.ApplySubmittedChanges(edit.MergedRequest);
+        var text = typed with
+        {
+            Text = typed.Text?.NormalizeLeniently() ?? "",
+            Replaces = FormMerge.KeepsOwnVersion(request, TextField),
+            Confirmed = FindingQuestions.ReadConfirmedIds(request),
+        };
+        var grain = grains.Consultation(shown.Consultation.Id);
+        var saved = await grain.WriteSection(request.CreateCommand(), shown.SectionNumber, (int)edit.ExpectedVersion, text, cancellation);
+        if (saved.Refusal?.Code == "response.findings_open")
+        {
+            var found = await grain.FindingsInSection(request.By, shown.SectionNumber, text, cancellation);
+            if (await questions.AskAboutUnconfirmed(request, found) is { } question)
+            {
+                return question;
+            }
+        }
+
+        var next = shown.Response.IsAsking ? request.Context.Links.Response(shown.Consultation.Id) : request.Path;
+        var isCorrection = shown.Response.IsAsking && saved.Value?.Section.Hash != shown.Section?.Section.Hash;
+        return saved.Select(_ =>
+            DeskResponse.Redirect(next, isCorrection ? ResponseMessages.Corrected : SharedMessages.Saved)
+        );
+    }
+
+    /// <summary>Erases a comment, or else the earlier versions of the section.</summary>
+    private async Task<DeskResponse> EraseCommentOrEarlierVersions(DeskRequest request, SectionModel shown, CancellationToken cancellation)
+    {
+        var (part, number) =
+            request.ReadText("hva").Length > 0
+                ? (ResponsePart.Comment, request.ReadNumber("hva") ?? 0)
+                : (ResponsePart.Section, shown.SectionNumber);
+        var erased = await grains
+            .Consultation(shown.Consultation.Id)
+            .Redact(
+                request.CreateCommand(),
+                new ResponseRedaction(part, number, Version: null, Centre: null, request.Context.Words.ErasedByCentre),
+                cancellation
+            );
+        var next = part == ResponsePart.Comment ? request.Context.Links.Response(shown.Consultation.Id) : request.Path;
+        return erased.Succeeded
+            ? DeskResponse.Redirect(next, SharedMessages.Deleted)
+            : await RenderPage(request.Context.WithError(erased.Refusal), shown);
+    }
+
+    private async Task<DeskResponse> AcknowledgeReplacedText(
+        DeskRequest request,
+        SectionModel shown,
+        CancellationToken cancellation
+    )
+    {
+        var seen = await grains
+            .Consultation(shown.Consultation.Id)
+            .SeeReplaced(request.CreateCommand(), request.Organisation, shown.SectionNumber, cancellation);
+        return seen.Succeeded ? DeskResponse.Redirect(request.Path) : await RenderPage(request.Context.WithError(seen.Refusal), shown);
+    }
+
+    private async Task<DeskResponse> ProposeAmendment(DeskRequest request, SectionModel shown, CancellationToken cancellation)
+    {
+        var grain = grains.Consultation(shown.Consultation.Id);
+        var basedOn = request.ReadNumber("fra-versjon") ?? 0;
+        var before = await grain.SectionAt(request.By, shown.SectionNumber, basedOn, cancellation);
+        var proposal = shown.Form[TextField].ReadSubmittedText(request).NormalizeLeniently();
+        if (!before.Succeeded || MinimalEdit.Between(before.Value.Text, proposal) is not { } change)
+        {
+            return await RenderPage(
+                before.Succeeded ? request.Context.WithError(request.Context.Words.NothingChanged) : request.Context.WithError(before.Refusal),
+                shown
+            );
+        }
+
+        var proposed = await grain.Propose(
+            request.CreateCommand(),
+            shown.SectionNumber,
+            new ProposedAmendment(basedOn, change.StartOffset, change.EndOffset, change.Replacement),
+            cancellation
+        );
+        return proposed.Succeeded
+            ? DeskResponse.Redirect(request.Context.Links.Response(shown.Consultation.Id), ResponseMessages.Suggested)
+            : await RenderPage(request.Context.WithError(proposed.Refusal), shown);
+    }
+
+    private async Task<SectionModel?> LoadModel(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<ConsultationId>() is { } id && request.RouteNumber("del") is > 0 and var number
+            ? await LoadModel(request, id, number, cancellation)
+            : null;
+
+    private async Task<SectionModel?> LoadModel(
+        DeskRequest request,
+        ConsultationId id,
+        int number,
+        CancellationToken cancellation
+    )
+    {
+        var grain = grains.Consultation(id);
+        var consultation = await grain.Get(request.By, cancellation);
+        var response = await grain.Response(request.By, cancellation);
+        if (!consultation.Succeeded || !response.Succeeded)
+        {
+            return null;
+        }
+
+        var section = (await grain.Section(request.By, number, cancellation)).Value;
+        if (section is null)
+        {
+            return number == response.Value.Sections.Length + response.Value.Deleted.Length + 1
+                ? new SectionModel(consultation.Value, response.Value, number, Section: null).WithForm(request.Context)
+                : null;
+        }
+
+        var writing = response.Value.WritableSections.Contains(number)
+            ? await grains.SectionWriters(id, number).Come(request.Organisation, request.By.Key, cancellation)
+            : [];
+        var waiting = request.Context.MayEdit
+            ? (await grain.WaitingFor(request.By, request.Organisation, cancellation)).Value
+            : null;
+        var findings =
+            response.Value.OpenFindings > 0
+                ? (await grain.Findings(request.By, false, 0, Most, cancellation)).Value
+                : [];
+        return new SectionModel(consultation.Value, response.Value, number, section)
+        {
+            OtherCurrentEditors = writing,
+            OwnReplacedText = waiting?.Replaced.FirstOrDefault(one => one.Section == number),
+            UnconfirmedFindings = findings.IsDefault
+                ? []
+                :
+                [
+                    .. findings
+                        .Where(finding => finding.Section == number && finding.Part is { IsTitle: false })
+                        .OrderBy(finding => finding.Part!.From),
+                ],
+        }.WithForm(request.Context);
+    }
+
+    private async Task<DeskResponse> RenderPage(DeskContext at, SectionModel shown) =>
+        await renderer.RenderDeskPage<SectionPage>(at, shown);
+}

@@ -1,0 +1,85 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Discussions;
+using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Responses.Starting;
+using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
+
+namespace NetworkBackend.Web.Desk.Responses.Signing;
+
+/// <summary>Records a centre's verdict on a joint response.</summary>
+internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, FindingQuestions questions) : IDeskSection
+{
+    public ImmutableArray<DeskPage> Pages =>
+        [
+            new("signingPage", "GET", ResponseLinks.Route.Sign, Role.Leader, page.Show),
+            new("sign", "POST", ResponseLinks.Route.Sign, Role.Leader, Resolving<ConsultationId>(RecordVerdict)),
+        ];
+
+    private async Task<DeskResponse> RecordVerdict(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    {
+        if (request.HasField(PersonalDataQuestion.Correct))
+        {
+            return await page.Show(request, cancellation);
+        }
+
+        var text = grains.Consultation(id);
+        var verdict = ReadVerdict(request);
+        if (verdict.Text is { } statement)
+        {
+            var found = await text.FindingsInStatement(request.By, request.Organisation, statement, cancellation);
+            if (await questions.AskAboutUnconfirmed(request, found) is { } question)
+            {
+                return question;
+            }
+        }
+
+        var judged = await text.Judge(request.CreateCommand(), request.Organisation, verdict, cancellation);
+        return await page.RespondAfterCommand(request, id, judged.Refusal, ResponseMessages.Answered, cancellation);
+    }
+
+    /// <summary>The verdict on the text that was read: the form has the hash of each section.</summary>
+    private static GivenVerdict ReadVerdict(DeskRequest request)
+    {
+        ImmutableArray<int> except =
+        [
+            .. request
+                .SubmittedFields["unntatt"]
+                .Select(number =>
+                    int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var section) ? section : 0
+                ),
+        ];
+        ImmutableArray<ReadSection> read =
+        [
+            .. from field in request.SubmittedFields
+            where
+                field.Key.StartsWith("lest-", StringComparison.Ordinal)
+                && int.TryParse(field.Key["lest-".Length..], NumberStyles.None, CultureInfo.InvariantCulture, out _)
+            select new ReadSection(
+                int.Parse(field.Key["lest-".Length..], CultureInfo.InvariantCulture),
+                field.Value.ToString()
+            ),
+        ];
+        var words = request.ReadTextOrNull("ord");
+        var verdict = request.ReadChoice("svar", Verdict.None) switch
+        {
+            Verdict.Dissent when words is null => Verdict.Abstain,
+            var chosen => chosen,
+        };
+        return new(verdict, except, words, read)
+        {
+            Title = request.SubmittedFields["overskrift"],
+            Issuer = request.SubmittedFields["avis"],
+            Reference = request.SubmittedFields["saksnummer"],
+            Confirmed = FindingQuestions.ReadConfirmedIds(request),
+        };
+    }
+}

@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
+using NetworkBackend.Html;
+using NetworkBackend.Members;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Discussions;
+using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Finishing;
+using NetworkBackend.Web.Desk.Responses.Parties;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Responses.Signing;
+using NetworkBackend.Web.Desk.Words;
+using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
+
+namespace NetworkBackend.Web.Desk.Responses.Starting;
+
+/// <summary>Begins a joint text: asks the parties about a draft, or lets them write it together first.</summary>
+internal sealed class StartPages(IGrainFactory grains, JointTextPage page, FindingQuestions questions) : IDeskSection
+{
+    public ImmutableArray<DeskPage> Pages =>
+        [
+            new("beginResponse", "POST", ResponseLinks.Route.Start, Role.Editor, Resolving<ConsultationId>(StartJointText))
+            {
+                AllowedButtonValues = [ResponseButtons.AskAtOnce],
+            },
+        ];
+
+    private async Task<DeskResponse> StartJointText(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    {
+        var text = grains.Consultation(id);
+        var profile = (await text.Get(request.By, cancellation)).Value?.Profile;
+        if (profile is null || request.HasField(PersonalDataQuestion.Correct))
+        {
+            return await page.Show(request, cancellation);
+        }
+
+        var lead = (await text.Lead(request.By, cancellation)).Value?.Centre;
+        if (lead is not null && lead != request.Organisation)
+        {
+            return await page.Show(request.WithError(DeskWords.InvalidInputRefusal(request.Context.Words.OthersBeganFirst)), cancellation);
+        }
+
+        var response = await ReadNewResponse(request, profile, cancellation);
+        if (response.Asks)
+        {
+            var found = await text.FindingsInSection(request.By, number: 1, response.Sections[0], cancellation);
+            if (await questions.AskAboutUnconfirmed(request, found) is { } question)
+            {
+                return question;
+            }
+        }
+
+        var begun = await text.BeginResponse(request.CreateCommand(), response, cancellation);
+        var done = begun.Value is { IsAsking: true, Centres.Length: > 1 }
+            ? ResponseMessages.Asked
+            : SharedMessages.Saved;
+        return await page.RespondAfterCommand(request, id, begun.Refusal, done, cancellation);
+    }
+
+    private static async Task<NewResponse> ReadNewResponse(
+        DeskRequest request,
+        ConsultationProfile profile,
+        CancellationToken cancellation
+    )
+    {
+        var inNetworks = await WholeNetwork.LoadCentresOfTicked(request, cancellation);
+        ImmutableArray<OrganisationId> others = [.. request.TickedOrganisations("med").Union(inNetworks)];
+        var language = request.ReadText("sprak") is "nn" or "en" ? request.ReadText("sprak") : "nb";
+        var quorum = ReadQuorum(request, parties: others.Length + 1);
+        var networks = await LabelFields.LoadNetworkChoice(request, profile, cancellation);
+        var sections = ReadSections(request, profile, language);
+        return new(request.Organisation, others, language, quorum, HidesVerdicts: false, sections)
+        {
+            OpensConsultation = true,
+            Change = LabelFields.ReadLabelChange(request, networks, others),
+            LeadFinishes = true,
+            Asks = request.PressedButton == ResponseButtons.AskAtOnce,
+        };
+    }
+
+    private static Quorum ReadQuorum(DeskRequest request, int parties)
+    {
+        var atLeast = request.ReadText("minst") switch
+        {
+            "alle" => parties,
+            "halvparten" => (parties + 1) / 2,
+            _ => 1,
+        };
+        var ifMissed = request.ReadText("ellers") == "ikke" ? IfMissed.DoNotSubmit : IfMissed.SubmitForSigners;
+        return new(atLeast, MustSign: [], ifMissed);
+    }
+
+    /// <summary>A draft is one section. Without a draft, each question of the hearing gets an empty one.</summary>
+    private static ImmutableArray<SectionText> ReadSections(
+        DeskRequest request,
+        ConsultationProfile profile,
+        string language
+    )
+    {
+        var usual = DeskWords.ForLanguage(language).ForKind(profile.Kind).FirstSections;
+        var draft = request.ReadText(SectionPages.TextField).TrimStart('\n').NormalizeLeniently();
+        if (!string.IsNullOrWhiteSpace(draft))
+        {
+            return [new(usual[0], draft, Contributors: null) { Confirmed = FindingQuestions.ReadConfirmedIds(request) }];
+        }
+
+        var titles = profile.Questions.IsEmpty ? usual : profile.Questions;
+        return [.. titles.Select(title => new SectionText(title, Text: "", Contributors: null))];
+    }
+}
