@@ -24,7 +24,13 @@ internal static partial class ApiConcepts
         // Created when they are first needed, not at the start: the texts are long.
         return services
             .AddSingleton(_ => Operations)
-            .AddSingleton(_ => ApiReference.Texts with { Groups = ApiReferenceChapterGroups.All, Rules = [.. AllRules()] });
+            .AddSingleton(_ =>
+                ApiReference.Texts with
+                {
+                    Groups = ApiReferenceChapterGroups.All,
+                    Rules = [.. AllRules()],
+                }
+            );
     }
 
     [AllValues]

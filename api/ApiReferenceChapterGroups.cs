@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Api.Http.Documents;
 
 namespace NetworkBackend.Api;

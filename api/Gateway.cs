@@ -16,7 +16,6 @@ using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Documents.Pages;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Positions;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Monitoring;
 using NetworkBackend.Api.Pictures;
 using NetworkBackend.Api.Push;
@@ -32,7 +31,9 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Api;
 
-/// <summary>The gateway: a REST API in front of grain calls. The host provides the <see cref="IGrainFactory"/>.</summary>
+/// <summary>
+/// The gateway: a REST API in front of grain calls. The host provides the <see cref="IGrainFactory"/>.
+/// </summary>
 internal static class Gateway
 {
     /// <param name="services">The container.</param>
@@ -72,11 +73,12 @@ internal static class Gateway
             .AddScoped(request => request.GetRequiredService<CallerOfRequest>().Caller);
         services.Configure<KestrelServerOptions>(kestrel => ConfigureKestrelLimits(kestrel, options));
 
-        // Limits the memory for data that a connection has received and nobody has read yet. Kestrel's limit of that name has no effect with sockets.
+        // Limits the memory for data that a connection has received and nobody has read yet. Kestrel's limit of that
+        // name has no effect with sockets.
         services.Configure<SocketTransportOptions>(sockets => sockets.MaxReadBufferSize = 64 * 1024);
 
-        // This category makes the framework create an activity and a logging scope for each request. Neither adds information, and tracing creates activities
-        // without it, too.
+        // This category makes the framework create an activity and a logging scope for each request. Neither adds
+        // information, and tracing creates activities without it, too.
         services.Configure<LoggerFilterOptions>(logging =>
             logging.Rules.Add(
                 new(providerName: null, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, filter: null)
@@ -143,7 +145,13 @@ internal static class Gateway
             return;
         }
 
-        ApiConcepts.MapAllEndpoints(new ApiRoutes(AddEndpointFilters(MapOperationGroup(app, "/v1")), AddEndpointFilters(MapOperationGroup(app, "")), MapOperationGroup(app, "")));
+        ApiConcepts.MapAllEndpoints(
+            new ApiRoutes(
+                AddEndpointFilters(MapOperationGroup(app, "/v1")),
+                AddEndpointFilters(MapOperationGroup(app, "")),
+                MapOperationGroup(app, "")
+            )
+        );
         app.MapProblemPages();
         app.MapSite();
         app.MapDesk();
@@ -159,7 +167,9 @@ internal static class Gateway
             .ExcludeFromDescription();
     }
 
-    /// <summary>The client for the metadata and keys of token issuers. Responses are small, and redirects are not followed.</summary>
+    /// <summary>
+    /// The client for the metadata and keys of token issuers. Responses are small, and redirects are not followed.
+    /// </summary>
     private static HttpClient CreateIssuerHttpClient() =>
         new(
             new SocketsHttpHandler
@@ -178,14 +188,16 @@ internal static class Gateway
         kestrel.AddServerHeader = false;
         kestrel.Limits.MaxRequestBodySize = BodyReader.Largest;
 
-        // --body-seconds limits the time for a whole body. Kestrel's own limit would abort it after a pause of five seconds.
+        // --body-seconds limits the time for a whole body. Kestrel's own limit would abort it after a pause of five
+        // seconds.
         kestrel.Limits.MinRequestBodyDataRate = null;
         kestrel.Limits.MaxConcurrentConnections = options.Connections == 0 ? null : options.Connections;
 
         // No protocol other than HTTP is supported.
         kestrel.Limits.MaxConcurrentUpgradedConnections = 0;
 
-        // Disconnects clients that read more slowly. Kestrel allows more time after a fast start, on streams for hours; ClientTimeouts does not.
+        // Disconnects clients that read more slowly. Kestrel allows more time after a fast start, on streams for hours;
+        // ClientTimeouts does not.
         kestrel.Limits.MinResponseDataRate = new(
             ClientTimeouts.Piece / options.Timeouts.ForAPiece.TotalSeconds,
             options.Timeouts.ForAPiece
@@ -217,7 +229,8 @@ internal static class Gateway
         forwarded.KnownProxies.Clear();
         forwarded.KnownIPNetworks.Clear();
 
-        // No limit for the number of proxies in a row: the client's address is the last one that is not a trusted proxy.
+        // No limit for the number of proxies in a row: the client's address is the last one that is not a trusted
+        // proxy.
         forwarded.ForwardLimit = null;
         foreach (var proxy in proxies)
         {

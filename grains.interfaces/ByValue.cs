@@ -1,8 +1,8 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend;
 
-/// <summary>How records that cross between grains compare their members. <c>generators/ListEquality.cs</c> writes the calls.</summary>
+/// <summary>
+/// How records that cross between grains compare their members. <c>generators/ListEquality.cs</c> writes the calls.
+/// </summary>
 internal static class ByValue
 {
     public static bool AreSame<T>(T one, T other) => EqualityComparer<T>.Default.Equals(one, other);

@@ -1,11 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Journals;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Push;
 using NetworkBackend.Requests;
@@ -40,7 +38,10 @@ public static class GrainAccess
 
     extension(IGrainFactory grains)
     {
-        /// <summary>A grain by its key. Orleans formats the name of the grain type again for each reference, which takes longer than a call.</summary>
+        /// <summary>
+        /// A grain by its key. Orleans formats the name of the grain type again for each reference, which takes longer
+        /// than a call.
+        /// </summary>
         internal T Known<T>(string key)
             where T : IGrainWithStringKey
         {
@@ -73,14 +74,18 @@ public static class GrainAccess
                 Key('w', string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{id.Value}/{section}"))
             );
 
-        /// <summary>Answers people who ask an organisation, or with null the installation, what is stored about them.</summary>
+        /// <summary>
+        /// Answers people who ask an organisation, or with null the installation, what is stored about them.
+        /// </summary>
         public IRequestsGrain Requests(OrganisationId? asked) =>
             grains.Known<IRequestsGrain>(Key('r', asked?.Value ?? "-"));
 
         /// <summary>The grain of an API key.</summary>
         public IKeyGrain ApiKey(KeyId id) => grains.Known<IKeyGrain>(Key('k', id.Value));
 
-        /// <summary>Returns the grain that owns an outbox, by its stream. Streams have the names of their grains.</summary>
+        /// <summary>
+        /// Returns the grain that owns an outbox, by its stream. Streams have the names of their grains.
+        /// </summary>
         public ITells Teller(string stream) => grains.GetGrain<ITells>(GrainId.Parse(stream, null));
 
         /// <summary>Returns the grain that has deadlines, by its stream.</summary>

@@ -9,7 +9,10 @@ internal sealed class GrainKeyAttribute<TId>(char prefix) : Attribute
     public char KeyPrefix => prefix;
 }
 
-/// <summary>A grain that exists once, or whose key does not matter. <c>generators/</c> writes its accessor, e.g. <c>grains.PageQueries</c>.</summary>
+/// <summary>
+/// A grain that exists once, or whose key does not matter. <c>generators/</c> writes its accessor, e.g.
+/// <c>grains.PageQueries</c>.
+/// </summary>
 /// <param name="prefix">The letter before the colon: <c>c</c> for one that exists once, <c>q</c> for queries.</param>
 /// <param name="name">The rest of the key.</param>
 [AttributeUsage(AttributeTargets.Interface)]

@@ -7,7 +7,6 @@ using NetworkBackend.Monitoring;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Outbound;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Search;
@@ -16,7 +15,9 @@ using Orleans.Configuration;
 
 namespace NetworkBackend;
 
-/// <summary>Registers the concepts and their services, except the storage, which the silo adds. All are found by type.</summary>
+/// <summary>
+/// Registers the concepts and their services, except the storage, which the silo adds. All are found by type.
+/// </summary>
 internal static partial class GrainServices
 {
     public static IServiceCollection AddNetworkGrains(this IServiceCollection services)

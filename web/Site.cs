@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 
@@ -27,7 +25,10 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
     )
     {
         var (words, here) = SplitLanguagePrefix(path);
-        var at = await directory.WithCentresAndNetworks(new SiteContext(words, host, here, now) { FilterQuery = query.Chosen }, cancellation);
+        var at = await directory.WithCentresAndNetworks(
+            new SiteContext(words, host, here, now) { FilterQuery = query.Chosen },
+            cancellation
+        );
         var parts = here[1..].Split('/');
         return
             sections.Select(it => it.RenderPage(parts, at, query, cancellation)).FirstOrDefault(it => it is not null)

@@ -44,5 +44,6 @@ internal static partial class WebServices
         where T : class, IDeskSection => services.AddSingleton<IDeskSection>(it => it.GetRequiredService<T>());
 
     private static void AddWritten<T>(IServiceCollection services)
-        where T : class, IVersionedTextKind => services.AddSingleton<IVersionedTextKind>(it => it.GetRequiredService<T>());
+        where T : class, IVersionedTextKind =>
+        services.AddSingleton<IVersionedTextKind>(it => it.GetRequiredService<T>());
 }

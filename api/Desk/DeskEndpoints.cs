@@ -4,14 +4,11 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http.Features;
 using NetworkBackend.Api.Files;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Api.Http.Limits;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Pictures;
-using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Words;
@@ -38,7 +35,9 @@ internal static partial class DeskEndpoints
             routes
                 .MapMethods(
                     page.RoutePattern,
-                    page.HttpMethodName == HttpMethods.Get ? [HttpMethods.Get, HttpMethods.Head] : [page.HttpMethodName],
+                    page.HttpMethodName == HttpMethods.Get
+                        ? [HttpMethods.Get, HttpMethods.Head]
+                        : [page.HttpMethodName],
                     (HttpContext http) => ServePage(http, page)
                 )
                 .ExcludeFromDescription()
@@ -109,7 +108,11 @@ internal static partial class DeskEndpoints
     {
         var request = http.Request;
         var isMultipart = request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true;
-        if (page.AcceptsFileUploads && isMultipart && DeskSessionMiddleware.OrganisationInPath(request) is { } organisation)
+        if (
+            page.AcceptsFileUploads
+            && isMultipart
+            && DeskSessionMiddleware.OrganisationInPath(request) is { } organisation
+        )
         {
             var caller = CallerOf(http);
             if (caller.MayEditFor(organisation))
@@ -121,7 +124,10 @@ internal static partial class DeskEndpoints
         return await ReadForm(http, page.MinimumRole == Role.None ? BodyReader.Largest : LargestForm);
     }
 
-    /// <summary>The signed-in caller. A key that is limited to scopes cannot sign in, because permissions at the desk depend on the role only.</summary>
+    /// <summary>
+    /// The signed-in caller. A key that is limited to scopes cannot sign in, because permissions at the desk depend on
+    /// the role only.
+    /// </summary>
     private static Caller CallerOf(HttpContext http) =>
         http.Caller() is { Scopes.IsDefaultOrEmpty: true } caller ? caller : Caller.Public;
 
@@ -147,7 +153,10 @@ internal static partial class DeskEndpoints
         {
             return (
                 problem is null && http.Request.HasFormContentType
-                    ? await http.Request.ReadFormAsync(new FormOptions() { ValueCountLimit = MostFields }, http.RequestAborted)
+                    ? await http.Request.ReadFormAsync(
+                        new FormOptions { ValueCountLimit = MostFields },
+                        http.RequestAborted
+                    )
                     : FormCollection.Empty,
                 problem
             );
@@ -200,7 +209,9 @@ internal static partial class DeskEndpoints
         {
             response.StatusCode = StatusCodes.Status303SeeOther;
             response.Headers.Location = NonAsciiPattern()
-                .Replace(LanguageCookie.AddLanguageToRedirect(http.Request, address), it => Uri.EscapeDataString(it.Value));
+                .Replace(LanguageCookie.AddLanguageToRedirect(http.Request, address), it =>
+                    Uri.EscapeDataString(it.Value)
+                );
             return;
         }
 
@@ -222,7 +233,9 @@ internal static partial class DeskEndpoints
             response.Headers.ContentDisposition = disposition.ToString();
         }
 
-        var body = answer.FileContent is { } file ? [.. file] : CompressIfSameOrigin(http, Encoding.UTF8.GetBytes(answer.PageContent!));
+        var body = answer.FileContent is { } file
+            ? [.. file]
+            : CompressIfSameOrigin(http, Encoding.UTF8.GetBytes(answer.PageContent!));
         response.StatusCode = answer.StatusCode;
         response.ContentType = answer.MediaType;
         response.ContentLength = body.Length;

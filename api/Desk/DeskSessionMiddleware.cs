@@ -1,13 +1,11 @@
 using NetworkBackend.Api.Http.Limits;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Api.Desk;
 
 /// <summary>
-/// Presents a browser session as the API key that it is, for paths of the desk only. So rate limits, revocation and the audit log apply as for every key.
-/// Requests that another site makes the browser send are refused before (CSRF).
+/// Presents a browser session as the API key that it is, for paths of the desk only. So rate limits, revocation and the
+/// audit log apply as for every key. Requests that another site makes the browser send are refused before (CSRF).
 /// </summary>
 /// <remarks>
 /// <para>A session at the desk, the web interface for staff, is a personal API key that is stored in a cookie. The
@@ -57,8 +55,8 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
         OrganisationId.TryFrom(request.RouteValues[DeskPage.OrganisationValue] as string, out var id) ? id : null;
 
     /// <summary>
-    /// True if a form was submitted from this site. All browsers send <c>Origin</c>; over TLS, newer ones also send <c>Sec-Fetch-Site</c>. A request without
-    /// both does not come from a browser.
+    /// True if a form was submitted from this site. All browsers send <c>Origin</c>; over TLS, newer ones also send
+    /// <c>Sec-Fetch-Site</c>. A request without both does not come from a browser.
     /// </summary>
     private static bool IsSameOrigin(HttpRequest request) =>
         request.Headers["Sec-Fetch-Site"].ToString() is { Length: > 0 } site
@@ -66,7 +64,9 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
             : request.Headers.Origin.ToString() is not { Length: > 0 } origin
                 || (Uri.TryCreate(origin, UriKind.Absolute, out var from) && from.Authority == request.Host.Value);
 
-    /// <summary>Behind a proxy that replaces the Host header, every form looks as if it came from another site.</summary>
+    /// <summary>
+    /// Behind a proxy that replaces the Host header, every form looks as if it came from another site.
+    /// </summary>
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "A form was refused because it was sent from another website than {Host}. "

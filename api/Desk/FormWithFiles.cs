@@ -2,20 +2,20 @@ using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Primitives;
 using Microsoft.Net.Http.Headers;
 using NetworkBackend.Api.Http.Bodies;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Materials;
 
 namespace NetworkBackend.Api.Desk;
 
-/// <summary>Reads a form of the desk whose files are stored as they arrive. The other fields are read into memory, as in all forms.</summary>
+/// <summary>
+/// Reads a form of the desk whose files are stored as they arrive. The other fields are read into memory, as in all
+/// forms.
+/// </summary>
 internal static class FormWithFiles
 {
     /// <summary>
-    /// The largest body: several files, and one that is too large and is read to its end, so that everything else in the form is kept. Beyond that, the
-    /// connection ends.
+    /// The largest body: several files, and one that is too large and is read to its end, so that everything else in
+    /// the form is kept. Beyond that, the connection ends.
     /// </summary>
     private const long Largest = 10 * FileIntake.Largest;
 
@@ -124,7 +124,12 @@ internal static class FormWithFiles
             .ToString();
 
     /// <summary>Copies a stream; false if it is longer than allowed.</summary>
-    private static async Task<bool> TryCopyWithinLimit(Stream from, MemoryStream to, int largest, CancellationToken cancellation)
+    private static async Task<bool> TryCopyWithinLimit(
+        Stream from,
+        MemoryStream to,
+        int largest,
+        CancellationToken cancellation
+    )
     {
         var buffer = new byte[16 * 1024];
         while (await from.ReadAsync(buffer, cancellation) is > 0 and var count)

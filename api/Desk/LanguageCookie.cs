@@ -1,17 +1,21 @@
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Api.Desk;
 
-/// <summary>The desk's language in requests and responses. Visitors get no cookie, so for them it travels in the URL.</summary>
+/// <summary>
+/// The desk's language in requests and responses. Visitors get no cookie, so for them it travels in the URL.
+/// </summary>
 internal static class LanguageCookie
 {
     private const string Name = DeskLanguage.Parameter;
 
     /// <summary>Many Norwegians have an English browser, so English is never guessed.</summary>
     public static DeskLanguage ResolveRequestLanguage(HttpRequest request) =>
-        new(LanguageInQuery(request), SupportedLanguageOrNull(request.Cookies[Name]) ?? (ErrorPage.LanguageOf(request) == "nn" ? "nn" : "nb"));
+        new(
+            LanguageInQuery(request),
+            SupportedLanguageOrNull(request.Cookies[Name]) ?? (ErrorPage.LanguageOf(request) == "nn" ? "nn" : "nb")
+        );
 
     /// <summary>Remembers a choice in a browser that is signed in.</summary>
     public static void RememberChoiceIfSignedIn(HttpContext http)
@@ -52,7 +56,8 @@ internal static class LanguageCookie
         return string.Join('#', parts);
     }
 
-    private static string? LanguageInQuery(HttpRequest request) => SupportedLanguageOrNull(request.Query[Name].FirstOrDefault());
+    private static string? LanguageInQuery(HttpRequest request) =>
+        SupportedLanguageOrNull(request.Query[Name].FirstOrDefault());
 
     private static string? SupportedLanguageOrNull(string? language) =>
         SiteWords.All.FirstOrDefault(it => it.Language == language)?.Language;

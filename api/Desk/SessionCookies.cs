@@ -1,12 +1,11 @@
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Api.Desk;
 
 /// <summary>
-/// The sessions of a browser: one cookie for each organisation, and one for the operator. Each contains the session's API key. Scripts cannot read the
-/// cookies, and browsers do not send them with forms of other sites.
+/// The sessions of a browser: one cookie for each organisation, and one for the operator. Each contains the session's
+/// API key. Scripts cannot read the cookies, and browsers do not send them with forms of other sites.
 /// </summary>
 internal static class SessionCookies
 {

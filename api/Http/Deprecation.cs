@@ -3,7 +3,9 @@ using NetworkBackend.Api.Http.Auth;
 
 namespace NetworkBackend.Api.Http;
 
-/// <summary>The deprecation of an operation. An operation can only be removed after a release has deprecated it.</summary>
+/// <summary>
+/// The deprecation of an operation. An operation can only be removed after a release has deprecated it.
+/// </summary>
 /// <param name="Since">The date of the deprecation (RFC 9745).</param>
 /// <param name="Until">The earliest date of the removal (RFC 8594).</param>
 internal sealed record Deprecation(DateTimeOffset Since, DateTimeOffset Until)

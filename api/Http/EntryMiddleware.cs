@@ -4,7 +4,10 @@ using NetworkBackend.Api.Http.Traces;
 
 namespace NetworkBackend.Api.Http;
 
-/// <summary>The first middleware: sets the trace id and the security headers, removes tracking parameters, and serves cached pages.</summary>
+/// <summary>
+/// The first middleware: sets the trace id and the security headers, removes tracking parameters, and serves cached
+/// pages.
+/// </summary>
 internal sealed class EntryMiddleware(RequestDelegate next, IPageCache cache)
 {
     public Task InvokeAsync(HttpContext http)

@@ -1,10 +1,11 @@
 using System.Globalization;
 using NetworkBackend.Api.Http.Addresses;
-using NetworkBackend.Api.Http.Answers;
 
 namespace NetworkBackend.Api.Site;
 
-/// <summary>Finds where the content of an earlier website is now, given a URL that others still link to. Thread-safe.</summary>
+/// <summary>
+/// Finds where the content of an earlier website is now, given a URL that others still link to. Thread-safe.
+/// </summary>
 internal sealed class OldSites(IGrainFactory grains) : ISingleton
 {
     private const int Longest = 500;
@@ -16,7 +17,9 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
     private static readonly string[] ids = ["p", "page_id", "attachment_id", "cat"];
 
     /// <summary>The path on this site; null if no earlier site had the URL.</summary>
-    /// <param name="isOnlyOfHost">True if this site has a page there, too, so that only what the same host had before counts.</param>
+    /// <param name="isOnlyOfHost">
+    /// True if this site has a page there, too, so that only what the same host had before counts.
+    /// </param>
     public async Task<string?> FindNewPath(HttpContext http, bool isOnlyOfHost)
     {
         var request = http.Request;
@@ -77,8 +80,8 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
 }
 
 /// <summary>
-/// Redirects URLs of earlier websites. WordPress ends its URLs with a slash and this site does not, so with a slash the page of the host's own earlier site
-/// comes first; without one, the page of this site.
+/// Redirects URLs of earlier websites. WordPress ends its URLs with a slash and this site does not, so with a slash the
+/// page of the host's own earlier site comes first; without one, the page of this site.
 /// </summary>
 internal sealed class OldSiteMiddleware(RequestDelegate next, OldSites old)
 {

@@ -1,7 +1,5 @@
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 

@@ -1,10 +1,7 @@
 using System.Text;
 using NetworkBackend.Api.Caching;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Browsers;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Site.Outages;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Site;
 
@@ -30,12 +27,18 @@ internal sealed class SitePages(
             return;
         }
 
-        // A page that has begun is finished and cached, also if the copy has answered. Otherwise one that is always late would never be shown.
-        var real = await outages.TryGetLivePage(http, copy, waiting => FindOrRender(visit, waiting, CancellationToken.None));
+        // A page that has begun is finished and cached, also if the copy has answered. Otherwise one that is always
+        // late would never be shown.
+        var real = await outages.TryGetLivePage(http, copy, waiting =>
+            FindOrRender(visit, waiting, CancellationToken.None)
+        );
         await (real?.ExecuteAsync(http) ?? outages.ServeFromCopy(http, copy));
     }
 
-    /// <summary>Answers with the page at its main path, whatever the URL of the request. The page names that path as its canonical one.</summary>
+    /// <summary>
+    /// Answers with the page at its main path, whatever the URL of the request. The page names that path as its
+    /// canonical one.
+    /// </summary>
     public IResult PageResultAt(string path) => new PageAt(this, path);
 
     /// <summary>Finds or renders a page. It can outlast its request, so it has no access to it.</summary>

@@ -1,9 +1,14 @@
 namespace NetworkBackend.Api.Start;
 
-/// <summary>A host stops when a background service fails, but as if it had been asked to. A supervisor would then see exit code 0.</summary>
+/// <summary>
+/// A host stops when a background service fails, but as if it had been asked to. A supervisor would then see exit
+/// code 0.
+/// </summary>
 internal static class BackgroundFailures
 {
-    /// <summary>Runs the host, and throws the exception of the background service that stopped it, if one did.</summary>
+    /// <summary>
+    /// Runs the host, and throws the exception of the background service that stopped it, if one did.
+    /// </summary>
     public static async Task RunAndRethrow(IHost host, Func<Task> run)
     {
         var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();

@@ -5,8 +5,9 @@ using NetworkBackend.Silo.Storage;
 namespace NetworkBackend.Api.Start;
 
 /// <summary>
-/// Locks the data folder for this process. Two processes on one SQLite file would each assume to be the only one. Two that share a PostgreSQL database would
-/// write their anchors into the same file. The lock also prevents restoring a backup while a server runs.
+/// Locks the data folder for this process. Two processes on one SQLite file would each assume to be the only one. Two
+/// that share a PostgreSQL database would write their anchors into the same file. The lock also prevents restoring a
+/// backup while a server runs.
 /// </summary>
 internal static class DataFolder
 {
@@ -15,7 +16,9 @@ internal static class DataFolder
     private const int SharingViolation = unchecked((int)0x80070020);
 
     /// <summary>Acquires the lock. The operating system releases it when the process ends.</summary>
-    /// <exception cref="SiloRefusedException">Another process holds the lock, or the folder is not writable.</exception>
+    /// <exception cref="SiloRefusedException">
+    /// Another process holds the lock, or the folder is not writable.
+    /// </exception>
     public static IDisposable AcquireLock(StartOptions options)
     {
         try

@@ -7,7 +7,9 @@ namespace NetworkBackend.Api.Start;
 /// <summary>Checks the address on which the server listens.</summary>
 internal static class ListenAddress
 {
-    /// <summary>Tries to listen on the address before anything else is done, so that a start that must fail has no effects.</summary>
+    /// <summary>
+    /// Tries to listen on the address before anything else is done, so that a start that must fail has no effects.
+    /// </summary>
     /// <exception cref="SiloRefusedException">The address is not available.</exception>
     public static void EnsureAvailable(StartOptions options)
     {

@@ -15,13 +15,14 @@ internal static class LoggingSetup
         ("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.Warning),
         ("Microsoft.AspNetCore.Server.Kestrel.BadRequests", LogLevel.Warning),
         ("Microsoft.AspNetCore.Routing", LogLevel.Information),
-        // This recommends server garbage collection, which costs more memory than it gains on a small machine. Real problems are logged as errors.
+        // This recommends server garbage collection, which costs more memory than it gains on a small machine. Real
+        // problems are logged as errors.
         ("Orleans.Runtime.Silo", LogLevel.Error),
     ];
 
     /// <summary>
-    /// Categories that are silent during start and stop. A failed start is reported in one sentence instead. Orleans' watchdog mistakes an early stop for a
-    /// hanging silo, and other parts report an interrupted start as errors.
+    /// Categories that are silent during start and stop. A failed start is reported in one sentence instead. Orleans'
+    /// watchdog mistakes an early stop for a hanging silo, and other parts report an interrupted start as errors.
     /// </summary>
     private static readonly string[] whileServing =
     [
@@ -35,8 +36,9 @@ internal static class LoggingSetup
     ];
 
     /// <summary>
-    /// Categories that log only critical errors during the stop, except for debugging. Orleans and its retries report each timer, call and activation that the
-    /// stop interrupts, with a stack trace. That work is done after the next start.
+    /// Categories that log only critical errors during the stop, except for debugging. Orleans and its retries report
+    /// each timer, call and activation that the stop interrupts, with a stack trace. That work is done after the next
+    /// start.
     /// </summary>
     private static readonly string[] untilStopping = ["Orleans", "Polly"];
 
@@ -96,7 +98,9 @@ internal static class LoggingSetup
         ));
     }
 
-    /// <summary>A gateway is up before its silos, and Orleans logs a stack trace for each attempt to reach them.</summary>
+    /// <summary>
+    /// A gateway is up before its silos, and Orleans logs a stack trace for each attempt to reach them.
+    /// </summary>
     private static void HideFirstConnectionAttempts(
         LoggerFilterOptions filters,
         ServerLifecycleState phase,

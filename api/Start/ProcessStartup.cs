@@ -11,7 +11,8 @@ namespace NetworkBackend.Api.Start;
 internal static class ProcessStartup
 {
     /// <summary>
-    /// Runs the process and returns its exit code: 0 after a normal stop; 1 with an error message if it cannot start or continue, or if a verification fails.
+    /// Runs the process and returns its exit code: 0 after a normal stop; 1 with an error message if it cannot start or
+    /// continue, or if a verification fails.
     /// </summary>
     public static async Task<int> Run(string[] arguments, Func<StartOptions, GatewayOptions, Task> run)
     {
@@ -51,7 +52,8 @@ internal static class ProcessStartup
         }
         catch (OperationCanceledException)
         {
-            // Stopped before the start was complete, or not all requests finished in time. Acknowledged writes are durable in both cases.
+            // Stopped before the start was complete, or not all requests finished in time. Acknowledged writes are
+            // durable in both cases.
             return 0;
         }
         catch (Exception e)
@@ -125,10 +127,8 @@ internal static class ProcessStartup
         error switch
         {
             SiloRefusedException refused => refused.Message,
-            IOException { InnerException: AddressInUseException } when options is not null => ListenAddress.DescribeError(
-                options,
-                SocketError.AddressAlreadyInUse
-            ),
+            IOException { InnerException: AddressInUseException } when options is not null =>
+                ListenAddress.DescribeError(options, SocketError.AddressAlreadyInUse),
             _ => $"The server stopped with an error: {error.Message.ReplaceLineEndings(" ")}",
         };
 }

@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace NetworkBackend.Api.Start;
 
-/// <summary>Shows progress: a growing bar on a terminal, or a line for every tenth if the output is redirected.</summary>
+/// <summary>
+/// Shows progress: a growing bar on a terminal, or a line for every tenth if the output is redirected.
+/// </summary>
 internal sealed class ProgressBar(string things)
 {
     private const int Width = 40;

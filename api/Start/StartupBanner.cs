@@ -9,8 +9,9 @@ using NetworkBackend.Web.Desk.Layout;
 namespace NetworkBackend.Api.Start;
 
 /// <summary>
-/// Completes the work of an interrupted earlier start before the first request, loads the demo network into an empty database while requests are served, and
-/// then prints the start banner. Hosted services start in the order of their registration: the silo, this one, and finally the web server.
+/// Completes the work of an interrupted earlier start before the first request, loads the demo network into an empty
+/// database while requests are served, and then prints the start banner. Hosted services start in the order of their
+/// registration: the silo, this one, and finally the web server.
 /// </summary>
 internal sealed partial class StartupBanner(
     IServiceProvider services,
@@ -42,7 +43,10 @@ internal sealed partial class StartupBanner(
         lifetime.ApplicationStopping.Register(phase.MarkStopping);
     }
 
-    /// <summary>Called when the web server is running. Nobody can write yet, because the first key is issued at the end of this method.</summary>
+    /// <summary>
+    /// Called when the web server is running. Nobody can write yet, because the first key is issued at the end of this
+    /// method.
+    /// </summary>
     public async Task StartedAsync(CancellationToken cancellationToken)
     {
         if (readiness.IsLoadingDemo)
@@ -125,7 +129,9 @@ internal sealed partial class StartupBanner(
             : "no longer there (--new-operator-key issues another)";
     }
 
-    /// <summary>The URL for browsers. On this machine it uses the host name, because browsers refuse passkeys for IP addresses.</summary>
+    /// <summary>
+    /// The URL for browsers. On this machine it uses the host name, because browsers refuse passkeys for IP addresses.
+    /// </summary>
     private string BrowserUrl()
     {
         if (options.PublicAddress is { } publicAddress)

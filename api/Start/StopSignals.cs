@@ -5,8 +5,9 @@ using NetworkBackend.Api.Start.Options;
 namespace NetworkBackend.Api.Start;
 
 /// <summary>
-/// Stops the process on a signal. After SIGTERM, the server first continues for the configured delay while <c>/health/ready</c> fails, so that load balancers
-/// stop sending requests. Ctrl-C and a second signal stop it immediately.
+/// Stops the process on a signal. After SIGTERM, the server first continues for the configured delay while
+/// <c>/health/ready</c> fails, so that load balancers stop sending requests. Ctrl-C and a second signal stop it
+/// immediately.
 /// </summary>
 internal sealed class StopSignals(
     StartOptions options,
@@ -46,7 +47,8 @@ internal sealed class StopSignals(
         readiness.IsShuttingDown = true;
         if (gently)
         {
-            // Load balancers do not confirm that they have noticed the failing health check. Ends early at a second signal.
+            // Load balancers do not confirm that they have noticed the failing health check. Ends early at a second
+            // signal.
             await Task.Delay(TimeSpan.FromSeconds(options.DrainDelaySeconds), clock, lifetime.ApplicationStopping)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

@@ -1,7 +1,7 @@
-using NetworkBackend.Silo.WordPress;
 using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.WordPress;
 
 namespace NetworkBackend.Api.Start;
 
@@ -22,7 +22,12 @@ internal sealed class WordPressImporter(
             ProgressBar bar = new("posts and pages");
             var report = await NetworkSilo.ImportWordPress(
                 services,
-                new WordPressSite(options.ImportWordpress!, options.ImportUploads, options.ImportOwner, options.PublicAddress),
+                new WordPressSite(
+                    options.ImportWordpress!,
+                    options.ImportUploads,
+                    options.ImportOwner,
+                    options.PublicAddress
+                ),
                 bar.Show,
                 stoppingToken
             );

@@ -5,8 +5,9 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace NetworkBackend.Generators;
 
 /// <summary>
-/// Gives every record that crosses between grains a <c>ToString</c> with the name of its type only. By default, records print all their values, and Orleans
-/// writes messages to logs and exceptions, so these would contain names, addresses and texts. Ids, and records with a <c>ToString</c> of their own, keep it.
+/// Gives every record that crosses between grains a <c>ToString</c> with the name of its type only. By default, records
+/// print all their values, and Orleans writes messages to logs and exceptions, so these would contain names, addresses
+/// and texts. Ids, and records with a <c>ToString</c> of their own, keep it.
 /// </summary>
 [Generator(LanguageNames.CSharp)]
 public sealed class ContractNames : IIncrementalGenerator

@@ -4,14 +4,14 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace NetworkBackend.Generators;
 
 /// <summary>
-/// Writes the lists that each concept would otherwise have to be entered in, while the project is compiled. Searching for types at the start would cost every
-/// server a tenth of a second.
+/// Writes the lists that each concept would otherwise have to be entered in, while the project is compiled. Searching
+/// for types at the start would cost every server a tenth of a second.
 /// </summary>
 /// <remarks>
 /// <para>Each concept has its rules, endpoints and pages in its own folders. If it also had to be entered in central
 /// lists of services, routes, menus and exports, a forgotten entry would go unnoticed.</para>
-/// <para>The drawback of generated lists is that searching the source does not show where a class is registered. A generator sees only the
-/// source of its own project, and cannot see generated code such as Razor pages.</para>
+/// <para>The drawback of generated lists is that searching the source does not show where a class is registered. A
+/// generator sees only the source of its own project, and cannot see generated code such as Razor pages.</para>
 /// <para>Rejected alternative: An existing library that scans for types at compile time. Such a library finds types,
 /// but half of the lists consist of the values of static properties.</para>
 /// </remarks>

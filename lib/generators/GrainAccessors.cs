@@ -4,7 +4,10 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace NetworkBackend.Generators;
 
-/// <summary>Writes <c>grains.Page(id)</c> for each grain interface with a <c>GrainKey</c>. The name is that of the interface without I and Grain.</summary>
+/// <summary>
+/// Writes <c>grains.Page(id)</c> for each grain interface with a <c>GrainKey</c>. The name is that of the interface
+/// without I and Grain.
+/// </summary>
 [Generator(LanguageNames.CSharp)]
 public sealed class GrainAccessors : IIncrementalGenerator
 {

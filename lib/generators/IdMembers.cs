@@ -4,8 +4,9 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace NetworkBackend.Generators;
 
 /// <summary>
-/// Gives ids what all of them have: <c>IId</c> with parsing, their text as JSON, and as <c>ToString</c>. An id is a partial record struct of its text, with its
-/// format as an attribute. One whose format is neither a slug nor prefixed has a <c>TryFrom</c> of its own.
+/// Gives ids what all of them have: <c>IId</c> with parsing, their text as JSON, and as <c>ToString</c>. An id is a
+/// partial record struct of its text, with its format as an attribute. One whose format is neither a slug nor prefixed
+/// has a <c>TryFrom</c> of its own.
 /// </summary>
 [Generator(LanguageNames.CSharp)]
 public sealed class IdMembers : IIncrementalGenerator

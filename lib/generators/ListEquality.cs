@@ -4,8 +4,9 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace NetworkBackend.Generators;
 
 /// <summary>
-/// Lets records that cross between grains compare their lists by value. By default, two records with the same entries differ, because an immutable array only
-/// compares where it is in memory. Records with an <c>Equals</c> of their own keep it.
+/// Lets records that cross between grains compare their lists by value. By default, two records with the same entries
+/// differ, because an immutable array only compares where it is in memory. Records with an <c>Equals</c> of their own
+/// keep it.
 /// </summary>
 [Generator(LanguageNames.CSharp)]
 public sealed class ListEquality : IIncrementalGenerator

@@ -3,8 +3,8 @@ using System.Text;
 namespace NetworkBackend.Html;
 
 /// <summary>
-/// The number that a telephone dials for what people type into one field: two numbers, an extension, or when to call. All digits together would call somebody
-/// else.
+/// The number that a telephone dials for what people type into one field: two numbers, an extension, or when to call.
+/// All digits together would call somebody else.
 /// </summary>
 internal static class DialledNumber
 {
@@ -15,7 +15,10 @@ internal static class DialledNumber
     /// <summary>The longest number in the world, with its country code (E.164).</summary>
     private const int Longest = 15;
 
-    /// <summary>The first number of a text, with the country code so that it also works from abroad; empty if it has none. Short numbers stay.</summary>
+    /// <summary>
+    /// The first number of a text, with the country code so that it also works from abroad; empty if it has none. Short
+    /// numbers stay.
+    /// </summary>
     public static string Extract(string written)
     {
         StringBuilder digits = new();
@@ -54,7 +57,10 @@ internal static class DialledNumber
         return number.Length == Norwegian ? $"{Country}{number}" : number;
     }
 
-    /// <summary>True for a whole Norwegian number, after which another one or an extension may follow, and for the longest number of other countries.</summary>
+    /// <summary>
+    /// True for a whole Norwegian number, after which another one or an extension may follow, and for the longest
+    /// number of other countries.
+    /// </summary>
     private static bool IsCompleteNumber(string digits, bool isInternational)
     {
         if (!isInternational && !digits.StartsWith(Abroad, StringComparison.Ordinal))

@@ -15,7 +15,9 @@ internal static class HtmlAllowlist
         "pre", "s", "strong", "sub", "sup", "table", "tbody", "td", "th", "thead", "tr", "ul");
 
     // csharpier-ignore
-    /// <summary>Elements that are removed with their content. Other unknown elements are removed, but their content is kept.</summary>
+    /// <summary>
+    /// Elements that are removed with their content. Other unknown elements are removed, but their content is kept.
+    /// </summary>
     private static readonly FrozenSet<string> droppedWhole = FrozenSet.Create(
         StringComparer.Ordinal,
         "applet", "audio", "canvas", "embed", "frame", "frameset", "head", "iframe", "math", "noembed", "noframes", "noscript", "object", "plaintext", "script",

@@ -6,8 +6,9 @@ using NetworkBackend.Html.Reading;
 namespace NetworkBackend.Html;
 
 /// <summary>
-/// Renders user-written text as sanitised HTML that is safe in any page. <see cref="UserText"/> parses the text; the output is rebuilt from allowlisted
-/// elements, attributes and URL schemes. Images are replaced with their alternative text, so that no third party can track readers.
+/// Renders user-written text as sanitised HTML that is safe in any page. <see cref="UserText"/> parses the text; the
+/// output is rebuilt from allowlisted elements, attributes and URL schemes. Images are replaced with their alternative
+/// text, so that no third party can track readers.
 /// </summary>
 internal static class HtmlSanitizer
 {
@@ -15,17 +16,20 @@ internal static class HtmlSanitizer
     private const int Deepest = 60;
 
     /// <summary>
-    /// The maximum number of table cells. Rows are padded to the widest one, so a short text could expand to millions of cells. A longer text may have one cell
-    /// for every two characters.
+    /// The maximum number of table cells. Rows are padded to the widest one, so a short text could expand to millions
+    /// of cells. A longer text may have one cell for every two characters.
     /// </summary>
     private const int MostCells = 5_000;
 
-    /// <summary>The maximum number of characters that can start a link or emphasis. Parsing compares each with many others of its paragraph.</summary>
+    /// <summary>
+    /// The maximum number of characters that can start a link or emphasis. Parsing compares each with many others of
+    /// its paragraph.
+    /// </summary>
     private const int MostMarks = 4_000;
 
     /// <summary>
-    /// The maximum number of such characters per paragraph in a text that exceeds <see cref="MostMarks"/>. Few per paragraph are cheap, however long the text
-    /// is.
+    /// The maximum number of such characters per paragraph in a text that exceeds <see cref="MostMarks"/>. Few per
+    /// paragraph are cheap, however long the text is.
     /// </summary>
     private const int MostMarksOfLongTexts = 500;
 
@@ -36,7 +40,9 @@ internal static class HtmlSanitizer
     [ThreadStatic]
     private static IElement? body;
 
-    /// <summary>Renders Markdown as sanitised HTML. Text that is too expensive to parse is returned as plain paragraphs.</summary>
+    /// <summary>
+    /// Renders Markdown as sanitised HTML. Text that is too expensive to parse is returned as plain paragraphs.
+    /// </summary>
     public static string RenderMarkdown(string written)
     {
         var markdown = UserText.AsMarkdown(written);
@@ -49,7 +55,10 @@ internal static class HtmlSanitizer
         try
         {
             return SanitizeHtml(
-                UserText.RenderUnsanitisedHtml(markdown, weight.MostTableCells <= Math.Max(MostCells, markdown.Length / 2)),
+                UserText.RenderUnsanitisedHtml(
+                    markdown,
+                    weight.MostTableCells <= Math.Max(MostCells, markdown.Length / 2)
+                ),
                 linksAddresses: true
             );
         }
@@ -103,7 +112,8 @@ internal static class HtmlSanitizer
                 WriteSanitised(element, writer, depth, linksAddresses);
                 writer.SeparateLines();
                 break;
-            case IElement { LocalName: not ("sup" or "sub") } element when HtmlStyle.SuperscriptOrSubscript(element) is { } shift:
+            case IElement { LocalName: not ("sup" or "sub") } element
+                when HtmlStyle.SuperscriptOrSubscript(element) is { } shift:
                 writer.OpenElement(shift, attributes: []);
                 WriteSanitised(element, writer, depth + 1, linksAddresses);
                 writer.CloseElement(shift);
@@ -134,7 +144,12 @@ internal static class HtmlSanitizer
 
         foreach (var child in element.ChildNodes)
         {
-            WriteSanitised(child, writer, depth + 1, linksAddresses && element.LocalName is not ("a" or "code" or "pre"));
+            WriteSanitised(
+                child,
+                writer,
+                depth + 1,
+                linksAddresses && element.LocalName is not ("a" or "code" or "pre")
+            );
         }
 
         if (isKnown)

@@ -17,7 +17,9 @@ internal static partial class LinkTarget
         "sms"
     );
 
-    /// <summary>Returns the absolute URL, limited to schemes that cannot execute code; null for an invalid target.</summary>
+    /// <summary>
+    /// Returns the absolute URL, limited to schemes that cannot execute code; null for an invalid target.
+    /// </summary>
     public static string? Normalise(string? href)
     {
         var address = WithScheme(DecodeEmailAddress(href?.Trim() ?? ""));
@@ -51,7 +53,10 @@ internal static partial class LinkTarget
             : written;
     }
 
-    /// <summary>False for an international name that no browser can look up, for example because a label is too long in Punycode (RFC 5890).</summary>
+    /// <summary>
+    /// False for an international name that no browser can look up, for example because a label is too long in Punycode
+    /// (RFC 5890).
+    /// </summary>
     private static bool HasAsciiForm(string host)
     {
         try
@@ -64,7 +69,10 @@ internal static partial class LinkTarget
         }
     }
 
-    /// <summary>Decodes an e-mail address that Markdown has percent-encoded, e.g. <c>post@blåkors.no</c>. The query part stays encoded.</summary>
+    /// <summary>
+    /// Decodes an e-mail address that Markdown has percent-encoded, e.g. <c>post@blåkors.no</c>. The query part stays
+    /// encoded.
+    /// </summary>
     private static string DecodeEmailAddress(string written)
     {
         var end = written.IndexOf('?', StringComparison.Ordinal) is >= 0 and var query ? query : written.Length;
@@ -76,7 +84,9 @@ internal static partial class LinkTarget
             : written;
     }
 
-    /// <summary>Returns an invalid link target as text, so that readers still see it; null if there is nothing to show.</summary>
+    /// <summary>
+    /// Returns an invalid link target as text, so that readers still see it; null if there is nothing to show.
+    /// </summary>
     public static string? InvalidTargetAsText(string? href) =>
         href?.Trim() is { Length: > 0 and <= 300 } written && !HiddenTargetPattern().IsMatch(written) ? written : null;
 
@@ -89,7 +99,9 @@ internal static partial class LinkTarget
     )]
     private static partial Regex WebsitePattern();
 
-    /// <summary>A name, which can have letters of any language, or an IP address. Empty for telephone numbers.</summary>
+    /// <summary>
+    /// A name, which can have letters of any language, or an IP address. Empty for telephone numbers.
+    /// </summary>
     [GeneratedRegex(
         @"^(?:[\p{L}\p{M}\p{N}_](?:[\p{L}\p{M}\p{N}_-]*[\p{L}\p{M}\p{N}_])?(?:\.(?!$)|$))*$|^\[[0-9a-f:.]+\]$"
     )]

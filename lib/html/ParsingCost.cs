@@ -1,6 +1,9 @@
 namespace NetworkBackend.Html;
 
-/// <summary>The estimated cost of parsing a Markdown text. Links and tables end at an empty line, so each paragraph is measured separately.</summary>
+/// <summary>
+/// The estimated cost of parsing a Markdown text. Links and tables end at an empty line, so each paragraph is measured
+/// separately.
+/// </summary>
 /// <param name="InlineMarkCount">The number of characters that can start a link or emphasis.</param>
 /// <param name="MostMarksInParagraph">The highest number of these in one paragraph.</param>
 /// <param name="MostTableCells">The number of table cells if every paragraph were a table.</param>
@@ -33,7 +36,11 @@ internal sealed record ParsingCost(int InlineMarkCount, int MostMarksInParagraph
     }
 
     private ParsingCost WithParagraph(int marks, int pipes, int lines) =>
-        new(InlineMarkCount + marks, Math.Max(MostMarksInParagraph, marks), MostTableCells + (pipes == 0 ? 0 : (pipes + 1L) * lines));
+        new(
+            InlineMarkCount + marks,
+            Math.Max(MostMarksInParagraph, marks),
+            MostTableCells + (pipes == 0 ? 0 : (pipes + 1L) * lines)
+        );
 
     private static int CountMarks(ReadOnlySpan<char> line)
     {

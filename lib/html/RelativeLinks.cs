@@ -15,7 +15,8 @@ internal static partial class RelativeLinks
             return text;
         }
 
-        return LinkPattern().Replace(text, it => it.Groups["before"].Value + ToAbsoluteUrl(it.Groups["target"].Value, page));
+        return LinkPattern()
+            .Replace(text, it => it.Groups["before"].Value + ToAbsoluteUrl(it.Groups["target"].Value, page));
     }
 
     private static string ToAbsoluteUrl(string target, Uri page)

@@ -2,7 +2,10 @@ using System.Buffers;
 
 namespace NetworkBackend.Html;
 
-/// <summary>Finds the web addresses that Markdown leaves alone, because a quotation mark, a colon or a picture stands before them. In linear time.</summary>
+/// <summary>
+/// Finds the web addresses that Markdown leaves alone, because a quotation mark, a colon or a picture stands before
+/// them. In linear time.
+/// </summary>
 internal static class WebAddressFinder
 {
     private const int Longest = 2000;
@@ -32,7 +35,10 @@ internal static class WebAddressFinder
     private static int IndexOfNextAddress(string text, int from) =>
         text.AsSpan(from).IndexOfAny(beginnings) is >= 0 and var at ? from + at : -1;
 
-    /// <summary>The length of an address without the punctuation of its sentence. A bracket belongs to it if it also opens there.</summary>
+    /// <summary>
+    /// The length of an address without the punctuation of its sentence. A bracket belongs to it if it also opens
+    /// there.
+    /// </summary>
     private static int AddressLengthAt(string text, int start)
     {
         var address = text.AsSpan(start, Math.Min(Longest, text.Length - start));

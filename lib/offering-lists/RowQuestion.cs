@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Lists;
 
 /// <summary>What somebody has to say before a row is clear.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Lists;
 
 /// <summary>What the reader has assumed or left out. People see it before they publish.</summary>
@@ -8,7 +6,9 @@ public enum RemarkKind
     /// <summary>A date had no year.</summary>
     YearAssumed,
 
-    /// <summary>Even or odd weeks end with a year that has 53 weeks, because every second week would be the wrong ones after it.</summary>
+    /// <summary>
+    /// Even or odd weeks end with a year that has 53 weeks, because every second week would be the wrong ones after it.
+    /// </summary>
     EndsWithWeek53,
 
     /// <summary>A plan has only starts, so the row ends when the next one starts.</summary>

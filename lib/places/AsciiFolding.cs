@@ -15,12 +15,15 @@ internal static class AsciiFolding
     public static bool IsAscii(string word) => Ascii.IsValid(word);
 
     /// <summary>
-    /// True for a plain word with a pair of letters that may stand for one. Such a word can seem to have an ending: <c>groet</c> means grøt and is no form of
-    /// gro.
+    /// True for a plain word with a pair of letters that may stand for one. Such a word can seem to have an ending:
+    /// <c>groet</c> means grøt and is no form of gro.
     /// </summary>
     public static bool HasDigraphs(string word) => pairs.Any(it => word.Contains(it, StringComparison.Ordinal));
 
-    /// <summary>The plain spellings of a word, with the closest letter or two letters for each special one; empty for a plain word.</summary>
+    /// <summary>
+    /// The plain spellings of a word, with the closest letter or two letters for each special one; empty for a plain
+    /// word.
+    /// </summary>
     public static IEnumerable<string> PlainSpellings(string word)
     {
         if (IsAscii(word))
@@ -32,7 +35,9 @@ internal static class AsciiFolding
         return ways.Distinct().Where(it => it != word);
     }
 
-    /// <summary>The word with Swedish and German letters replaced by Norwegian ones, and without optional accents.</summary>
+    /// <summary>
+    /// The word with Swedish and German letters replaced by Norwegian ones, and without optional accents.
+    /// </summary>
     public static string ToNorwegianLetters(string word) =>
         string.Concat(
             word.Select(character =>

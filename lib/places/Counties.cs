@@ -6,7 +6,9 @@ namespace NetworkBackend.Places;
 internal static class Counties
 {
     // csharpier-ignore
-    /// <summary>Former counties and parts of the country. areas.txt has a town in each county that they stand for.</summary>
+    /// <summary>
+    /// Former counties and parts of the country. areas.txt has a town in each county that they stand for.
+    /// </summary>
     private static readonly ImmutableArray<string> otherNames =
     [
         "Aust-Agder", "Hedmark", "Hordaland", "Nord-Trøndelag", "Oppland", "Sogn og Fjordane", "Sør-Trøndelag",
@@ -24,7 +26,10 @@ internal static class Counties
 
     private static ILookup<string, string> NamesByKey { get; } =
         All.Concat(otherNames)
-            .SelectMany(name => PlaceSpelling.TypedVariants(PlaceSpelling.LookupKeyOf(name)), (name, key) => (Name: name, Key: key))
+            .SelectMany(
+                name => PlaceSpelling.TypedVariants(PlaceSpelling.LookupKeyOf(name)),
+                (name, key) => (Name: name, Key: key)
+            )
             .ToLookup(it => it.Key, it => it.Name);
 
     /// <summary>Today's counties for a name; empty if it is none.</summary>
@@ -35,7 +40,13 @@ internal static class Counties
         {
             null => [],
             var name when All.Contains(name) => [name],
-            var name => [.. PlaceList.Instance.TownsInArea(PlaceSpelling.LookupKeyOf(name)).Select(it => it.CountyOrMunicipality).Distinct()],
+            var name =>
+            [
+                .. PlaceList
+                    .Instance.TownsInArea(PlaceSpelling.LookupKeyOf(name))
+                    .Select(it => it.CountyOrMunicipality)
+                    .Distinct(),
+            ],
         };
     }
 }

@@ -9,7 +9,10 @@ internal static class NearSpellings
     /// <summary>From this length on, two letters may be wrong: <c>trondhjem</c>.</summary>
     private const int Long = 8;
 
-    /// <summary>Up to this length, another first letter makes another name (<c>lade</c>, <c>rade</c>). It may be missing, though: <c>jovik</c>.</summary>
+    /// <summary>
+    /// Up to this length, another first letter makes another name (<c>lade</c>, <c>rade</c>). It may be missing,
+    /// though: <c>jovik</c>.
+    /// </summary>
     private const int Short = 6;
 
     /// <summary>Returns how many letters differ; null if it is too many to be the same name.</summary>
@@ -44,7 +47,9 @@ internal static class NearSpellings
         return distance <= maxDistance ? distance : null;
     }
 
-    /// <summary>Counts the typed letters that the name lacks, up to a limit. It rules out most names quickly, in every search.</summary>
+    /// <summary>
+    /// Counts the typed letters that the name lacks, up to a limit. It rules out most names quickly, in every search.
+    /// </summary>
     private static int CountMissingLetters(string typed, string name, int limit)
     {
         var missing = 0;
@@ -56,7 +61,9 @@ internal static class NearSpellings
         return missing;
     }
 
-    /// <summary>The letters that are wrong, missing, too many, or swapped with the next one (optimal string alignment).</summary>
+    /// <summary>
+    /// The letters that are wrong, missing, too many, or swapped with the next one (optimal string alignment).
+    /// </summary>
     private static int EditDistance(string typed, string name)
     {
         var before = new int[name.Length + 1];

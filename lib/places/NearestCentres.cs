@@ -8,7 +8,9 @@ internal static class NearestCentres
 {
     /// <summary>The centres with their distances, nearest first. Those whose location is unknown come last.</summary>
     /// <param name="here">The place.</param>
-    /// <param name="doors">The doors, each with its place. Those that are equally near stay in this order.</param>
+    /// <param name="doors">
+    /// The centres' opening statuses, each with its place. Those that are equally near stay in this order.
+    /// </param>
     public static ImmutableArray<Door> SortByDistanceFrom(Place here, IEnumerable<(Door Door, Place? Place)> doors) =>
         [
             .. from one in doors

@@ -3,10 +3,15 @@ using System.Globalization;
 
 namespace NetworkBackend.Places;
 
-/// <summary>The places of places.txt and names.txt, and the areas of areas.txt, by the keys of <see cref="PlaceSpelling"/>.</summary>
+/// <summary>
+/// The places of places.txt and names.txt, and the areas of areas.txt, by the keys of <see cref="PlaceSpelling"/>.
+/// </summary>
 internal sealed class PlaceList
 {
-    /// <summary>Two entries of one name and county that are closer than this, in kilometres, are one place: a town and the municipality around it.</summary>
+    /// <summary>
+    /// Two entries of one name and county that are closer than this, in kilometres, are one place: a town and the
+    /// municipality around it.
+    /// </summary>
     private const double SamePlace = 30;
 
     /// <summary>With this many postcodes, a town is known all over the country.</summary>
@@ -42,7 +47,10 @@ internal sealed class PlaceList
             .ToDictionary(it => it.Key, MergeDuplicates);
         var byArea = ReadLines("areas.txt")
             .Select(it => it.Split(';'))
-            .ToDictionary(it => PlaceSpelling.LookupKeyOf(it[0]), it => it.Skip(1).Select(ResolveReference).ToImmutableArray());
+            .ToDictionary(
+                it => PlaceSpelling.LookupKeyOf(it[0]),
+                it => it.Skip(1).Select(ResolveReference).ToImmutableArray()
+            );
 
         names = WithPlainSpellings(byName);
         areas = WithPlainSpellings(byArea);
@@ -75,7 +83,9 @@ internal sealed class PlaceList
 
     /// <summary>The area of namesakes in one county is their municipality, which is a place itself.</summary>
     public string CountyOf(Place place) =>
-        Counties.All.Contains(place.CountyOrMunicipality) ? place.CountyOrMunicipality : inFile[place.CountyOrMunicipality].FirstOrDefault()?.CountyOrMunicipality ?? place.CountyOrMunicipality;
+        Counties.All.Contains(place.CountyOrMunicipality)
+            ? place.CountyOrMunicipality
+            : inFile[place.CountyOrMunicipality].FirstOrDefault()?.CountyOrMunicipality ?? place.CountyOrMunicipality;
 
     /// <summary>About how many postcodes a place has, which says how large it is.</summary>
     public int PostcodeCountOf(Place place) => sizes.GetValueOrDefault(place);
@@ -96,9 +106,14 @@ internal sealed class PlaceList
     }
 
     private static IEnumerable<(string Name, string Other)> ReadNamePairs(char separator) =>
-        ReadLines("names.txt").Select(it => it.Split(separator)).Where(it => it.Length == 2).Select(it => (it[0], it[1]));
+        ReadLines("names.txt")
+            .Select(it => it.Split(separator))
+            .Where(it => it.Length == 2)
+            .Select(it => (it[0], it[1]));
 
-    /// <summary>People say <c>Bø</c> for <c>Bø i Telemark</c>, and leave out the letter in <c>Kristiansund N</c>.</summary>
+    /// <summary>
+    /// People say <c>Bø</c> for <c>Bø i Telemark</c>, and leave out the letter in <c>Kristiansund N</c>.
+    /// </summary>
     private static string[] ShortForms(string name) =>
         name.Split(' ') is [_, "i" or "på", _] or [_, "N" or "S"] ? [name.Split(' ')[0]] : [];
 
@@ -132,11 +147,15 @@ internal sealed class PlaceList
         return series;
     }
 
-    /// <summary>The place of places.txt that another file names, e.g. <c>Hamar</c> or <c>Leknes, Nordland</c>.</summary>
+    /// <summary>
+    /// The place of places.txt that another file names, e.g. <c>Hamar</c> or <c>Leknes, Nordland</c>.
+    /// </summary>
     private Place ResolveReference(string name) =>
         inFile[name.Split(',')[0]].Single(it => it.Name == name || it.FullName == name);
 
-    /// <summary>Joins the entries that are one place. The first of them stays, and counts as large as the largest.</summary>
+    /// <summary>
+    /// Joins the entries that are one place. The first of them stays, and counts as large as the largest.
+    /// </summary>
     private ImmutableArray<Place> MergeDuplicates(IEnumerable<Place> entries)
     {
         List<Place> distinct = [];

@@ -5,7 +5,9 @@ namespace NetworkBackend.Places;
 
 /// <summary>A place that a visitor asked for.</summary>
 /// <param name="Place">The most likely one.</param>
-/// <param name="Name">Its name; with its county if others have that name or may be meant. Asking for it again gives the same place.</param>
+/// <param name="Name">
+/// Its name; with its county if others have that name or may be meant. Asking for it again gives the same place.
+/// </param>
 /// <param name="OtherCandidates">Other places that may be meant, with their counties.</param>
 /// <param name="IsGuess">True if the text does not name it for certain.</param>
 /// <param name="IsArea">True if the guess is a town in the county or part of the country that was typed.</param>
@@ -17,8 +19,10 @@ internal sealed record SoughtPlace(
     bool IsArea = false
 )
 {
-    /// <summary>The answer to the visitor. A centre that takes no visits, or that cannot be placed, does not count as near.</summary>
-    /// <param name="doors">All doors, with their distances from the place.</param>
+    /// <summary>
+    /// The answer to the visitor. A centre that takes no visits, or that cannot be placed, does not count as near.
+    /// </summary>
+    /// <param name="doors">The opening statuses of all centres, with their distances from the place.</param>
     public DoorsFromPlace WithCentres(ImmutableArray<Door> doors) =>
         new(
             Name,
@@ -36,18 +40,31 @@ internal static class PlaceLocator
     /// <summary>How far people travel to a centre or a group, in kilometres.</summary>
     public const int Reach = 60;
 
-    /// <summary>The place of a town and a street address; null if neither names one. Misspelt names are not guessed: nobody would see the guess.</summary>
+    /// <summary>
+    /// The place of a town and a street address; null if neither names one. Misspelt names are not guessed: nobody
+    /// would see the guess.
+    /// </summary>
     /// <param name="town">The town, as staff wrote it.</param>
-    /// <param name="address">The street address, or any line that says where something is: <c>Hamar kulturhus</c>.</param>
-    /// <param name="region">The centre's county, part of the country or town, which chooses between places of one name if the address does not.</param>
+    /// <param name="address">
+    /// The street address, or any line that says where something is: <c>Hamar kulturhus</c>.
+    /// </param>
+    /// <param name="region">
+    /// The centre's county, part of the country or town, which chooses between places of one name if the address does
+    /// not.
+    /// </param>
     public static Place? Locate(string? town, string? address, string? region) =>
         FindCandidates(town, address, region).FirstOrDefault();
 
-    /// <summary>Every place that Locate could have chosen, its choice first. Several mean that a postcode is needed.</summary>
+    /// <summary>
+    /// Every place that Locate could have chosen, its choice first. Several mean that a postcode is needed.
+    /// </summary>
     public static ImmutableArray<Place> FindCandidates(string? town, string? address, string? region)
     {
         var named = town is null ? PlaceMatch.None : PlaceNames.MatchExactSpelling(town, isPlaceAskedFor: true);
-        if (named is { Certainty: >= PlaceCertainty.Certain, Places: [var only] } && PlaceList.Instance.IsWellKnownTown(only))
+        if (
+            named is { Certainty: >= PlaceCertainty.Certain, Places: [var only] }
+            && PlaceList.Instance.IsWellKnownTown(only)
+        )
         {
             return named.Places;
         }
@@ -80,7 +97,10 @@ internal static class PlaceLocator
         );
     }
 
-    /// <summary>The address chooses between the places of the town's name. A postcode far from all of them is at a namesake that the list lacks.</summary>
+    /// <summary>
+    /// The address chooses between the places of the town's name. A postcode far from all of them is at a namesake that
+    /// the list lacks.
+    /// </summary>
     private static ImmutableArray<Place> CombineTownAndAddress(PlaceMatch town, PlaceMatch address)
     {
         if (town.Certainty == PlaceCertainty.Possible)

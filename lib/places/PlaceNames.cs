@@ -12,15 +12,15 @@ internal static class PlaceNames
     private const int ShortestBeginning = 5;
 
     /// <summary>
-    /// The places of a name or postcode, the largest first; empty if the text is none, or is a street address. A postcode, county or municipality beside a
-    /// name chooses between the places of that name.
+    /// The places of a name or postcode, the largest first; empty if the text is none, or is a street address. A
+    /// postcode, county or municipality beside a name chooses between the places of that name.
     /// </summary>
     public static ImmutableArray<Place> FindByNameOrPostcode(string text) =>
         MatchExactSpelling(text, isPlaceAskedFor: true) is { IsOnlyNameOrPostcode: true } match ? match.Places : [];
 
     /// <summary>
-    /// The places that somebody may mean, the most likely first, also by a misspelt name. Only for a text that should be a place: many other words are close
-    /// to the name of one.
+    /// The places that somebody may mean, the most likely first, also by a misspelt name. Only for a text that should
+    /// be a place: many other words are close to the name of one.
     /// </summary>
     public static ImmutableArray<Place> GuessPlaces(string text) => MatchAllowingMisspellings(text).Places;
 
@@ -50,7 +50,7 @@ internal static class PlaceNames
 
     /// <summary>What a text says without any letter being changed.</summary>
     /// <param name="text">What somebody wrote.</param>
-    /// <param name="isPlaceAskedFor">False for a line that may as well be a house or a room.</param>
+    /// <param name="isPlaceAskedFor">False for a line that may as well be a building or a room.</param>
     public static PlaceMatch MatchExactSpelling(string text, bool isPlaceAskedFor) =>
         PlaceRules.ChoosePlace(PlaceText.SplitIntoPhrases(text, isPlaceAskedFor));
 

@@ -23,7 +23,12 @@ internal enum PlaceTermKind
 /// <param name="Kind">What it is.</param>
 /// <param name="Places">The places of that name, or the towns of the area; empty for none.</param>
 /// <param name="IsCapitalised">True if it has a capital that the beginning of the text does not explain.</param>
-internal sealed record PlaceTerm(string LookupKey, PlaceTermKind Kind, ImmutableArray<Place> Places, bool IsCapitalised);
+internal sealed record PlaceTerm(
+    string LookupKey,
+    PlaceTermKind Kind,
+    ImmutableArray<Place> Places,
+    bool IsCapitalised
+);
 
 /// <summary>What stands before a phrase.</summary>
 internal enum PhraseStart
@@ -60,5 +65,6 @@ internal sealed record PlacePhrase(
     public bool HasStandaloneName => HasOnlyPlaces && Terms.Any(it => it.Kind == PlaceTermKind.Name);
 
     /// <summary>Its letters without fillers, to compare with names.</summary>
-    public string LookupKey => string.Concat(Terms.Where(it => it.Kind != PlaceTermKind.Filler).Select(it => it.LookupKey));
+    public string LookupKey =>
+        string.Concat(Terms.Where(it => it.Kind != PlaceTermKind.Filler).Select(it => it.LookupKey));
 }

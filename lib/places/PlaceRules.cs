@@ -2,10 +2,16 @@ using System.Collections.Immutable;
 
 namespace NetworkBackend.Places;
 
-/// <summary>Decides which place the phrases of a text mean. The rules are tried in order, from the strongest evidence to the weakest.</summary>
+/// <summary>
+/// Decides which place the phrases of a text mean. The rules are tried in order, from the strongest evidence to the
+/// weakest.
+/// </summary>
 internal static class PlaceRules
 {
-    /// <summary>A name lies in the town or municipality after it if they are closer than this, in kilometres: <c>Sandvika, Bærum</c>.</summary>
+    /// <summary>
+    /// A name lies in the town or municipality after it if they are closer than this, in kilometres:
+    /// <c>Sandvika, Bærum</c>.
+    /// </summary>
     private const int Within = 30;
 
     /// <summary>Among other words, shorter names are too often something else.</summary>
@@ -27,7 +33,9 @@ internal static class PlaceRules
         ?? MatchNameAmongWords(phrases, PlaceCertainty.Possible, IsAnyPlace)
         ?? PlaceMatch.None;
 
-    /// <summary>The one of the places that is nearest to another; null if it is farther away than people travel.</summary>
+    /// <summary>
+    /// The one of the places that is nearest to another; null if it is farther away than people travel.
+    /// </summary>
     public static Place? NearestWithinReach(ImmutableArray<Place> places, Place other) =>
         places.MinBy(other.DistanceTo) is { } nearest && nearest.DistanceTo(other) <= PlaceLocator.Reach
             ? nearest
@@ -54,11 +62,18 @@ internal static class PlaceRules
         return null;
     }
 
-    /// <summary>Storgata 1, 2406, also with a misspelt town. A venue that is called like a place does not count against it.</summary>
+    /// <summary>
+    /// Storgata 1, 2406, also with a misspelt town. A venue that is called like a place does not count against it.
+    /// </summary>
     private static PlaceMatch? MatchPostcodeAfterStreet(ImmutableArray<PlacePhrase> phrases) =>
-        phrases.LastOrDefault(it => it is { PrecededBy: PhraseStart.Street, Postcode: not null, HasStandaloneName: false })
+        phrases.LastOrDefault(it =>
+            it is { PrecededBy: PhraseStart.Street, Postcode: not null, HasStandaloneName: false }
+        )
             is { Postcode: { } code } phrase
-            ? new([code.Place], code.IsExactMatch && phrase.HasOnlyPlaces ? PlaceCertainty.Postal : PlaceCertainty.Likely)
+            ? new(
+                [code.Place],
+                code.IsExactMatch && phrase.HasOnlyPlaces ? PlaceCertainty.Postal : PlaceCertainty.Likely
+            )
             : null;
 
     /// <summary>The last names that stand by themselves, as the town does in an address.</summary>
@@ -78,7 +93,8 @@ internal static class PlaceRules
         );
 
         var endsSentence = run[0].PrecededBy == PhraseStart.Preposition && start + run.Length == phrases.Length;
-        var isUnderstood = endsSentence || run.Length == phrases.Length || phrases.Any(it => it.IsFollowedByHouseNumber);
+        var isUnderstood =
+            endsSentence || run.Length == phrases.Length || phrases.Any(it => it.IsFollowedByHouseNumber);
         return new(
             places,
             agrees && isUnderstood ? PlaceCertainty.Certain : PlaceCertainty.Likely,
@@ -86,7 +102,10 @@ internal static class PlaceRules
         );
     }
 
-    /// <summary>Lets later names, areas and the postcode choose between places of the first name. Of two names far apart, the later wins.</summary>
+    /// <summary>
+    /// Lets later names, areas and the postcode choose between places of the first name. Of two names far apart, the
+    /// later wins.
+    /// </summary>
     private static (ImmutableArray<Place> Places, bool Agrees) NarrowCandidates(PlaceTerm[] terms, Postcode? postcode)
     {
         var places = terms.First(it => it.Kind == PlaceTermKind.Name).Places;
@@ -121,7 +140,9 @@ internal static class PlaceRules
             : (places, agrees && postcode is null);
     }
 
-    /// <summary><c>2406</c>. Beside other words, four digits are more often a year, and beside four more a telephone number.</summary>
+    /// <summary>
+    /// <c>2406</c>. Beside other words, four digits are more often a year, and beside four more a telephone number.
+    /// </summary>
     private static PlaceMatch? MatchPostcodeAlone(ImmutableArray<PlacePhrase> phrases)
     {
         if (
@@ -134,14 +155,21 @@ internal static class PlaceRules
 
         if (phrases.Length == 1 && phrase.HasOnlyPlaces)
         {
-            return new([code.Place], code.IsExactMatch ? PlaceCertainty.Certain : PlaceCertainty.Likely, IsOnlyNameOrPostcode: true);
+            return new(
+                [code.Place],
+                code.IsExactMatch ? PlaceCertainty.Certain : PlaceCertainty.Likely,
+                IsOnlyNameOrPostcode: true
+            );
         }
 
         var town = PlaceSpelling.ToPlainLetters(PlaceSpelling.LookupKeyOf(code.Place.Name));
         var typed = PlaceSpelling.ToPlainLetters(phrase.LookupKey);
         if (
             typed.Length > 0
-            && (NearSpellings.DistanceIfClose(typed, town) is not null || town.StartsWith(typed, StringComparison.Ordinal))
+            && (
+                NearSpellings.DistanceIfClose(typed, town) is not null
+                || town.StartsWith(typed, StringComparison.Ordinal)
+            )
         )
         {
             return new([code.Place], PlaceCertainty.Likely);
@@ -149,7 +177,8 @@ internal static class PlaceRules
 
         // A single word with a capital may be a post town that has another name now.
         return typed.Length == 0 || phrase.Terms is [{ IsCapitalised: true }]
-            ? MatchNameAmongWords(phrases, PlaceCertainty.Likely, IsTownOrPublicBuilding) ?? new([code.Place], PlaceCertainty.Possible)
+            ? MatchNameAmongWords(phrases, PlaceCertainty.Likely, IsTownOrPublicBuilding)
+                ?? new([code.Place], PlaceCertainty.Possible)
             : null;
     }
 
@@ -191,7 +220,8 @@ internal static class PlaceRules
         );
 
     private static bool IsAnyPlace(PlaceTerm term, string? next) =>
-        term is { Kind: PlaceTermKind.Name, LookupKey.Length: >= ShortestVillage } || IsTownOrPublicBuilding(term, next);
+        term is { Kind: PlaceTermKind.Name, LookupKey.Length: >= ShortestVillage }
+        || IsTownOrPublicBuilding(term, next);
 
     private static PlaceMatch? MatchArea(ImmutableArray<PlacePhrase> phrases) =>
         phrases.SelectMany(it => it.Terms).FirstOrDefault(it => it.Kind == PlaceTermKind.Area) is { } area

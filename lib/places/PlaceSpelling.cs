@@ -13,10 +13,14 @@ internal readonly record struct PlaceToken(string Text, bool IsCapitalised)
     public bool IsNumber => char.IsAsciiDigit(Text[0]);
 }
 
-/// <summary>Removes what differs between ways to write one name: case, accents, blanks, hyphens and full stops.</summary>
+/// <summary>
+/// Removes what differs between ways to write one name: case, accents, blanks, hyphens and full stops.
+/// </summary>
 internal static class PlaceSpelling
 {
-    /// <summary>The words, numbers, commas and slashes of a text. Brackets, dashes and line breaks become commas.</summary>
+    /// <summary>
+    /// The words, numbers, commas and slashes of a text. Brackets, dashes and line breaks become commas.
+    /// </summary>
     public static List<PlaceToken> Tokenise(string text)
     {
         List<PlaceToken> tokens = [];
@@ -43,7 +47,8 @@ internal static class PlaceSpelling
     }
 
     /// <summary>The key under which a name is looked up: <c>sthanshaugen</c>.</summary>
-    public static string LookupKeyOf(string name) => string.Concat(Tokenise(name).Where(it => it.IsWord).Select(it => it.Text));
+    public static string LookupKeyOf(string name) =>
+        string.Concat(Tokenise(name).Where(it => it.IsWord).Select(it => it.Text));
 
     /// <summary>A key, and how it is typed on keyboards without æ, ø and å.</summary>
     public static IEnumerable<string> TypedVariants(string key) => AsciiFolding.PlainSpellings(key).Prepend(key);
@@ -61,7 +66,9 @@ internal static class PlaceSpelling
         return at;
     }
 
-    /// <summary>Also rings and accents that follow their letter, as macOS sends them, and invisible signs such as soft hyphens.</summary>
+    /// <summary>
+    /// Also rings and accents that follow their letter, as macOS sends them, and invisible signs such as soft hyphens.
+    /// </summary>
     private static bool IsWordCharacter(char sign) =>
         char.IsLetter(sign)
         || char.GetUnicodeCategory(sign) is UnicodeCategory.NonSpacingMark or UnicodeCategory.Format;
@@ -83,7 +90,9 @@ internal static class PlaceSpelling
             }
             else if (char.IsLetter(lower))
             {
-                letters.Append(lower is 'ö' or 'ä' ? AsciiFolding.ToNorwegianLetters($"{lower}") : ToPlainLetters($"{lower}"));
+                letters.Append(
+                    lower is 'ö' or 'ä' ? AsciiFolding.ToNorwegianLetters($"{lower}") : ToPlainLetters($"{lower}")
+                );
             }
             else
             {

@@ -3,7 +3,9 @@ using System.Globalization;
 
 namespace NetworkBackend.Places;
 
-/// <summary>Divides a text into phrases, and finds the names in them. It does not decide which place is meant.</summary>
+/// <summary>
+/// Divides a text into phrases, and finds the names in them. It does not decide which place is meant.
+/// </summary>
 internal sealed class PlaceText
 {
     /// <summary>No name has more words: <c>Møre og Romsdal</c>.</summary>
@@ -20,7 +22,9 @@ internal sealed class PlaceText
 
     /// <summary>The phrases of a text, none of them empty.</summary>
     /// <param name="text">What somebody wrote.</param>
-    /// <param name="isPlaceAskedFor">True if the text should be a place, so that <c>Strand</c> alone is no beach.</param>
+    /// <param name="isPlaceAskedFor">
+    /// True if the text should be a place, so that <c>Strand</c> alone is no beach.
+    /// </param>
     public static ImmutableArray<PlacePhrase> SplitIntoPhrases(string text, bool isPlaceAskedFor)
     {
         PlaceText reader = new(text);
@@ -51,7 +55,8 @@ internal sealed class PlaceText
     private static PlaceTerm DemoteEverydayWord(PlaceTerm term)
     {
         var isEveryday =
-            term is { Kind: PlaceTermKind.Name, IsCapitalised: false } && PlaceVocabulary.NamesThatAreEverydayWords.Contains(term.LookupKey);
+            term is { Kind: PlaceTermKind.Name, IsCapitalised: false }
+            && PlaceVocabulary.NamesThatAreEverydayWords.Contains(term.LookupKey);
         return isEveryday ? term with { Kind = PlaceTermKind.Other } : term;
     }
 
@@ -163,7 +168,10 @@ internal sealed class PlaceText
 
     private void Add(PlaceTerm term) => current = current with { Terms = current.Terms.Add(term) };
 
-    /// <summary>Ends the current phrase. A street is still before the next one if only a comma or the N of <c>N-2317</c> came between.</summary>
+    /// <summary>
+    /// Ends the current phrase. A street is still before the next one if only a comma or the N of <c>N-2317</c> came
+    /// between.
+    /// </summary>
     private void BeginPhrase(PhraseStart start)
     {
         var isEmpty = current.Postcode is null && current.Terms.All(it => it.Kind == PlaceTermKind.Filler);

@@ -2,7 +2,9 @@ using System.Collections.Frozen;
 
 namespace NetworkBackend.Places;
 
-/// <summary>The words that stand around the name of a place, in Bokmål and Nynorsk, also as they are typed without æ, ø and å.</summary>
+/// <summary>
+/// The words that stand around the name of a place, in Bokmål and Nynorsk, also as they are typed without æ, ø and å.
+/// </summary>
 internal static class PlaceVocabulary
 {
     /// <summary>Words that leave the place the same: <c>Oslo S</c>, <c>bydel Alna</c>, <c>N-2317</c>.</summary>
@@ -13,14 +15,16 @@ internal static class PlaceVocabulary
         );
 
     /// <summary>What people join to a name: <c>Osloområdet</c>.</summary>
-    public static FrozenSet<string> NameSuffixes { get; } = CreateSet("området regionen distriktet traktene sentrum kommune");
+    public static FrozenSet<string> NameSuffixes { get; } =
+        CreateSet("området regionen distriktet traktene sentrum kommune");
 
     /// <summary>The words before a place in a sentence: <c>kafé i Hamar</c>.</summary>
     public static FrozenSet<string> Prepositions { get; } =
         CreateSet("i på ved nær nære nærmest nærmast fra frå av for til utenfor utanfor rundt in near");
 
     /// <summary>After these, four digits are no postcode.</summary>
-    public static FrozenSet<string> WordsBeforeNonPostcodes { get; } = CreateSet("postboks pb boks rom møterom tlf telefon kode kl");
+    public static FrozenSet<string> WordsBeforeNonPostcodes { get; } =
+        CreateSet("postboks pb boks rom møterom tlf telefon kode kl");
 
     /// <summary>Rooms are often named after towns: <c>møterom Oslo</c>.</summary>
     public static FrozenSet<string> WordsBeforeRoomNames { get; } =
@@ -39,7 +43,10 @@ internal static class PlaceVocabulary
             "videregående vidaregåande folkehøgskole folkehøgskule kommune stasjon sentrum"
         );
 
-    /// <summary>Names that are everyday words too. Beside other words they mean a place only with a capital, a postcode or a public building.</summary>
+    /// <summary>
+    /// Names that are everyday words too. Beside other words they mean a place only with a capital, a postcode or a
+    /// public building.
+    /// </summary>
     public static FrozenSet<string> NamesThatAreEverydayWords { get; } =
         CreateSet(
             "ask berg bru bud bø bøn dal dalen drag eid enger fall fet fjell fjord fjæra flora flå frei gran grua hagan hell helle hennes herre hol hole holme hov",
@@ -49,5 +56,8 @@ internal static class PlaceVocabulary
         );
 
     private static FrozenSet<string> CreateSet(params string[] lines) =>
-        lines.SelectMany(it => it.Split(' ')).SelectMany(PlaceSpelling.TypedVariants).ToFrozenSet(StringComparer.Ordinal);
+        lines
+            .SelectMany(it => it.Split(' '))
+            .SelectMany(PlaceSpelling.TypedVariants)
+            .ToFrozenSet(StringComparer.Ordinal);
 }

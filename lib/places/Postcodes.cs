@@ -47,7 +47,8 @@ internal sealed class Postcodes
             return new(before.Place, IsExactMatch: true);
         }
 
-        // A new hundred often begins far away, and people still write the round codes that towns once had: 3000 Drammen.
+        // A new hundred often begins far away, and people still write the round codes that towns once had: 3000
+        // Drammen.
         var hundred = code / 100;
         var isAfterNearer =
             after is not null

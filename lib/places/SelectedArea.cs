@@ -15,8 +15,8 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
     public string Name => string.Join(", ", AroundPlaces.Select(it => it.Name).Concat(InCounties));
 
     /// <summary>
-    /// What a selection's place means; null if it is nowhere in Norway. A visitor sees a guess and can correct it, but the
-    /// reader of a feed cannot. So a guess comes last here.
+    /// What a selection's place means; null if it is nowhere in Norway. A visitor sees a guess and can correct it, but
+    /// the reader of a feed cannot. So a guess comes last here.
     /// </summary>
     public static SelectedArea? FromText(string text)
     {
@@ -36,8 +36,11 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
             || (!InCounties.IsEmpty && InCounties.Contains(PlaceList.Instance.CountyOf(place)))
         );
 
-    /// <summary>True if the text lists more than this has: a name is unknown, or only says where its neighbour is.</summary>
-    public bool OmitsPartOf(string text) => AroundPlaces.Length + InCounties.Length < SplitIntoNames(text).Distinct().Count();
+    /// <summary>
+    /// True if the text lists more than this has: a name is unknown, or only says where its neighbour is.
+    /// </summary>
+    public bool OmitsPartOf(string text) =>
+        AroundPlaces.Length + InCounties.Length < SplitIntoNames(text).Distinct().Count();
 
     /// <summary>
     /// <c>Berg, Trondheim</c>. The list lacks most districts, and has a village of that name elsewhere, or several.
@@ -46,7 +49,9 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
     private static bool IsDistrictAndTown(string text)
     {
         // An address can go on with the country.
-        var parts = text.Split(',', Trimmed).Where(it => PlainKeyOf(it) is not ("norge" or "noreg" or "norway")).ToArray();
+        var parts = text.Split(',', Trimmed)
+            .Where(it => PlainKeyOf(it) is not ("norge" or "noreg" or "norway"))
+            .ToArray();
         if (parts is not [var first, var second] || !Counties.FindByName(first).IsEmpty)
         {
             return false;
@@ -55,11 +60,16 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
         var list = PlaceList.Instance;
         var namesakes = list.FindByKey(PlaceSpelling.LookupKeyOf(first));
         var isVillage =
-            namesakes.Length > 1 || namesakes.Any(it => list.PostcodeCountOf(it) == 1 || PlainKeyOf(it.Name) != PlainKeyOf(first));
-        return isVillage && !namesakes.Any(list.IsWellKnownTown) && list.FindByKey(PlaceSpelling.LookupKeyOf(second)).Any(list.IsWellKnownTown);
+            namesakes.Length > 1
+            || namesakes.Any(it => list.PostcodeCountOf(it) == 1 || PlainKeyOf(it.Name) != PlainKeyOf(first));
+        return isVillage
+            && !namesakes.Any(list.IsWellKnownTown)
+            && list.FindByKey(PlaceSpelling.LookupKeyOf(second)).Any(list.IsWellKnownTown);
     }
 
-    /// <summary>Null if the text is no list of counties and places. An unknown name among several known ones is left out.</summary>
+    /// <summary>
+    /// Null if the text is no list of counties and places. An unknown name among several known ones is left out.
+    /// </summary>
     private static SelectedArea? FromList(string text)
     {
         List<SoughtPlace> places = [];

@@ -3,12 +3,15 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Silo.Backups;
 
 /// <summary>
-/// Chooses what to restore of an archive of <c>pg_dump</c>. It has the whole database, also what an administrator or a provider has added, such as extensions.
-/// The server needs none of that, and its role may not create it.
+/// Chooses what to restore of an archive of <c>pg_dump</c>. It has the whole database, also what an administrator or a
+/// provider has added, such as extensions. The server needs none of that, and its role may not create it.
 /// </summary>
 internal static partial class ArchiveContents
 {
-    /// <summary>Divides the lines of <c>pg_restore --list</c> into the server's own objects, for <c>--use-list</c>, and descriptions of the others.</summary>
+    /// <summary>
+    /// Divides the lines of <c>pg_restore --list</c> into the server's own objects, for <c>--use-list</c>, and
+    /// descriptions of the others.
+    /// </summary>
     public static (string[] Own, string[] Others) SplitOwnFromOthers(string list)
     {
         var lines = list.Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(it => !it.StartsWith(';')).ToArray();
@@ -44,7 +47,9 @@ internal static partial class ArchiveContents
     /// <summary>True for the line of something that an added index can need.</summary>
     public static bool IsIndexPrerequisite(string line) => ArchiveListEntry.Parse(line).Kind is "SCHEMA" or "EXTENSION";
 
-    /// <summary>True for the line of a kind of object that holds no data of its own, and that no migration creates.</summary>
+    /// <summary>
+    /// True for the line of a kind of object that holds no data of its own, and that no migration creates.
+    /// </summary>
     public static bool IsDispensableObject(string line) =>
         ArchiveListEntry.Parse(line).Kind
             is "VIEW"

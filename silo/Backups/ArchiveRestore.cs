@@ -2,7 +2,9 @@ using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Silo.Backups;
 
-/// <summary>Restores an archive of <c>pg_dump</c> with the rights that the role has. Each attempt is one transaction.</summary>
+/// <summary>
+/// Restores an archive of <c>pg_dump</c> with the rights that the role has. Each attempt is one transaction.
+/// </summary>
 internal sealed class ArchiveRestore(PostgresPrograms programs, string archive, string database)
 {
     /// <param name="contents">The output of <c>pg_restore --list</c>.</param>

@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Security.Cryptography;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 

@@ -110,7 +110,8 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
         return true;
     }
 
-    private Task StoreShortfall(long shortfall) => copy.WriteToOriginal(database => BackupShortfall.WriteAfterRegularBackup(database, shortfall));
+    private Task StoreShortfall(long shortfall) =>
+        copy.WriteToOriginal(database => BackupShortfall.WriteAfterRegularBackup(database, shortfall));
 
     private async Task RunAndReportFailure(Func<Task> step)
     {

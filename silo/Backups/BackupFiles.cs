@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Silo.Backups;
@@ -44,6 +43,10 @@ internal static class BackupFiles
         DataFiles.KeysSecret,
     ];
 
-    /// <summary>True if a data folder may contain the file before a restore: secrets, anchors, and leftovers of an interrupted restore.</summary>
-    public static bool MayExistBeforeRestore(string name) => harmless.Any(it => name == it || name == PrivateFile.PartialFileName(it));
+    /// <summary>
+    /// True if a data folder may contain the file before a restore: secrets, anchors, and leftovers of an interrupted
+    /// restore.
+    /// </summary>
+    public static bool MayExistBeforeRestore(string name) =>
+        harmless.Any(it => name == it || name == PrivateFile.PartialFileName(it));
 }

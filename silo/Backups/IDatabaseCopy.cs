@@ -25,7 +25,9 @@ internal interface IDatabaseCopy
     /// <summary>Records a fact about backups in the original database.</summary>
     Task WriteToOriginal(Func<IDatabase, Task> write);
 
-    /// <summary>Restores the copy into an empty database, verifies it, and makes the next start begin a new epoch.</summary>
+    /// <summary>
+    /// Restores the copy into an empty database, verifies it, and makes the next start begin a new epoch.
+    /// </summary>
     /// <exception cref="StartRefusedException">The target is not empty, or the event log is not intact.</exception>
     Task Restore(
         string backup,

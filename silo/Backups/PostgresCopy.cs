@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
@@ -10,7 +9,9 @@ namespace NetworkBackend.Silo.Backups;
 /// <summary>Copies a PostgreSQL database with <c>pg_dump</c> and <c>pg_restore</c>.</summary>
 internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
 {
-    /// <summary>What other roles keep from this one, at which pg_dump would fail. Never a table of the event log's owner.</summary>
+    /// <summary>
+    /// What other roles keep from this one, at which pg_dump would fail. Never a table of the event log's owner.
+    /// </summary>
     private static readonly Statement unreadableTables = Statement.Of(
         $"""
         SELECT format('%I.%I', n.nspname, c.relname) AS name FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
@@ -30,7 +31,10 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         var tables = Statement.Of($"SELECT sum(pg_table_size(relid))::bigint AS bytes FROM pg_stat_user_tables");
 
         // It has to wait while the nightly erasure rewrites a table.
-        var sizes = await database.RunInTransaction(it => it.Query([tables], row => row.Long("bytes")), hasNoTimeLimit: true);
+        var sizes = await database.RunInTransaction(
+            it => it.Query([tables], row => row.Long("bytes")),
+            hasNoTimeLimit: true
+        );
         return sizes[0];
     }
 
@@ -75,7 +79,9 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         );
     }
 
-    /// <summary>Checks that the archive can be read completely. The event log in it can be verified only after a restore.</summary>
+    /// <summary>
+    /// Checks that the archive can be read completely. The event log in it can be verified only after a restore.
+    /// </summary>
     public async Task VerifyCopy(string folder, Action<string> say, CancellationToken cancellation)
     {
         await using var database = CreateDatabaseClient(options);
@@ -118,7 +124,9 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         await DemandTables(
             database,
             it =>
-                it.All(table => table == StartObstacle.Restoring || (options.IsTrialRestore && table == StartObstacle.Trial)),
+                it.All(table =>
+                    table == StartObstacle.Restoring || (options.IsTrialRestore && table == StartObstacle.Trial)
+                ),
             "This database has tables, and a restore overwrites nothing: choose an empty database, or the name of a new one, with --database.",
             cancellation
         );
@@ -126,8 +134,15 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         var archive = Path.Combine(backup, BackupFiles.Postgres);
         var contents = await ListArchive(programs, archive);
         await database.RunScript($"CREATE TABLE IF NOT EXISTS {StartObstacle.Restoring} (one integer)");
-        await new ArchiveRestore(programs, archive, PostgresDatabaseCreator.DatabaseName(options)).RestoreWithFallbacks(contents, say);
-        await PostgresFiles.ImportFileParts(database.ReadDataSource, Path.Combine(backup, BackupFiles.PostgresFiles), cancellation);
+        await new ArchiveRestore(programs, archive, PostgresDatabaseCreator.DatabaseName(options)).RestoreWithFallbacks(
+            contents,
+            say
+        );
+        await PostgresFiles.ImportFileParts(
+            database.ReadDataSource,
+            Path.Combine(backup, BackupFiles.PostgresFiles),
+            cancellation
+        );
 
         var name = Guid.NewGuid().ToString("N");
         arrival.WriteDataFiles(name);
@@ -171,7 +186,9 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         }
     }
 
-    /// <summary>Lists the archive, before anything is changed: pg_restore cannot read archives of a newer pg_dump.</summary>
+    /// <summary>
+    /// Lists the archive, before anything is changed: pg_restore cannot read archives of a newer pg_dump.
+    /// </summary>
     private static async Task<string> ListArchive(PostgresPrograms programs, string archive)
     {
         try
@@ -206,7 +223,9 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         CancellationToken cancellation
     )
     {
-        var found = (await database.Read(new Statement($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation))[0];
+        var found = (
+            await database.Read(new Statement($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation)
+        )[0];
         var isIntact = found == manifest.Journal;
         if (isIntact && arrival.JournalKey is { } key)
         {

@@ -5,8 +5,8 @@ using Npgsql;
 namespace NetworkBackend.Silo.Backups;
 
 /// <summary>
-/// Copies files and pictures beside the dump, in PostgreSQL's binary format. pg_dump would write two hex digits for each byte and compress these, which takes
-/// thirty times as long.
+/// Copies files and pictures beside the dump, in PostgreSQL's binary format. pg_dump would write two hex digits for
+/// each byte and compress these, which takes thirty times as long.
 /// </summary>
 internal static class PostgresFiles
 {

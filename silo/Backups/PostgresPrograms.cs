@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
@@ -10,7 +9,8 @@ using Npgsql;
 namespace NetworkBackend.Silo.Backups;
 
 /// <summary>
-/// Runs PostgreSQL's client programs. The connection is passed in environment variables, because everybody on the machine can read a command line.
+/// Runs PostgreSQL's client programs. The connection is passed in environment variables, because everybody on the
+/// machine can read a command line.
 /// </summary>
 internal sealed partial class PostgresPrograms
 {
@@ -43,14 +43,20 @@ internal sealed partial class PostgresPrograms
 
     /// <summary>Finds the programs of the server's major version.</summary>
     /// <exception cref="StartRefusedException">They are not installed.</exception>
-    public static Task<PostgresPrograms> FindForServerVersion(string connection, int server) => FindForServerVersion(connection, server, SearchFolders());
+    public static Task<PostgresPrograms> FindForServerVersion(string connection, int server) =>
+        FindForServerVersion(connection, server, SearchFolders());
 
     /// <summary>
-    /// The same in certain folders. Other major versions are refused, also newer ones: an archive of pg_dump needs pg_restore of the same version or later, and
-    /// a newer pg_restore sends settings that older servers do not know. So no pg_restore could restore a backup by a newer pg_dump on this server.
+    /// The same in certain folders. Other major versions are refused, also newer ones: an archive of pg_dump needs
+    /// pg_restore of the same version or later, and a newer pg_restore sends settings that older servers do not know.
+    /// So no pg_restore could restore a backup by a newer pg_dump on this server.
     /// </summary>
     /// <exception cref="StartRefusedException">They are not installed.</exception>
-    public static async Task<PostgresPrograms> FindForServerVersion(string connection, int server, IEnumerable<string> folders)
+    public static async Task<PostgresPrograms> FindForServerVersion(
+        string connection,
+        int server,
+        IEnumerable<string> folders
+    )
     {
         SortedSet<int> others = [];
         foreach (var folder in folders.Where(it => programs.All(name => File.Exists(Path.Combine(it, name)))))
@@ -125,7 +131,8 @@ internal sealed partial class PostgresPrograms
     }
 
     /// <summary>
-    /// The file with the authorities that the system trusts. The server's driver trusts them if no root certificate is named, and PostgreSQL's programs do not.
+    /// The file with the authorities that the system trusts. The server's driver trusts them if no root certificate is
+    /// named, and PostgreSQL's programs do not.
     /// </summary>
     private static string? FindRootCertificatesFile(SslMode mode)
     {

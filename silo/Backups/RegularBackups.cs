@@ -4,7 +4,8 @@ using NetworkBackend.Silo.Storage;
 namespace NetworkBackend.Silo.Backups;
 
 /// <summary>
-/// A folder with a backup for each night, of which only the newest stay. What was erased is gone when the last backup from before the erasure is deleted.
+/// A folder with a backup for each night, of which only the newest stay. What was erased is gone when the last backup
+/// from before the erasure is deleted.
 /// </summary>
 internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room, TimeProvider clock)
 {
@@ -54,9 +55,13 @@ internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room
         await room.ForecastShortfall(new DirectoryInfo(path), toCome, cancellation);
     }
 
-    /// <summary>The path of the newest backup in a folder, also if its files are damaged; null if there is none.</summary>
+    /// <summary>
+    /// The path of the newest backup in a folder, also if its files are damaged; null if there is none.
+    /// </summary>
     public static string? NewestPathIn(string folder, DateTimeOffset now) =>
-        Directory.Exists(folder) && CompleteBackupsNewestFirst(folder, now) is [var newest, ..] ? newest.FullName : null;
+        Directory.Exists(folder) && CompleteBackupsNewestFirst(folder, now) is [var newest, ..]
+            ? newest.FullName
+            : null;
 
     /// <summary>The folder itself if it is a backup or has none, and otherwise the newest whole backup in it.</summary>
     /// <exception cref="StartRefusedException">None of its backups is whole.</exception>
@@ -88,7 +93,10 @@ internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room
     private static DirectoryInfo[] FoldersMatching(string folder, Regex name) =>
         [.. new DirectoryInfo(folder).EnumerateDirectories().Where(it => name.IsMatch(it.Name))];
 
-    /// <summary>Released when the process ends. A second backup would take the unfinished folder of the first one for an interrupted one.</summary>
+    /// <summary>
+    /// Released when the process ends. A second backup would take the unfinished folder of the first one for an
+    /// interrupted one.
+    /// </summary>
     private static FileStream LockFolder(string folder)
     {
         try

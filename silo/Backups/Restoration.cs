@@ -7,12 +7,19 @@ namespace NetworkBackend.Silo.Backups;
 internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Secrets secrets)
 {
     /// <param name="backup">The folder of the backup, or that of the regular ones.</param>
-    /// <param name="isKeyLost">True if the journal key is lost, so that the event log cannot be verified before the key is replaced.</param>
+    /// <param name="isKeyLost">
+    /// True if the journal key is lost, so that the event log cannot be verified before the key is replaced.
+    /// </param>
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="StartRefusedException">The backup is incomplete, or the target is not empty.</exception>
     public async Task Run(string backup, bool isKeyLost, Action<string> say, CancellationToken cancellation)
     {
-        backup = await RegularBackups.ChooseBackupToRestore(backup, ProcessClock.Current.GetUtcNow(), say, cancellation);
+        backup = await RegularBackups.ChooseBackupToRestore(
+            backup,
+            ProcessClock.Current.GetUtcNow(),
+            say,
+            cancellation
+        );
         var manifest = Manifest.Read(backup);
         if (manifest.Database != copy.DatabaseKind)
         {

@@ -3,7 +3,9 @@ using NetworkBackend.Silo.Storage.Chain;
 
 namespace NetworkBackend.Silo.Backups;
 
-/// <summary>The data folder that a backup is restored into. Existing files stay, except anchors that the backup continues.</summary>
+/// <summary>
+/// The data folder that a backup is restored into. Existing files stay, except anchors that the backup continues.
+/// </summary>
 internal sealed class RestoreTarget
 {
     private readonly string _folder;
@@ -17,7 +19,9 @@ internal sealed class RestoreTarget
     /// <param name="backup">The folder of the backup.</param>
     /// <param name="given">The secrets of the installation, as far as they are known.</param>
     /// <param name="isKeyLost">True if the journal key is replaced after the restore.</param>
-    /// <exception cref="StartRefusedException">It contains other files or other secrets, or there is no journal key.</exception>
+    /// <exception cref="StartRefusedException">
+    /// It contains other files or other secrets, or there is no journal key.
+    /// </exception>
     public RestoreTarget(string folder, string backup, Secrets given, bool isKeyLost)
     {
         _folder = folder;
@@ -31,7 +35,10 @@ internal sealed class RestoreTarget
     private string? FindRefusalReason()
     {
         var entries = Directory.Exists(_folder) ? Directory.GetFileSystemEntries(_folder) : [];
-        if (entries.Select(Path.GetFileName).FirstOrDefault(it => !BackupFiles.MayExistBeforeRestore(it!)) is { } unexpected)
+        if (
+            entries.Select(Path.GetFileName).FirstOrDefault(it => !BackupFiles.MayExistBeforeRestore(it!)) is
+            { } unexpected
+        )
         {
             return $"The data folder '{_folder}' contains '{unexpected}', and a restore overwrites nothing: choose an empty folder with --data.";
         }
@@ -69,7 +76,9 @@ internal sealed class RestoreTarget
 
     private string BackupAnchorsPath => Path.Combine(_backup, DataFiles.Anchors);
 
-    /// <summary>True if <c>erased.log</c> was put into the data folder. The one in the backup lacks later erasures.</summary>
+    /// <summary>
+    /// True if <c>erased.log</c> was put into the data folder. The one in the backup lacks later erasures.
+    /// </summary>
     public bool HasErasureLog => File.Exists(ErasureLogPath);
 
     private string ErasureLogPath => Path.Combine(_folder, DataFiles.Erased);
@@ -77,7 +86,9 @@ internal sealed class RestoreTarget
     /// <summary>Copies the more complete anchors into another folder, for verification.</summary>
     public void CopyAnchors(string folder)
     {
-        AnchorFile newest = new(ContinuesOtherFile(TargetAnchorsPath, BackupAnchorsPath) == true ? TargetAnchorsPath : BackupAnchorsPath);
+        AnchorFile newest = new(
+            ContinuesOtherFile(TargetAnchorsPath, BackupAnchorsPath) == true ? TargetAnchorsPath : BackupAnchorsPath
+        );
         newest.CopyTo(Path.Combine(folder, DataFiles.Anchors), ApplicableAnchorsLength(newest));
     }
 
@@ -102,11 +113,17 @@ internal sealed class RestoreTarget
         DurableFiles.SyncToDisk(_folder);
     }
 
-    private static bool AreKnownAndDifferent(string? one, string? other) => one is not null && other is not null && one != other;
+    private static bool AreKnownAndDifferent(string? one, string? other) =>
+        one is not null && other is not null && one != other;
 
-    /// <summary>The length of the anchors that apply to the backup, in bytes. Anchors after a later restore belong to another event log.</summary>
+    /// <summary>
+    /// The length of the anchors that apply to the backup, in bytes. Anchors after a later restore belong to another
+    /// event log.
+    /// </summary>
     private long ApplicableAnchorsLength(AnchorFile anchors) =>
-        new AnchorFile(BackupAnchorsPath).Length() is > 0 and var known ? anchors.LengthBeforeNextRestore(known) : anchors.Length();
+        new AnchorFile(BackupAnchorsPath).Length() is > 0 and var known
+            ? anchors.LengthBeforeNextRestore(known)
+            : anchors.Length();
 
     private void WriteSecretIfMissing(string name, string? given, string? copied)
     {
@@ -116,7 +133,9 @@ internal sealed class RestoreTarget
         }
     }
 
-    /// <summary>True if the first file continues the other, false if the other continues the first, null if they differ.</summary>
+    /// <summary>
+    /// True if the first file continues the other, false if the other continues the first, null if they differ.
+    /// </summary>
     private static bool? ContinuesOtherFile(string file, string other)
     {
         var length = new AnchorFile(file).Length();

@@ -5,8 +5,8 @@ using Npgsql;
 namespace NetworkBackend.Silo.Backups;
 
 /// <summary>
-/// Lends an empty PostgreSQL database to a trial restore. A table lists what was there before, so that only the copy is dropped,
-/// also by the next trial after a crash. The same table keeps servers, restores and migrations out meanwhile.
+/// Lends an empty PostgreSQL database to a trial restore. A table lists what was there before, so that only the copy is
+/// dropped, also by the next trial after a crash. The same table keeps servers, restores and migrations out meanwhile.
 /// </summary>
 internal static class ScratchDatabase
 {

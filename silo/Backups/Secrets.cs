@@ -9,9 +9,11 @@ internal sealed class Secrets(string folder, string? journalKey, string? keysSec
 
     public string? KeysSecret => keysSecret ?? ReadSecretFile(DataFiles.KeysSecret);
 
-    public string DemandJournalKey() => JournalKey ?? throw MissingSecretError(DataFiles.JournalKey, "NETWORK_JOURNAL_KEY");
+    public string DemandJournalKey() =>
+        JournalKey ?? throw MissingSecretError(DataFiles.JournalKey, "NETWORK_JOURNAL_KEY");
 
-    public string DemandKeysSecret() => KeysSecret ?? throw MissingSecretError(DataFiles.KeysSecret, "NETWORK_KEYS_SECRET");
+    public string DemandKeysSecret() =>
+        KeysSecret ?? throw MissingSecretError(DataFiles.KeysSecret, "NETWORK_KEYS_SECRET");
 
     private StartRefusedException MissingSecretError(string name, string variable) =>
         new($"{name} is missing: put it in '{Path.Combine(folder, name)}' or in {variable}.");

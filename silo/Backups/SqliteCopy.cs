@@ -1,6 +1,5 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging.Abstractions;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
@@ -43,7 +42,9 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         }
 
         await using var copied = CreateDatabaseClient(options with { IsReadOnly = true, DataFolder = folder });
-        return (await copied.Read(new Statement($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation))[0];
+        return (
+            await copied.Read(new Statement($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation)
+        )[0];
     }
 
     public Task VerifyCopy(string folder, Action<string> say, CancellationToken cancellation) =>
@@ -91,7 +92,8 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         }
     }
 
-    private static SqliteDatabase CreateDatabaseClient(StorageOptions options) => new(options, NullLogger<SqliteDatabase>.Instance);
+    private static SqliteDatabase CreateDatabaseClient(StorageOptions options) =>
+        new(options, NullLogger<SqliteDatabase>.Instance);
 
     private static void DeleteFolderIfExists(string folder)
     {

@@ -1,11 +1,13 @@
-using NetworkBackend.Shared.Journals;
 using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Backups;
 
-/// <summary>An SQLite file without events. A start that was refused after it created the file leaves one behind, which would prevent a restore.</summary>
+/// <summary>
+/// An SQLite file without events. A start that was refused after it created the file leaves one behind, which would
+/// prevent a restore.
+/// </summary>
 internal static class SqliteLeftover
 {
     /// <summary>Deletes the file if nothing was ever recorded in it. No server may use the folder.</summary>

@@ -9,7 +9,8 @@ using Npgsql;
 namespace NetworkBackend.Silo.Backups;
 
 /// <summary>
-/// Proves a backup: restores and verifies it, opens the copy as a start does, and removes it. No silo runs on the copy, so it calls nobody.
+/// Proves a backup: restores and verifies it, opens the copy as a start does, and removes it. No silo runs on the copy,
+/// so it calls nobody.
 /// </summary>
 /// <param name="options">The installation, whose data folder holds the scratch folder.</param>
 /// <param name="original">Its database, which gets the time of the success.</param>
@@ -24,7 +25,9 @@ internal sealed class TrialRestore(
 )
 {
     /// <param name="folder">A backup, or a folder of regular backups.</param>
-    /// <param name="scratchDatabase">For PostgreSQL: the name of an empty database on the same server, or a connection string.</param>
+    /// <param name="scratchDatabase">
+    /// For PostgreSQL: the name of an empty database on the same server, or a connection string.
+    /// </param>
     /// <param name="cancellation">Interrupts it. The copy is removed all the same.</param>
     /// <exception cref="StartRefusedException">The backup could not be restored.</exception>
     public async Task RestoreAndVerify(string folder, string? scratchDatabase, CancellationToken cancellation)
@@ -145,7 +148,9 @@ internal sealed class TrialRestore(
         if (scratchDatabase.Contains('=', StringComparison.Ordinal))
         {
             // Refuses a malformed one without showing its password.
-            _ = DatabaseNames.Describe(new SiloSettings() { DataFolder = options.DataFolder, PostgresConnectionString = scratchDatabase });
+            _ = DatabaseNames.Describe(
+                new SiloSettings { DataFolder = options.DataFolder, PostgresConnectionString = scratchDatabase }
+            );
             return scratchDatabase;
         }
 
@@ -153,7 +158,10 @@ internal sealed class TrialRestore(
             ? throw new StartRefusedException(
                 "--scratch-database names no server: give a whole connection string, or --database, too."
             )
-            : new NpgsqlConnectionStringBuilder(options.PostgresConnectionString) { Database = scratchDatabase }.ConnectionString;
+            : new NpgsqlConnectionStringBuilder(options.PostgresConnectionString)
+            {
+                Database = scratchDatabase,
+            }.ConnectionString;
     }
 
     private async Task RestoreAndOpenCopy(
@@ -172,7 +180,9 @@ internal sealed class TrialRestore(
         await manifest.VerifyFiles(backup, cancellation);
         DemandDiskSpace(backup, PrivateFolder.Create(copy.DataFolder));
         copy = copy with { JournalKey = known.JournalKey };
-        IDatabaseCopy target = copy.PostgresConnectionString is null ? new SqliteCopy(copy, known) : new PostgresCopy(copy);
+        IDatabaseCopy target = copy.PostgresConnectionString is null
+            ? new SqliteCopy(copy, known)
+            : new PostgresCopy(copy);
         await target.Restore(
             backup,
             manifest,
@@ -202,7 +212,9 @@ internal sealed class TrialRestore(
     {
         try
         {
-            await original.WriteToOriginal(database => BackupTimestamp.LastTrialRestore.WriteTime(database, clock.GetUtcNow()));
+            await original.WriteToOriginal(database =>
+                BackupTimestamp.LastTrialRestore.WriteTime(database, clock.GetUtcNow())
+            );
         }
         catch (Exception error)
             when (error is StartRefusedException or StorageException or StatementFailedException or DbException)

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
@@ -11,8 +10,8 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Silo.Demo;
 
 /// <summary>
-/// Creates the demo network's activities: past ones with their history, and examples to come. Only examples have participants; the summary
-/// of the others has their number.
+/// Creates the demo network's activities: past ones with their history, and examples to come. Only examples have
+/// participants; the summary of the others has their number.
 /// </summary>
 internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
 {
@@ -29,7 +28,9 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
 
     public Task ProposeUpcoming(DemoFile demo, CancellationToken cancellation) =>
         Task.WhenAll(
-            ActivitiesWithOrganisers(demo).Where(it => it.DaysAhead is not null).Select(it => Propose(demo, it, cancellation))
+            ActivitiesWithOrganisers(demo)
+                .Where(it => it.DaysAhead is not null)
+                .Select(it => Propose(demo, it, cancellation))
         );
 
     /// <summary>Confirms those that are more than proposals, which puts them into the feeds.</summary>
@@ -66,7 +67,9 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             pools,
             SeatRules.Usual
         );
-        DemoSteps.ThrowIfRefused(await grain.Propose(DemoSteps.CommandFor("propose", activity.Id), proposal, cancellation));
+        DemoSteps.ThrowIfRefused(
+            await grain.Propose(DemoSteps.CommandFor("propose", activity.Id), proposal, cancellation)
+        );
         var acceptances = organisers[1..]
             .Select(centre =>
                 grain.Accept(DemoSteps.CommandFor("arrange", $"{activity.Id}/{centre}"), centre, cancellation)
@@ -112,7 +115,9 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
     {
         if (activity.State == ActivityState.Open)
         {
-            DemoSteps.ThrowIfRefused(await grain.Open(DemoSteps.CommandFor("open-activity", activity.Id), null, cancellation));
+            DemoSteps.ThrowIfRefused(
+                await grain.Open(DemoSteps.CommandFor("open-activity", activity.Id), null, cancellation)
+            );
             await SignUpParticipants(grain, activity, cancellation);
             await DemoSteps.DeliverOutbox(grain, clock, cancellation);
         }
@@ -139,12 +144,20 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
 
         if (activity.State == ActivityState.Reported)
         {
-            DemoSteps.ThrowIfRefused(await grain.Report(DemoSteps.CommandFor("report", activity.Id), null, cancellation));
+            DemoSteps.ThrowIfRefused(
+                await grain.Report(DemoSteps.CommandFor("report", activity.Id), null, cancellation)
+            );
         }
     }
 
-    /// <summary>Nobody has an e-mail address, so nothing is sent, and a seat that becomes free is a task: somebody has to ring.</summary>
-    private static async Task SignUpParticipants(IActivityGrain grain, DemoFile.Activity activity, CancellationToken cancellation)
+    /// <summary>
+    /// Nobody has an e-mail address, so nothing is sent, and a seat that becomes free is a task: somebody has to ring.
+    /// </summary>
+    private static async Task SignUpParticipants(
+        IActivityGrain grain,
+        DemoFile.Activity activity,
+        CancellationToken cancellation
+    )
     {
         List<RegistrationId> entered = [];
         foreach (var number in Enumerable.Range(1, activity.SignUps))
@@ -219,7 +232,10 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             Topics: [.. activity.Topics ?? []],
             Partners:
             [
-                .. (activity.Partners ?? []).Select(partner => new ActivityPartner(new OrganisationId(partner.Id), partner.Role)),
+                .. (activity.Partners ?? []).Select(partner => new ActivityPartner(
+                    new OrganisationId(partner.Id),
+                    partner.Role
+                )),
             ],
             Location: activity.Place is null ? null : Location.Elsewhere,
             Access: OfferingAccess.SignUp

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
@@ -6,7 +5,9 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Silo.Demo;
 
-/// <summary>Creates the demo network's consultations: those with a deadline are submitted, the others are open.</summary>
+/// <summary>
+/// Creates the demo network's consultations: those with a deadline are submitted, the others are open.
+/// </summary>
 internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock)
 {
     /// <summary>Does everything that makes no entry in a feed.</summary>
@@ -39,7 +40,11 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
     private IConsultationGrain GrainOf(DemoFile.Consultation hearing) =>
         grains.Consultation(new($"con-{Digest.Of(hearing.Id, 20)}"));
 
-    private async Task PrepareWithoutPublishing(DemoFile demo, DemoFile.Consultation hearing, CancellationToken cancellation)
+    private async Task PrepareWithoutPublishing(
+        DemoFile demo,
+        DemoFile.Consultation hearing,
+        CancellationToken cancellation
+    )
     {
         var grain = GrainOf(hearing);
         var lead = new OrganisationId(hearing.Lead);
@@ -71,7 +76,9 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             LeadFinishes = hearing.Deadline is null,
             Asks = hearing.Signing,
         };
-        DemoSteps.ThrowIfRefused(await grain.BeginResponse(DemoSteps.CommandFor("respond", hearing.Id), response, cancellation));
+        DemoSteps.ThrowIfRefused(
+            await grain.BeginResponse(DemoSteps.CommandFor("respond", hearing.Id), response, cancellation)
+        );
         if (hearing.Deadline is not null)
         {
             await CollectSignatures(hearing, centres, cancellation);

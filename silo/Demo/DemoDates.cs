@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
@@ -34,7 +33,10 @@ internal static class DemoDates
         return day;
     }
 
-    /// <summary>Answers "as usual" for each season that the desk asks about while the hours count as checked. Otherwise no centre is open on Christmas Eve, and every desk begins with an overdue task.</summary>
+    /// <summary>
+    /// Answers "as usual" for each season that the desk asks about while the hours count as checked. Otherwise no
+    /// centre is open on Christmas Eve, and every desk begins with an overdue task.
+    /// </summary>
     public static ImmutableArray<WeeklyException> UsualHoursForSeasons(DateOnly today) =>
         [
             .. Enumerable

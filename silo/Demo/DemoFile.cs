@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -136,7 +135,10 @@ internal sealed record DemoFile
         bool Example = false
     );
 
-    /// <summary>The opening hours of an example. Real centres write their own: invented hours would send people to a closed centre.</summary>
+    /// <summary>
+    /// The opening hours of an example. Real centres write their own: invented hours would send people to a closed
+    /// centre.
+    /// </summary>
     internal sealed record Hours(
         Visits Visits,
         IReadOnlyList<Time> Times,
@@ -192,7 +194,9 @@ internal sealed record DemoFile
 
     internal sealed record Membership(string Id, string Role);
 
-    /// <summary>Published at a time, or <c>DaysAgo</c>. <c>JointWith</c> have accepted it, <c>Invited</c> have not answered.</summary>
+    /// <summary>
+    /// Published at a time, or <c>DaysAgo</c>. <c>JointWith</c> have accepted it, <c>Invited</c> have not answered.
+    /// </summary>
     internal sealed record Update(
         string Owner,
         string Title,
@@ -213,7 +217,9 @@ internal sealed record DemoFile
         IReadOnlyList<Recommendation>? Recommendations = null
     );
 
-    /// <summary>What a report says that a service should do, and its answer. Both look again after <c>DaysAhead</c> days.</summary>
+    /// <summary>
+    /// What a report says that a service should do, and its answer. Both look again after <c>DaysAhead</c> days.
+    /// </summary>
     internal sealed record Recommendation(
         string Service,
         string Text,
@@ -226,8 +232,8 @@ internal sealed record DemoFile
     internal sealed record Picture(string Name, string Alt, int FocusX = 50, int FocusY = 50);
 
     /// <summary>
-    /// A past activity with its date, period, month or year, or one that begins in <c>DaysAhead</c> days. Without <c>Organisers</c>, it has those of the
-    /// previous activity in its series. If there are none either, it is skipped.
+    /// A past activity with its date, period, month or year, or one that begins in <c>DaysAhead</c> days. Without
+    /// <c>Organisers</c>, it has those of the previous activity in its series. If there are none either, it is skipped.
     /// </summary>
     internal sealed record Activity(
         string Id,
@@ -271,7 +277,9 @@ internal sealed record DemoFile
 
     internal sealed record Partner(string Id, PartnerRole Role);
 
-    /// <summary>Submitted by its deadline, or open for <c>DaysLeft</c> more days: being written, or <c>Signing</c>.</summary>
+    /// <summary>
+    /// Submitted by its deadline, or open for <c>DaysLeft</c> more days: being written, or <c>Signing</c>.
+    /// </summary>
     internal sealed record Consultation(
         string Id,
         string Title,

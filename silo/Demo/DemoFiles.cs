@@ -1,10 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Files;
 using NetworkBackend.Members;
 
 namespace NetworkBackend.Silo.Demo;
 
-/// <summary>Stores the demo network's files. Each has its text beside it, because reading it from the PDF would delay the first start.</summary>
+/// <summary>
+/// Stores the demo network's files. Each has its text beside it, because reading it from the PDF would delay the first
+/// start.
+/// </summary>
 internal sealed class DemoFiles(IGrainFactory grains)
 {
     public async Task<ImmutableArray<FileId>> StoreFiles(

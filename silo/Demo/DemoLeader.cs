@@ -3,7 +3,6 @@ using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Demo;
 
@@ -35,12 +34,21 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
 
         var person = grains.Person(LeaderId);
         DemoSteps.ThrowIfRefused(
-            await person.Register(DemoSteps.CommandFor("person", LeaderId.Value), new PersonDetails(label, null), cancellation)
+            await person.Register(
+                DemoSteps.CommandFor("person", LeaderId.Value),
+                new PersonDetails(label, null),
+                cancellation
+            )
         );
         foreach (var centre in demo.Examples)
         {
             DemoSteps.ThrowIfRefused(
-                await person.Grant(DemoSteps.CommandFor(GrantStep, centre), new OrganisationId(centre), Role.Leader, cancellation)
+                await person.Grant(
+                    DemoSteps.CommandFor(GrantStep, centre),
+                    new OrganisationId(centre),
+                    Role.Leader,
+                    cancellation
+                )
             );
         }
     }
@@ -61,7 +69,9 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
         return codes.FirstOrDefault();
     }
 
-    /// <summary>The event log says which roles the demo itself gave. No request can have such a command id: theirs are digests.</summary>
+    /// <summary>
+    /// The event log says which roles the demo itself gave. No request can have such a command id: theirs are digests.
+    /// </summary>
     private async Task<IEnumerable<OrganisationId>> CentresGrantedByDemo(CancellationToken cancellation)
     {
         var stream = $"person/p:{LeaderId}";
@@ -73,7 +83,9 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
         );
     }
 
-    /// <summary>Null for a closed centre, and if the key is refused because the person is no longer its leader.</summary>
+    /// <summary>
+    /// Null for a closed centre, and if the key is refused because the person is no longer its leader.
+    /// </summary>
     private async Task<string?> IssueSignInCode(OrganisationId centre, string? previous, CancellationToken cancellation)
     {
         if (await grains.Centre(centre).IsClosed(cancellation))

@@ -1,6 +1,6 @@
-using NetworkBackend.Members;
 using System.Globalization;
 using NetworkBackend.Centres;
+using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
@@ -9,8 +9,8 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Silo.Demo;
 
 /// <summary>
-/// Loads a network from a file through the same grains as every other client. Loading it again changes nothing, so an interrupted load is completed by the next
-/// one.
+/// Loads a network from a file through the same grains as every other client. Loading it again changes nothing, so an
+/// interrupted load is completed by the next one.
 /// </summary>
 /// <remarks>
 /// <para>The demo is also run on public servers, where nobody must mistake an example for a real service. The stored
@@ -71,7 +71,9 @@ internal sealed class DemoNetwork(
         List<(DateTimeOffset At, Func<Task> Publish)> steps = [];
         foreach (var update in demo.Updates)
         {
-            steps.Add((updates.PublicationTimeOf(update), () => updates.PublishWithRecommendations(update, cancellation)));
+            steps.Add(
+                (updates.PublicationTimeOf(update), () => updates.PublishWithRecommendations(update, cancellation))
+            );
         }
 
         foreach (var consultation in (demo.Consultations ?? []).Where(it => it.Deadline is not null))
@@ -102,9 +104,14 @@ internal sealed class DemoNetwork(
             Contact: centre.Contact
         );
         DemoSteps.ThrowIfRefused(
-            await grains.Centre(new OrganisationId(centre.Id)).Put(DemoSteps.CommandFor("centre", centre.Id), profile, cancellation)
+            await grains
+                .Centre(new OrganisationId(centre.Id))
+                .Put(DemoSteps.CommandFor("centre", centre.Id), profile, cancellation)
         );
-        if (await pictures.StorePicture(new OrganisationId(centre.Id), centre.Picture, folder, cancellation) is { } picture)
+        if (
+            await pictures.StorePicture(new OrganisationId(centre.Id), centre.Picture, folder, cancellation) is
+            { } picture
+        )
         {
             DemoSteps.ThrowIfRefused(
                 await grains
@@ -133,7 +140,9 @@ internal sealed class DemoNetwork(
                 StepFree = hours.StepFree,
             };
             DemoSteps.ThrowIfRefused(
-                await grains.Hours(new OrganisationId(centre.Id)).Put(DemoSteps.CommandFor("hours", centre.Id), written, cancellation)
+                await grains
+                    .Hours(new OrganisationId(centre.Id))
+                    .Put(DemoSteps.CommandFor("hours", centre.Id), written, cancellation)
             );
         }
     }

@@ -1,12 +1,15 @@
-using NetworkBackend.Members;
 using NetworkBackend.Agendas;
+using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Silo.Demo;
 
-/// <summary>Creates the offerings of the example centres. Real centres write their own: people would come in vain to an invented group.</summary>
+/// <summary>
+/// Creates the offerings of the example centres. Real centres write their own: people would come in vain to an invented
+/// group.
+/// </summary>
 internal sealed class DemoOfferings(IGrainFactory grains)
 {
     public Task CreateOfferings(DemoFile demo, CancellationToken cancellation) =>
@@ -32,7 +35,13 @@ internal sealed class DemoOfferings(IGrainFactory grains)
                 ],
             },
             offering.Access,
-            new OfferingPlace(offering.Town, offering.Venue, offering.Address, [.. offering.Facilities ?? []], location),
+            new OfferingPlace(
+                offering.Town,
+                offering.Venue,
+                offering.Address,
+                [.. offering.Facilities ?? []],
+                location
+            ),
             offering.FirstTime
         );
         facts = offering.Tags is null ? facts : facts with { Tags = [.. offering.Tags] };

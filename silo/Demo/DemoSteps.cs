@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Members;
@@ -7,7 +6,9 @@ using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Silo.Demo;
 
-/// <summary>Gives each step of the demo network its own command id, so that repeated loads have no further effect.</summary>
+/// <summary>
+/// Gives each step of the demo network its own command id, so that repeated loads have no further effect.
+/// </summary>
 internal static class DemoSteps
 {
     private const int Attempts = 10;
@@ -27,7 +28,10 @@ internal static class DemoSteps
         }
     }
 
-    /// <summary>Delivers the outbox messages of a demo item, with ten attempts in ten seconds at most. The outbox sweeper delivers the rest.</summary>
+    /// <summary>
+    /// Delivers the outbox messages of a demo item, with ten attempts in ten seconds at most. The outbox sweeper
+    /// delivers the rest.
+    /// </summary>
     public static async Task DeliverOutbox(ITells grain, TimeProvider clock, CancellationToken cancellation)
     {
         for (var i = 0; i < Attempts && !await grain.Tell(cancellation); i++)

@@ -13,7 +13,9 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
     public DateTimeOffset PublicationTimeOf(DemoFile.Update update) =>
         update.Published ?? DemoDates.DaysAgoWithinMonth(clock.GetUtcNow(), update.DaysAgo);
 
-    /// <summary>Drafts all updates. Those of one centre take turns, because they can share a picture or a file.</summary>
+    /// <summary>
+    /// Drafts all updates. Those of one centre take turns, because they can share a picture or a file.
+    /// </summary>
     public Task Draft(DemoFile demo, string folder, CancellationToken cancellation) =>
         Task.WhenAll(
             demo.Updates.GroupBy(it => it.Owner)
@@ -29,7 +31,9 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
     public async Task PublishWithRecommendations(DemoFile.Update update, CancellationToken cancellation)
     {
         var id = IdOf(update);
-        DemoSteps.ThrowIfRefused(await grains.Update(id).Publish(DemoSteps.CommandFor("publish", id.Value), cancellation));
+        DemoSteps.ThrowIfRefused(
+            await grains.Update(id).Publish(DemoSteps.CommandFor("publish", id.Value), cancellation)
+        );
         await WriteRecommendations(id, update.Recommendations ?? [], cancellation);
     }
 
@@ -51,7 +55,12 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
             Material = update.Material is { } kind ? new(kind, [.. update.ForWhom ?? []]) : null,
         };
         var accepting = DemoSteps.ToOrganisationIds(update.JointWith);
-        UpdateDraft draft = new(owner, content, [.. accepting, .. DemoSteps.ToOrganisationIds(update.Invited)], PublicationTimeOf(update))
+        UpdateDraft draft = new(
+            owner,
+            content,
+            [.. accepting, .. DemoSteps.ToOrganisationIds(update.Invited)],
+            PublicationTimeOf(update)
+        )
         {
             Files = await files.StoreFiles(owner, update.Files ?? [], Path.Combine(folder, "files"), cancellation),
         };

@@ -5,7 +5,8 @@ using Orleans.Storage;
 namespace NetworkBackend.Silo.Engine;
 
 /// <summary>
-/// Orleans' storage of grain state with errors that callers in other processes can deserialise: gateways lack the exception types of the database drivers.
+/// Orleans' storage of grain state with errors that callers in other processes can deserialise: gateways lack the
+/// exception types of the database drivers.
 /// </summary>
 internal sealed class GrainStates(AdoNetGrainStorage storage) : IGrainStorage, ILifecycleParticipant<ISiloLifecycle>
 {

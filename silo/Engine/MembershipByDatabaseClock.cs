@@ -1,11 +1,10 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Engine;
 
 /// <summary>
-/// Converts the times in Orleans' membership table to the clock of the database. Silos judge each other by the time of the last heartbeat. With local clocks,
-/// a silo whose clock is ahead would declare healthy silos dead.
+/// Converts the times in Orleans' membership table to the clock of the database. Silos judge each other by the time of
+/// the last heartbeat. With local clocks, a silo whose clock is ahead would declare healthy silos dead.
 /// </summary>
 internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabase database, TimeProvider clock)
     : IMembershipTable
@@ -24,7 +23,9 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     public Task DeleteMembershipTableEntriesAsync(string clusterId, CancellationToken cancellationToken) =>
         table.DeleteMembershipTableEntriesAsync(clusterId, cancellationToken);
 
-    /// <summary>Also deletes silos that died while they joined or stopped. Orleans only deletes those that were declared dead.</summary>
+    /// <summary>
+    /// Also deletes silos that died while they joined or stopped. Orleans only deletes those that were declared dead.
+    /// </summary>
     public async Task CleanupDefunctSiloEntriesAsync(DateTimeOffset beforeDate, CancellationToken cancellationToken)
     {
         await table.CleanupDefunctSiloEntriesAsync(beforeDate - LocalClockLead, cancellationToken);

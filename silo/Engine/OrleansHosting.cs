@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Data.Common;
 using System.Net;
 using Microsoft.AspNetCore.Connections;
@@ -17,7 +16,9 @@ using Orleans.Storage;
 
 namespace NetworkBackend.Silo.Engine;
 
-/// <summary>Hosts the grains on Orleans, whose grain state, reminders and membership are in the installation's own database.</summary>
+/// <summary>
+/// Hosts the grains on Orleans, whose grain state, reminders and membership are in the installation's own database.
+/// </summary>
 /// <remarks>
 /// <para>The grains always run on Orleans, even in a single process, so there is only one way to build, test and run
 /// them.</para>
@@ -32,26 +33,30 @@ internal static class OrleansHosting
 {
     private const string Service = "network";
 
-    /// <summary>Orleans reserves room for a million at the start: 9 MB that every full garbage collection reads.</summary>
+    /// <summary>
+    /// Orleans reserves room for a million at the start: 9 MB that every full garbage collection reads.
+    /// </summary>
     private const int CachedGrainAddresses = 50_000;
 
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// The default time-out of a grain call from a gateway. Orleans does not notify gateways when the silo that handles their call has died, only silos.
+    /// The default time-out of a grain call from a gateway. Orleans does not notify gateways when the silo that handles
+    /// their call has died, only silos.
     /// </summary>
     private static readonly TimeSpan GatewayTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan BetweenAttempts = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// How long a silo waits for a gateway whose connection has ended; it can take twice as long. Until then it holds back
-    /// all responses to that gateway, also to calls that came through other silos. Orleans' default is a minute.
+    /// How long a silo waits for a gateway whose connection has ended; it can take twice as long. Until then it holds
+    /// back all responses to that gateway, also to calls that came through other silos. Orleans' default is a minute.
     /// </summary>
     private static readonly TimeSpan GatewayDropTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// How long a stopping silo tries to record that it stops. If the database is unavailable, the other silos detect its end by missing heartbeats.
+    /// How long a stopping silo tries to record that it stops. If the database is unavailable, the other silos detect
+    /// its end by missing heartbeats.
     /// </summary>
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(3);
 
@@ -81,7 +86,8 @@ internal static class OrleansHosting
             silo.UseAdoNetReminderService(
                 (OptionsBuilder<AdoNetReminderTableOptions> options) =>
                     options.Configure<IDatabase>(
-                        (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = ProviderConnection(database)
+                        (it, database) =>
+                            (it.Invariant, it.DataSource, it.ConnectionString) = ProviderConnection(database)
                     )
             );
             silo.AddActivityPropagation();
@@ -116,8 +122,8 @@ internal static class OrleansHosting
         });
 
     /// <summary>
-    /// Keeps Orleans' background work on the system's clock when the application has another one, as in tests. Orleans compares its times
-    /// with the system's in places, so that a silo with a shifted clock could declare itself dead.
+    /// Keeps Orleans' background work on the system's clock when the application has another one, as in tests. Orleans
+    /// compares its times with the system's in places, so that a silo with a shifted clock could declare itself dead.
     /// </summary>
     private static void UseSystemClock(IServiceCollection services)
     {
@@ -137,11 +143,12 @@ internal static class OrleansHosting
     }
 
     /// <summary>
-    /// Configures failure detection. A silo with closed connections is declared dead after about two seconds, and one that hangs after about nine, because
-    /// Orleans casts no vote against a silo that sent a message within eight seconds. Two votes are needed, so that an isolated silo cannot declare others
-    /// dead; with only two silos left, one vote is enough. A wrong decision costs time but no data, because the database enforces each grain's rules. After a
-    /// crash of all silos, those without a heartbeat for nine seconds are considered dead, and a joining silo waits
-    /// that long.
+    /// Configures failure detection. A silo with closed connections is declared dead after about two seconds, and one
+    /// that hangs after about nine, because Orleans casts no vote against a silo that sent a message within eight
+    /// seconds. Two votes are needed, so that an isolated silo cannot declare others dead; with only two silos left,
+    /// one vote is enough. A wrong decision costs time but no data, because the database enforces each grain's rules.
+    /// After a crash of all silos, those without a heartbeat for nine seconds are considered dead, and a joining silo
+    /// waits that long.
     /// </summary>
     private static void ConfigureCluster(ISiloBuilder silo, ClusterSettings cluster)
     {
@@ -172,7 +179,8 @@ internal static class OrleansHosting
             options.DefunctSiloCleanupPeriod = TimeSpan.FromHours(1);
         });
 
-        // By default Orleans uses the same time limit for stopping as for joining: several minutes, after which supervisors have killed the process.
+        // By default Orleans uses the same time limit for stopping as for joining: several minutes, after which
+        // supervisors have killed the process.
         silo.Services.AddOptions<ClusterMembershipOptions>()
             .Configure<IHostApplicationLifetime>(
                 (options, lifetime) =>
@@ -206,13 +214,21 @@ internal static class OrleansHosting
     }
 
     /// <summary>
-    /// How an Orleans provider reaches the database: through the connection pool of the process, or by a connection string if there is none. Orleans refuses
-    /// both.
+    /// How an Orleans provider reaches the database: through the connection pool of the process, or by a connection
+    /// string if there is none. Orleans refuses both.
     /// </summary>
-    private static (string Invariant, DbDataSource? Source, string? Connection) ProviderConnection(IDatabase database) =>
-        (database.OrleansInvariant, database.OrleansDataSource, database.OrleansDataSource is null ? database.ConnectionString : null);
+    private static (string Invariant, DbDataSource? Source, string? Connection) ProviderConnection(
+        IDatabase database
+    ) =>
+        (
+            database.OrleansInvariant,
+            database.OrleansDataSource,
+            database.OrleansDataSource is null ? database.ConnectionString : null
+        );
 
-    /// <summary>Configures a single process, which opens no silo port: such a port would accept calls without authentication.</summary>
+    /// <summary>
+    /// Configures a single process, which opens no silo port: such a port would accept calls without authentication.
+    /// </summary>
     private static void ConfigureSingleProcess(ISiloBuilder silo)
     {
         silo.UseLocalhostClustering(gatewayPort: 0, serviceId: Service, clusterId: Service);

@@ -3,7 +3,6 @@ using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.UnsavedTexts;
@@ -11,8 +10,9 @@ using NetworkBackend.UnsavedTexts;
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// Deletes what people typed at the desk and did not save within a month, files that nothing has shown in that time, and parts of uploads that broke off.
-/// Pictures that nothing has ever shown go after a year. Every silo looks twice a day; deleting twice is harmless.
+/// Deletes what people typed at the desk and did not save within a month, files that nothing has shown in that time,
+/// and parts of uploads that broke off. Pictures that nothing has ever shown go after a year. Every silo looks twice a
+/// day; deleting twice is harmless.
 /// </summary>
 internal sealed partial class AbandonedContentCleanup(
     StorageStart start,
@@ -22,7 +22,7 @@ internal sealed partial class AbandonedContentCleanup(
     ILogger<AbandonedContentCleanup> log
 ) : BackgroundService
 {
-    /// <summary>With the time between two looks, less than the 30 days that people are told.</summary>
+    /// <summary>With the time between two looks, less than the 30 days that are stated to people.</summary>
     private static readonly TimeSpan kept = TimeSpan.FromDays(29);
 
     /// <summary>A form that somebody goes on editing keeps its unsaved pictures beyond a month.</summary>

@@ -21,7 +21,8 @@ public static class BackupCommands
         RunAndTranslateErrors("The backup failed", async () =>
         {
             await BackupFor(settings).Create(folder, withSecrets, say, CancellationToken.None);
-            await DiskSpaceFor(settings, say).ForecastAfterSingleBackup(new DirectoryInfo(folder), CancellationToken.None);
+            await DiskSpaceFor(settings, say)
+                .ForecastAfterSingleBackup(new DirectoryInfo(folder), CancellationToken.None);
         });
 
     /// <summary>Makes a backup in a folder with earlier ones, and deletes all but the newest.</summary>
@@ -64,7 +65,9 @@ public static class BackupCommands
             )
         );
 
-    /// <summary>Restores a backup beside the installation, verifies the copy and removes it. Servers may run meanwhile.</summary>
+    /// <summary>
+    /// Restores a backup beside the installation, verifies the copy and removes it. Servers may run meanwhile.
+    /// </summary>
     /// <param name="settings">The installation.</param>
     /// <param name="folder">A backup, or a folder of regular backups, of which the newest is tried.</param>
     /// <param name="scratchDatabase">For PostgreSQL: an empty database, by its name or a connection string.</param>
@@ -78,29 +81,41 @@ public static class BackupCommands
         CancellationToken cancellation
     ) =>
         RunAndTranslateErrors("The trial restore failed", () =>
-            new TrialRestore(settings.Storage, DatabaseCopyFor(settings), SecretsFor(settings), ProcessClock.Current, say).RestoreAndVerify(
-                folder,
-                scratchDatabase,
-                cancellation
-            )
+            new TrialRestore(
+                settings.Storage,
+                DatabaseCopyFor(settings),
+                SecretsFor(settings),
+                ProcessClock.Current,
+                say
+            ).RestoreAndVerify(folder, scratchDatabase, cancellation)
         );
 
-    /// <summary>Migrates an installation from SQLite to PostgreSQL, or continues an interrupted migration. No server may run on either.</summary>
+    /// <summary>
+    /// Migrates an installation from SQLite to PostgreSQL, or continues an interrupted migration. No server may run on
+    /// either.
+    /// </summary>
     /// <param name="settings">The data folder of the source, and the target database.</param>
     /// <param name="folder">The new data folder.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <param name="progress">Called with the number of copied rows, and of all rows.</param>
     /// <exception cref="SiloRefusedException">The migration failed, and can be continued.</exception>
-    public static Task MoveToPostgres(SiloSettings settings, string folder, Action<string> say, Action<long, long> progress) =>
+    public static Task MoveToPostgres(
+        SiloSettings settings,
+        string folder,
+        Action<string> say,
+        Action<long, long> progress
+    ) =>
         RunAndTranslateErrors("The migration was interrupted; run it again to continue", () =>
             new DatabaseMove(settings.Storage, SecretsFor(settings), say, progress).Run(folder, CancellationToken.None)
         );
 
     /// <summary>
-    /// Makes an installation usable again after its migration. If the migration was complete, its next start begins an epoch, because the other one may have
-    /// continued.
+    /// Makes an installation usable again after its migration. If the migration was complete, its next start begins an
+    /// epoch, because the other one may have continued.
     /// </summary>
-    /// <param name="settings">The data folder of the source and, to prevent further starts on it, the target database.</param>
+    /// <param name="settings">
+    /// The data folder of the source and, to prevent further starts on it, the target database.
+    /// </param>
     /// <returns>True if the migration was complete.</returns>
     /// <exception cref="SiloRefusedException">The installation was not migrated.</exception>
     public static async Task<bool> UndoMove(SiloSettings settings)
@@ -134,7 +149,8 @@ public static class BackupCommands
     private static Backup BackupFor(SiloSettings settings) =>
         new(settings.Storage, DatabaseCopyFor(settings), SecretsFor(settings), ProcessClock.Current);
 
-    private static BackupDiskSpace DiskSpaceFor(SiloSettings settings, Action<string> say) => new(DatabaseCopyFor(settings), DiskSpace.Measure, say);
+    private static BackupDiskSpace DiskSpaceFor(SiloSettings settings, Action<string> say) =>
+        new(DatabaseCopyFor(settings), DiskSpace.Measure, say);
 
     private static IDatabaseCopy DatabaseCopyFor(SiloSettings settings) =>
         settings.PostgresConnectionString is null

@@ -2,12 +2,13 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Silo.Hosting;
 
-/// <summary>Checks the clock every minute, and gets the work in the background going again after it was set back.</summary>
+/// <summary>
+/// Checks the clock every minute, and gets the work in the background going again after it was set back.
+/// </summary>
 internal sealed partial class ClockService(
     ClockWatch watch,
     IEventStore store,

@@ -1,12 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// Delays joining a cluster until every other silo in the membership table is known to be alive or dead: it has written a new heartbeat, or none for so long
-/// that Orleans considers it dead. Otherwise, after a crash of all silos, the first one back would try to contact the dead ones for minutes.
+/// Delays joining a cluster until every other silo in the membership table is known to be alive or dead: it has written
+/// a new heartbeat, or none for so long that Orleans considers it dead. Otherwise, after a crash of all silos, the
+/// first one back would try to contact the dead ones for minutes.
 /// </summary>
 internal sealed class ClusterJoinDelay(
     SiloSettings settings,
@@ -25,7 +24,9 @@ internal sealed class ClusterJoinDelay(
     private static readonly TimeSpan Longest = BetweenSigns * MissedSigns;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Waits nine seconds at most: not at all for a single process, about three seconds beside living silos.</summary>
+    /// <summary>
+    /// Waits nine seconds at most: not at all for a single process, about three seconds beside living silos.
+    /// </summary>
     public async Task WaitUntilSilosAreKnown(CancellationToken cancellation)
     {
         if (settings.Cluster is null)
@@ -50,8 +51,9 @@ internal sealed class ClusterJoinDelay(
     }
 
     /// <summary>
-    /// Deletes the row of an earlier silo at this address whose clock was ahead. Orleans numbers the processes at an address by their start time, and stops one
-    /// that finds a later number there. This silo could not start until its clock has reached that time.
+    /// Deletes the row of an earlier silo at this address whose clock was ahead. Orleans numbers the processes at an
+    /// address by their start time, and stops one that finds a later number there. This silo could not start until its
+    /// clock has reached that time.
     /// </summary>
     private async Task DeleteFutureDatedOwnRow()
     {

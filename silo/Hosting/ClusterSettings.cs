@@ -6,5 +6,7 @@ namespace NetworkBackend.Silo.Hosting;
 /// <param name="Address">The IP address at which the other silos and the gateways reach it.</param>
 /// <param name="SiloPort">The port for the other silos.</param>
 /// <param name="GatewayPort">The port for gateways.</param>
-/// <remarks>These ports have no authentication: anybody who reaches them controls everything. Keep them in a private network.</remarks>
+/// <remarks>
+/// These ports have no authentication: anybody who reaches them controls everything. Keep them in a private network.
+/// </remarks>
 public sealed record ClusterSettings(IPAddress Address, int SiloPort, int GatewayPort);

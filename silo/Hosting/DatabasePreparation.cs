@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Storage;
@@ -6,7 +5,9 @@ using NetworkBackend.Silo.Storage.Schema;
 
 namespace NetworkBackend.Silo.Hosting;
 
-/// <summary>Prepares a database without starting a silo, for migrations that take longer than a supervisor waits for a start.</summary>
+/// <summary>
+/// Prepares a database without starting a silo, for migrations that take longer than a supervisor waits for a start.
+/// </summary>
 internal static class DatabasePreparation
 {
     /// <summary>Reports each step, and finally that the database is ready.</summary>

@@ -1,15 +1,13 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// Issues an operator key if no valid one exists, or if the start asks for one, and writes it to a file that only its owner can read.
-/// Other starts change nothing.
+/// Issues an operator key if no valid one exists, or if the start asks for one, and writes it to a file that only its
+/// owner can read. Other starts change nothing.
 /// </summary>
 internal sealed class FirstOperatorKey(
     IGrainFactory grains,
@@ -21,7 +19,10 @@ internal sealed class FirstOperatorKey(
 {
     private static readonly KeyId First = new("key-firstoperator");
 
-    /// <summary>The key of an attempt whose outcome is unknown. The next one repeats it, so that no key is left valid that is not in the file.</summary>
+    /// <summary>
+    /// The key of an attempt whose outcome is unknown. The next one repeats it, so that no key is left valid that is
+    /// not in the file.
+    /// </summary>
     private KeyId? _unfinished;
 
     public string KeyFilePath => Path.Combine(Path.GetFullPath(settings.DataFolder), DataFiles.OperatorKey);
@@ -82,7 +83,9 @@ internal sealed class FirstOperatorKey(
         {
             Purpose = KeyPurpose.SignInLink,
         };
-        var issued = await grains.ApiKey(id).Issue(new Command(Caller.System, $"sign-in-link:{id}", ""), request, cancellation);
+        var issued = await grains
+            .ApiKey(id)
+            .Issue(new Command(Caller.System, $"sign-in-link:{id}", ""), request, cancellation);
         return issued.Succeeded
             ? issued.Value.Secret!
             : throw new SiloRefusedException(

@@ -4,8 +4,9 @@ using NetworkBackend.Silo.Demo;
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// The steps after the silo has started. The first operator key is issued last. If the first start is interrupted before that, the next one continues
-/// loading the demo network; nobody can write without a key. Each step is safe to repeat, and to run on several silos at once.
+/// The steps after the silo has started. The first operator key is issued last. If the first start is interrupted
+/// before that, the next one continues loading the demo network; nobody can write without a key. Each step is safe to
+/// repeat, and to run on several silos at once.
 /// </summary>
 internal sealed class FirstStart(
     IGrainFactory grains,
@@ -64,14 +65,19 @@ internal sealed class FirstStart(
         return new(
             firstOperator.KeyFilePath,
             loadDemo,
-            SignInKey: settings.SignInLink ? await retry.RunWithRetry(firstOperator.IssueSignInLink, cancellation) : null,
+            SignInKey: settings.SignInLink
+                ? await retry.RunWithRetry(firstOperator.IssueSignInLink, cancellation)
+                : null,
             DemoLinkSecret: settings is { SignInLink: true, DemoFile: not null }
                 ? await retry.RunWithRetry(demoLeader.IssueSignInLink, cancellation)
                 : null
         );
     }
 
-    /// <summary>The key is issued under the lock: only one silo may have its file, and it tells those that have waited that nothing is left to load.</summary>
+    /// <summary>
+    /// The key is issued under the lock: only one silo may have its file, and it tells those that have waited that
+    /// nothing is left to load.
+    /// </summary>
     private async Task SetUpInstallation(bool loadDemo, CancellationToken cancellation)
     {
         await using var held = await retry.RunWithRetry(setUpLock.Acquire, cancellation);

@@ -1,20 +1,18 @@
-using NetworkBackend.Members;
-using System.Collections.Immutable;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
+using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// Erases name and e-mail address of people whose last role ended some time ago, when nobody needs them any more. Every silo looks once a day; erasing twice is
-/// harmless.
+/// Erases name and e-mail address of people whose last role ended some time ago, when nobody needs them any more. Every
+/// silo looks once a day; erasing twice is harmless.
 /// </summary>
 internal sealed partial class FormerStaffErasure(
     StorageStart start,
@@ -25,10 +23,14 @@ internal sealed partial class FormerStaffErasure(
     ILogger<FormerStaffErasure> log
 ) : BackgroundService
 {
-    /// <summary>Long enough to notice a role that was ended by mistake, and to finish what the person had begun.</summary>
+    /// <summary>
+    /// Long enough to notice a role that was ended by mistake, and to finish what the person had begun.
+    /// </summary>
     private static readonly TimeSpan kept = TimeSpan.FromDays(30);
 
-    /// <summary>Staff of a centre that has closed down may still have to report, and to withdraw what it published.</summary>
+    /// <summary>
+    /// Staff of a centre that has closed down may still have to report, and to withdraw what it published.
+    /// </summary>
     private static readonly TimeSpan afterClosing = TimeSpan.FromDays(365);
 
     private static readonly TimeSpan between = TimeSpan.FromDays(1);
@@ -102,8 +104,8 @@ internal sealed partial class FormerStaffErasure(
     private static bool IsOutage(Exception error) => error is StorageException or TimeoutException or OrleansException;
 
     /// <summary>
-    /// People who had a role, and now have none, no operator key and no registration with their account. People who never had a role are registered for a
-    /// reason that only their organisation knows.
+    /// People who had a role, and now have none, no operator key and no registration with their account. People who
+    /// never had a role are registered for a reason that only their organisation knows.
     /// </summary>
     private async Task<ImmutableArray<PersonId>> FindPeopleToErase(CancellationToken cancellation)
     {

@@ -1,10 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Hosting;
 
-/// <summary>Stored "last" and "next" times that only a wrong clock can have written. Their work would wait until then.</summary>
+/// <summary>
+/// Stored "last" and "next" times that only a wrong clock can have written. Their work would wait until then.
+/// </summary>
 internal static class FutureDatedTimes
 {
     /// <summary>No attempt or poll is planned further ahead.</summary>

@@ -13,8 +13,8 @@ using NetworkBackend.Webhooks;
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// Derives API keys and other secrets from a master secret in a file outside of the database. Neither the database nor the journal key is enough to compute
-/// them.
+/// Derives API keys and other secrets from a master secret in a file outside of the database. Neither the database nor
+/// the journal key is enough to compute them.
 /// </summary>
 internal sealed class KeySecrets(SiloSettings settings, IDatabase database)
     : IKeySecrets,

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using NetworkBackend.Silo.Engine;
@@ -16,7 +15,9 @@ public static class NetworkClient
 {
     /// <summary>Adds an Orleans client, which connects and reconnects in the background.</summary>
     /// <param name="builder">The host's builder.</param>
-    /// <param name="silos">Names or IP addresses of silos with their gateway ports. A name can stand for several silos.</param>
+    /// <param name="silos">
+    /// Names or IP addresses of silos with their gateway ports. A name can stand for several silos.
+    /// </param>
     public static void AddNetworkClient(this IHostApplicationBuilder builder, ImmutableArray<SiloHostAndPort> silos)
     {
         builder.Services.TryAddSingleton(ProcessClock.Current);

@@ -38,13 +38,17 @@ public sealed record SiloSettings
     /// <summary>True to create a link that signs the operator in at the desk.</summary>
     public bool SignInLink { get; init; }
 
-    /// <summary>True if an older copy of the database was restored. A new epoch begins, and followers of changes have to resync.</summary>
+    /// <summary>
+    /// True if an older copy of the database was restored. A new epoch begins, and followers of changes have to resync.
+    /// </summary>
     public bool WasRestored { get; init; }
 
     /// <summary>The settings of a cluster; null for a single process.</summary>
     public ClusterSettings? Cluster { get; init; }
 
-    /// <summary>The secret that API keys are derived from, as 64 hex digits; null for a file in the data folder.</summary>
+    /// <summary>
+    /// The secret that API keys are derived from, as 64 hex digits; null for a file in the data folder.
+    /// </summary>
     public string? KeysSecret { get; init; }
 
     /// <summary>True to allow sources on this machine.</summary>
@@ -72,7 +76,9 @@ public sealed record SiloSettings
     public bool NoMailSignIn { get; init; }
 
     /// <summary>A description of the database without its password.</summary>
-    /// <exception cref="SiloRefusedException"><see cref="PostgresConnectionString"/> is not a connection string.</exception>
+    /// <exception cref="SiloRefusedException">
+    /// <see cref="PostgresConnectionString"/> is not a connection string.
+    /// </exception>
     public string DatabaseDescription => DatabaseNames.Describe(this);
 
     internal OutboundOptions OutboundSettings
@@ -105,7 +111,9 @@ public sealed record SiloSettings
 /// <param name="OperatorKeyFile">The file with the first operator key.</param>
 /// <param name="HasLoadedDemo">True if this start loaded the demo network, or waited for another silo that did.</param>
 /// <param name="SignInKey">The secret of the operator's sign-in link; null if none was requested.</param>
-/// <param name="DemoLinkSecret">The secret of the link to the example centres; null if none was requested, or the demo created none.</param>
+/// <param name="DemoLinkSecret">
+/// The secret of the link to the example centres; null if none was requested, or the demo created none.
+/// </param>
 public sealed record SiloStarted(
     string OperatorKeyFile,
     bool HasLoadedDemo,
@@ -135,7 +143,9 @@ public static class NetworkSilo
             .AddSingleton<IWebhookSecrets>(it => it.GetRequiredService<KeySecrets>());
         builder.Services.AddSingleton(new HearingLists([.. settings.IsOffline ? [] : settings.ConsultationListUrls]));
         builder.Services.AddSingleton(new MailSignInOption(IsOn: !settings.NoMailSignIn));
-        builder.Services.AddSingleton(MailServer.CreateSender(settings.IsOffline ? null : settings.SmtpSetting, settings.PublicAddress));
+        builder.Services.AddSingleton(
+            MailServer.CreateSender(settings.IsOffline ? null : settings.SmtpSetting, settings.PublicAddress)
+        );
         builder
             .Services.AddSingleton<ClusterJoinDelay>()
             .AddSingleton<FirstOperatorKey>()
@@ -183,7 +193,9 @@ public static class NetworkSilo
     /// <summary>Prepares the database and runs the host until it is stopped.</summary>
     /// <param name="say">Called before each slow step of an upgrade.</param>
     /// <param name="progress">Called with the number of replayed events, and of all events, during a rebuild.</param>
-    /// <exception cref="SiloRefusedException">The database cannot be used, another process has taken it, or it was replaced by an older copy.</exception>
+    /// <exception cref="SiloRefusedException">
+    /// The database cannot be used, another process has taken it, or it was replaced by an older copy.
+    /// </exception>
     public static async Task PrepareAndRunHost(IHost host, Action<string> say, Action<long, long> progress)
     {
         var claim = host.Services.GetRequiredService<DatabaseClaim>();
@@ -207,8 +219,9 @@ public static class NetworkSilo
     }
 
     /// <summary>
-    /// Starts the host and waits until it is stopped. If a service cannot start, the others stop before they are disposed: otherwise the gateway, which
-    /// may already be listening, would respond to every request with an error until the process ends.
+    /// Starts the host and waits until it is stopped. If a service cannot start, the others stop before they are
+    /// disposed: otherwise the gateway, which may already be listening, would respond to every request with an error
+    /// until the process ends.
     /// </summary>
     internal static async Task StartAndWaitForShutdown(IHost host)
     {
@@ -226,13 +239,18 @@ public static class NetworkSilo
         await host.WaitForShutdownAsync();
     }
 
-    /// <summary>Migrates the schema and rebuilds the read model, without starting a silo. A later start does not repeat it.</summary>
+    /// <summary>
+    /// Migrates the schema and rebuilds the read model, without starting a silo. A later start does not repeat it.
+    /// </summary>
     /// <param name="settings">The database.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <param name="progress">Called with the number of replayed events, and of all events, during a rebuild.</param>
     /// <exception cref="SiloRefusedException">The database cannot be prepared in its current state.</exception>
-    public static Task PrepareDatabaseWithoutSilo(SiloSettings settings, Action<string> say, Action<long, long> progress) =>
-        DatabasePreparation.Run(settings.Storage, say, progress, CancellationToken.None);
+    public static Task PrepareDatabaseWithoutSilo(
+        SiloSettings settings,
+        Action<string> say,
+        Action<long, long> progress
+    ) => DatabasePreparation.Run(settings.Storage, say, progress, CancellationToken.None);
 
     /// <summary>Verifies the event log without changing anything, also while servers run on the database.</summary>
     /// <param name="settings">The database.</param>
@@ -298,6 +316,9 @@ public static class NetworkSilo
         services.GetRequiredService<FirstStart>().ResumePendingWork(cancellation);
 
     /// <summary>The second half of RunStartSteps.</summary>
-    public static Task<SiloStarted> FinishStart(IServiceProvider services, bool loadDemo, CancellationToken cancellation) =>
-        services.GetRequiredService<FirstStart>().FinishStart(loadDemo, cancellation);
+    public static Task<SiloStarted> FinishStart(
+        IServiceProvider services,
+        bool loadDemo,
+        CancellationToken cancellation
+    ) => services.GetRequiredService<FirstStart>().FinishStart(loadDemo, cancellation);
 }

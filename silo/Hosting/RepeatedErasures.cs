@@ -1,10 +1,8 @@
-using NetworkBackend.Activities;
-using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.Extensions.Logging;
+using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
@@ -13,7 +11,8 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// Records what a restore has erased again in the event log: roles end, seats become free, and texts count as redacted. The names and texts are already gone.
+/// Records what a restore has erased again in the event log: roles end, seats become free, and texts count as redacted.
+/// The names and texts are already gone.
 /// </summary>
 internal sealed partial class RepeatedErasures(
     IGrainFactory grains,
@@ -66,7 +65,9 @@ internal sealed partial class RepeatedErasures(
         await database.RunInTransaction(async session =>
         {
             await session.Execute([
-                .. recorded.Select(it => Statement.Of($"UPDATE erasure SET due = FALSE WHERE number = {it.SequenceNumber}")),
+                .. recorded.Select(it =>
+                    Statement.Of($"UPDATE erasure SET due = FALSE WHERE number = {it.SequenceNumber}")
+                ),
             ]);
             await session.Execute([.. recorded.Select(ListErasureStatement)]);
             await session.Commit();

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Attention;
@@ -6,7 +5,6 @@ using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Restores;
 using NetworkBackend.Shared.Installations;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
@@ -14,7 +12,9 @@ using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Silo.Hosting;
 
-/// <summary>Completes a restore before the first request: repeats the steps that are due, and notifies people and programs.</summary>
+/// <summary>
+/// Completes a restore before the first request: repeats the steps that are due, and notifies people and programs.
+/// </summary>
 internal sealed partial class RepeatedRemovals(
     IGrainFactory grains,
     IReadModel readModel,
@@ -52,7 +52,11 @@ internal sealed partial class RepeatedRemovals(
             """
         );
         var resync = WebhookResync.QueueStatement(await grains.Installation.Epoch(cancellation), lost.Until);
-        await store.Write([tasks, resync, InstallationTimes.ClearStatement(RestoreRecord.Unfinished)], lost.Until, cancellation);
+        await store.Write(
+            [tasks, resync, InstallationTimes.ClearStatement(RestoreRecord.Unfinished)],
+            lost.Until,
+            cancellation
+        );
         restore.IsUnfinished = false;
 
         var repeated = await RemovalRows.ReadRepeatedRemovals(readModel, cancellation);

@@ -7,8 +7,8 @@ using NetworkBackend.Silo.Storage.Secrets;
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// Checks every minute that the secrets are still in the data folder, and writes missing ones again. This process has them in memory and could continue without
-/// the files, but no other process could start afterwards.
+/// Checks every minute that the secrets are still in the data folder, and writes missing ones again. This process has
+/// them in memory and could continue without the files, but no other process could start afterwards.
 /// </summary>
 internal sealed partial class SecretsWatch(
     SiloSettings settings,

@@ -4,13 +4,19 @@ using Npgsql;
 
 namespace NetworkBackend.Silo.Hosting;
 
-/// <summary>Lets one silo of a cluster set up a new installation. The lock ends with its connection, so another silo continues if that one dies.</summary>
+/// <summary>
+/// Lets one silo of a cluster set up a new installation. The lock ends with its connection, so another silo continues
+/// if that one dies.
+/// </summary>
 internal sealed class SetUpLock(SiloSettings settings, StorageOptions options, TimeProvider clock)
 {
     private const long Key = PostgresDialect.ProcessLock + 100;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Waits until no other silo sets up. Disposing the result releases the lock; null for a single process, which needs none.</summary>
+    /// <summary>
+    /// Waits until no other silo sets up. Disposing the result releases the lock; null for a single process, which
+    /// needs none.
+    /// </summary>
     /// <exception cref="Journals.StorageException">The database is unavailable.</exception>
     public async Task<IAsyncDisposable?> Acquire(CancellationToken cancellation)
     {

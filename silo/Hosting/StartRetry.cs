@@ -1,17 +1,19 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// Repeats a step of the start while the cluster settles. When silos start together, calls fail for some seconds: they go to silos of before the crash that
-/// are not yet declared dead, or to grains whose place changes as others join. A single process has nobody to wait for, and repeats nothing.
+/// Repeats a step of the start while the cluster settles. When silos start together, calls fail for some seconds: they
+/// go to silos of before the crash that are not yet declared dead, or to grains whose place changes as others join. A
+/// single process has nobody to wait for, and repeats nothing.
 /// </summary>
 internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clock, ILogger<StartRetry> log)
 {
-    /// <summary>Counted from the first failure of a step. Then a supervisor's new start is the better attempt.</summary>
+    /// <summary>
+    /// Counted from the first failure of a step. Then a supervisor's new start is the better attempt.
+    /// </summary>
     public static readonly TimeSpan Longest = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(500);
@@ -63,7 +65,9 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
         }
     }
 
-    /// <summary>A step that is repeated after a time-out can meet its own command, which is no reason to give up.</summary>
+    /// <summary>
+    /// A step that is repeated after a time-out can meet its own command, which is no reason to give up.
+    /// </summary>
     /// <exception cref="StorageException">It has.</exception>
     public static void ThrowIfStillRunning(Refusal? refusal)
     {

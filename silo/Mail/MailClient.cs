@@ -3,13 +3,16 @@ using MimeKit;
 
 namespace NetworkBackend.Silo.Mail;
 
-/// <summary>An SMTP client with the time limits of RFC 5321, section 4.5.3.2, for each answer of the mail server.</summary>
+/// <summary>
+/// An SMTP client with the time limits of RFC 5321, section 4.5.3.2, for each answer of the mail server.
+/// </summary>
 internal sealed class MailClient : SmtpClient
 {
     private static readonly int commandTimeout = (int)TimeSpan.FromMinutes(5).TotalMilliseconds;
 
     /// <summary>
-    /// The server may check the whole message before its last answer. To give up before it means to send the message again although it has arrived.
+    /// The server may check the whole message before its last answer. To give up before it means to send the message
+    /// again although it has arrived.
     /// </summary>
     private static readonly int messageTimeout = (int)TimeSpan.FromMinutes(10).TotalMilliseconds;
 
@@ -18,7 +21,8 @@ internal sealed class MailClient : SmtpClient
         Timeout = commandTimeout;
         LocalDomain = server.ClientHostName;
 
-        // Like other mail programs: the lists of revoked certificates are often out of reach, and certificates of a municipality's own authority have none.
+        // Like other mail programs: the lists of revoked certificates are often out of reach, and certificates of a
+        // municipality's own authority have none.
         CheckCertificateRevocation = false;
         if (server.IsOnThisMachine)
         {

@@ -6,7 +6,9 @@ using NetworkBackend.Attention;
 
 namespace NetworkBackend.Silo.Mail;
 
-/// <summary>A connection to the mail server, which is opened for the first message, and again if the mail server ends it.</summary>
+/// <summary>
+/// A connection to the mail server, which is opened for the first message, and again if the mail server ends it.
+/// </summary>
 internal sealed class MailConnection(MailServer server) : IMailConnection
 {
     private const int WithTls = 465;

@@ -8,7 +8,10 @@ using NetworkBackend.Attention;
 
 namespace NetworkBackend.Silo.Mail;
 
-/// <summary>Describes why the mail server did not accept a message, for the log. Mail servers repeat the recipient's address in their answers, so that of answers about a message only the codes are reported.</summary>
+/// <summary>
+/// Describes why the mail server did not accept a message, for the log. Mail servers repeat the recipient's address in
+/// their answers, so that of answers about a message only the codes are reported.
+/// </summary>
 internal static partial class MailFailures
 {
     private const int Longest = 300;
@@ -35,7 +38,9 @@ internal static partial class MailFailures
             IsConnectionFailure = true,
         };
 
-    /// <summary>The reason why a message was not accepted. Before the recipient is named, it concerns all messages.</summary>
+    /// <summary>
+    /// The reason why a message was not accepted. Before the recipient is named, it concerns all messages.
+    /// </summary>
     public static MailException ToMessageFailure(Exception e) =>
         e switch
         {
@@ -81,8 +86,9 @@ internal static partial class MailFailures
             };
 
     /// <summary>
-    /// True if the answer says that the recipient does not exist, has moved or is disabled (RFC 3463, RFC 7505). Any other can come from a wrong setting, which
-    /// the operator can correct, and many servers give no such code at all. Some use the same codes for the sender's mailbox.
+    /// True if the answer says that the recipient does not exist, has moved or is disabled (RFC 3463, RFC 7505). Any
+    /// other can come from a wrong setting, which the operator can correct, and many servers give no such code at all.
+    /// Some use the same codes for the sender's mailbox.
     /// </summary>
     private static bool IsPermanent(SmtpCommandException e) =>
         EnhancedStatusCode(e) switch
@@ -93,10 +99,15 @@ internal static partial class MailFailures
             _ => false,
         };
 
-    /// <summary>Many servers check the sender only when they have the recipient, or the whole message. The last two codes are Microsoft's.</summary>
-    private static bool IsSenderRefused(SmtpCommandException e) => EnhancedStatusCode(e) is "5.1.7" or "5.1.8" or "5.2.252" or "5.7.60";
+    /// <summary>
+    /// Many servers check the sender only when they have the recipient, or the whole message. The last two codes are
+    /// Microsoft's.
+    /// </summary>
+    private static bool IsSenderRefused(SmtpCommandException e) =>
+        EnhancedStatusCode(e) is "5.1.7" or "5.1.8" or "5.2.252" or "5.7.60";
 
-    private static string EnhancedStatusCode(SmtpCommandException e) => EnhancedStatusPattern().Match(e.Message).Value.Trim();
+    private static string EnhancedStatusCode(SmtpCommandException e) =>
+        EnhancedStatusPattern().Match(e.Message).Value.Trim();
 
     private static string FormatStatusCodes(SmtpCommandException e) =>
         string.Create(CultureInfo.InvariantCulture, $"{(int)e.StatusCode} {EnhancedStatusCode(e)}").TrimEnd();

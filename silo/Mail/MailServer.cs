@@ -6,7 +6,9 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Silo.Mail;
 
 /// <summary>The installation's mail server.</summary>
-/// <param name="SmtpUrl"><c>smtp://</c> with STARTTLS or <c>smtps://</c> with implicit TLS, including user and password.</param>
+/// <param name="SmtpUrl">
+/// <c>smtp://</c> with STARTTLS or <c>smtps://</c> with implicit TLS, including user and password.
+/// </param>
 /// <param name="SenderAddress">The sender.</param>
 /// <param name="PublicAddress">The public URL of the installation.</param>
 internal sealed record MailServer(Uri SmtpUrl, MailboxAddress SenderAddress, Uri PublicAddress) : IMailSender
@@ -16,11 +18,12 @@ internal sealed record MailServer(Uri SmtpUrl, MailboxAddress SenderAddress, Uri
     public string SiteUrl { get; } = PublicAddress.AbsoluteUri.TrimEnd('/');
 
     /// <summary>
-    /// The name under which this server introduces itself, also in message ids. Mail servers refuse names without a domain, such as those of containers
-    /// (RFC 5321, section 4.1.1.1).
+    /// The name under which this server introduces itself, also in message ids. Mail servers refuse names without a
+    /// domain, such as those of containers (RFC 5321, section 4.1.1.1).
     /// </summary>
     public string ClientHostName { get; } =
-        PublicAddress.HostNameType == UriHostNameType.Dns && PublicAddress.IdnHost.Contains('.', StringComparison.Ordinal)
+        PublicAddress.HostNameType == UriHostNameType.Dns
+        && PublicAddress.IdnHost.Contains('.', StringComparison.Ordinal)
             ? PublicAddress.IdnHost
             : MailboxAddress.EncodeAddrspec(SenderAddress.Address).Split('@')[^1];
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging.Abstractions;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Backups;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
@@ -11,8 +9,8 @@ using NetworkBackend.Silo.Storage.Schema;
 namespace NetworkBackend.Silo.Moves;
 
 /// <summary>
-/// Migrates an installation from SQLite to PostgreSQL. If it is interrupted, the next run continues it. Neither installation can start before it is
-/// complete, and only the new one afterwards.
+/// Migrates an installation from SQLite to PostgreSQL. If it is interrupted, the next run continues it. Neither
+/// installation can start before it is complete, and only the new one afterwards.
 /// </summary>
 /// <remarks>
 /// <para>When an installation moves to PostgreSQL, its API keys, cursors, <c>ETag</c>s and links must keep working.
@@ -31,7 +29,12 @@ namespace NetworkBackend.Silo.Moves;
 /// <param name="secrets">The secrets in that folder.</param>
 /// <param name="say">Called with each line of output.</param>
 /// <param name="progress">Called with the number of copied rows, and of all rows.</param>
-internal sealed class DatabaseMove(StorageOptions options, Secrets secrets, Action<string> say, Action<long, long> progress)
+internal sealed class DatabaseMove(
+    StorageOptions options,
+    Secrets secrets,
+    Action<string> say,
+    Action<long, long> progress
+)
 {
     /// <param name="folder">The new data folder.</param>
     /// <param name="cancellation">Interrupts the migration.</param>
@@ -44,7 +47,10 @@ internal sealed class DatabaseMove(StorageOptions options, Secrets secrets, Acti
         await using var source = await OpenSource(options.DataFolder, cancellation);
         await new RestoreDueFile(options, source).DemandEpochBegun(cancellation);
         await PostgresDatabaseCreator.EnsureExists(options, cancellation);
-        await using var database = new PostgresDatabase(options.WithLongStatementTimeout(), NullLogger<PostgresDatabase>.Instance);
+        await using var database = new PostgresDatabase(
+            options.WithLongStatementTimeout(),
+            NullLogger<PostgresDatabase>.Instance
+        );
         await database.Open(cancellation);
         await using var held = await database.TryLock(alone: true, cancellation)
             ?? throw new StartRefusedException(
@@ -108,7 +114,8 @@ internal sealed class DatabaseMove(StorageOptions options, Secrets secrets, Acti
         new Migrations(database, MigrationScript.LoadEmbedded(database.Dialect), TimeProvider.System).ApplyMissing();
 
     /// <summary>
-    /// Refuses a source whose new epoch is due: <c>restored.due</c> would stay behind, and the new installation would continue the old epoch.
+    /// Refuses a source whose new epoch is due: <c>restored.due</c> would stay behind, and the new installation would
+    /// continue the old epoch.
     /// </summary>
     private void DemandNoEpochDue()
     {
@@ -145,7 +152,10 @@ internal sealed class DatabaseMove(StorageOptions options, Secrets secrets, Acti
             {
                 after =
                 [
-                    .. MovedValue.ParseKey(last, table.KeyColumns.Select(name => table.Columns.Single(it => it.Name == name).PostgresType)),
+                    .. MovedValue.ParseKey(
+                        last,
+                        table.KeyColumns.Select(name => table.Columns.Single(it => it.Name == name).PostgresType)
+                    ),
                 ];
             }
 

@@ -1,11 +1,12 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Moves;
 
-/// <summary>Compares every row of two databases, table by table in the order of their keys, with one page of each in memory.</summary>
+/// <summary>
+/// Compares every row of two databases, table by table in the order of their keys, with one page of each in memory.
+/// </summary>
 internal sealed class MoveComparison(IDatabase source, IDatabase target)
 {
     /// <summary>Reports the number of rows and the hash of each table, which are the same in both databases.</summary>

@@ -1,9 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Silo.Moves;
 
-/// <summary>The new data folder of a migration. It gets the secrets and the anchors, because the event log is the same.</summary>
+/// <summary>
+/// The new data folder of a migration. It gets the secrets and the anchors, because the event log is the same.
+/// </summary>
 internal sealed class MoveFolder
 {
     private static readonly ImmutableArray<string> files =
@@ -24,7 +25,8 @@ internal sealed class MoveFolder
         _to = to;
         if (
             Directory.Exists(to)
-            && Directory.GetFileSystemEntries(to).FirstOrDefault(it => !BelongsToThisMove(Path.GetFileName(it))) is { } unexpected
+            && Directory.GetFileSystemEntries(to).FirstOrDefault(it => !BelongsToThisMove(Path.GetFileName(it)))
+                is { } unexpected
         )
         {
             throw new StartRefusedException(

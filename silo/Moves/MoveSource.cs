@@ -1,14 +1,18 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Moves;
 
-/// <summary>The SQLite file of a migration. A table in it prevents every start from the first copied row on, and names the migration.</summary>
+/// <summary>
+/// The SQLite file of a migration. A table in it prevents every start from the first copied row on, and names the
+/// migration.
+/// </summary>
 internal static class MoveSource
 {
-    /// <summary>Names a migration that begins. An earlier incomplete target has another name and can never be completed.</summary>
+    /// <summary>
+    /// Names a migration that begins. An earlier incomplete target has another name and can never be completed.
+    /// </summary>
     public static Task<string> MarkBegun(IDatabase source) =>
         source.RunInTransaction(async session =>
         {
@@ -26,11 +30,18 @@ internal static class MoveSource
             return name;
         });
 
-    /// <summary>Records that every row was copied. The target is marked as complete afterwards; until then the migration can be run again.</summary>
-    public static Task MarkFullyCopied(IDatabase source) => source.RunScript($"UPDATE {StartObstacle.Moved} SET whole = 1");
+    /// <summary>
+    /// Records that every row was copied. The target is marked as complete afterwards; until then the migration can be
+    /// run again.
+    /// </summary>
+    public static Task MarkFullyCopied(IDatabase source) =>
+        source.RunScript($"UPDATE {StartObstacle.Moved} SET whole = 1");
 
     /// <summary>The name of the migration, and whether every row was copied; null if none was begun.</summary>
-    public static async Task<(string Name, bool IsWhole)?> ReadMoveState(IDatabase source, CancellationToken cancellation)
+    public static async Task<(string Name, bool IsWhole)?> ReadMoveState(
+        IDatabase source,
+        CancellationToken cancellation
+    )
     {
         var tables = await Tables.ListNames(source, cancellation);
         if (!tables.Contains(StartObstacle.Moved))
@@ -46,7 +57,10 @@ internal static class MoveSource
         return rows[0];
     }
 
-    /// <summary>Makes the source usable again. After a complete migration it begins a new epoch, because the target may have continued.</summary>
+    /// <summary>
+    /// Makes the source usable again. After a complete migration it begins a new epoch, because the target may have
+    /// continued.
+    /// </summary>
     /// <returns>True if the migration was complete.</returns>
     /// <exception cref="StartRefusedException">The installation was not migrated.</exception>
     public static async Task<bool> UndoMove(IDatabase source, string folder, CancellationToken cancellation)

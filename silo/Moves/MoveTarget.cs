@@ -1,12 +1,13 @@
-using NetworkBackend.Shared.Journals;
-using System.Collections.Immutable;
 using System.Data.Common;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Moves;
 
-/// <summary>The PostgreSQL database of a migration. A table in it names the source, stores the progress, and prevents every start until the end.</summary>
+/// <summary>
+/// The PostgreSQL database of a migration. A table in it names the source, stores the progress, and prevents every
+/// start until the end.
+/// </summary>
 internal sealed class MoveTarget(IDatabase database)
 {
     private const string Table = StartObstacle.Moving;
@@ -22,7 +23,11 @@ internal sealed class MoveTarget(IDatabase database)
     {
         var tables = await Tables.ListNames(database, cancellation);
         var known = tables.Contains(Table)
-            ? await database.Read(new Statement($"SELECT source FROM {Table}", []), row => row.Text("source"), cancellation)
+            ? await database.Read(
+                new Statement($"SELECT source FROM {Table}", []),
+                row => row.Text("source"),
+                cancellation
+            )
             : [];
         var sentence = known switch
         {
@@ -40,7 +45,10 @@ internal sealed class MoveTarget(IDatabase database)
         return known is [_];
     }
 
-    /// <summary>Tries what <see cref="MarkBegun"/> does and rolls it back, to detect missing permissions before the source is marked.</summary>
+    /// <summary>
+    /// Tries what <see cref="MarkBegun"/> does and rolls it back, to detect missing permissions before the source is
+    /// marked.
+    /// </summary>
     /// <exception cref="StartRefusedException">The user cannot create tables.</exception>
     public async Task TestPermissions()
     {
@@ -61,7 +69,9 @@ internal sealed class MoveTarget(IDatabase database)
         }
     }
 
-    /// <summary>Called before the schema is created, so that an incomplete target never looks like an empty installation.</summary>
+    /// <summary>
+    /// Called before the schema is created, so that an incomplete target never looks like an empty installation.
+    /// </summary>
     public Task MarkBegun(string name) =>
         database.RunInTransaction(async session =>
         {
@@ -106,7 +116,10 @@ internal sealed class MoveTarget(IDatabase database)
             {
                 await session.Execute([
                     .. rows.Select(table.InsertStatement),
-                    new($"UPDATE {Table} SET key = @p0, done = @p1", [MovedValue.SerialiseKey(table.KeyOf(rows[^1])), done]),
+                    new(
+                        $"UPDATE {Table} SET key = @p0, done = @p1",
+                        [MovedValue.SerialiseKey(table.KeyOf(rows[^1])), done]
+                    ),
                 ]);
                 await session.Commit();
                 return true;
@@ -114,15 +127,21 @@ internal sealed class MoveTarget(IDatabase database)
             hasNoTimeLimit: true
         );
 
-    /// <summary>Prevents further starts on the target, so that it cannot run beside the source. Safe to repeat.</summary>
+    /// <summary>
+    /// Prevents further starts on the target, so that it cannot run beside the source. Safe to repeat.
+    /// </summary>
     /// <param name="source">The database that was migrated.</param>
-    /// <exception cref="StartRefusedException">The target belongs to another installation, or a server runs on it.</exception>
+    /// <exception cref="StartRefusedException">
+    /// The target belongs to another installation, or a server runs on it.
+    /// </exception>
     public async Task BlockStarts(IDatabase source, CancellationToken cancellation)
     {
         var tables = await Tables.ListNames(database, cancellation);
         if (
             !tables.Contains("installation")
-            || !(await ReadKeyCheckValue(source, cancellation)).SequenceEqual(await ReadKeyCheckValue(database, cancellation))
+            || !(await ReadKeyCheckValue(source, cancellation)).SequenceEqual(
+                await ReadKeyCheckValue(database, cancellation)
+            )
         )
         {
             throw new StartRefusedException(
@@ -145,7 +164,10 @@ internal sealed class MoveTarget(IDatabase database)
     }
 
     /// <summary>Identifies an installation by the check value of its journal key, which a migration keeps.</summary>
-    private static async Task<ImmutableArray<string>> ReadKeyCheckValue(IDatabase database, CancellationToken cancellation) =>
+    private static async Task<ImmutableArray<string>> ReadKeyCheckValue(
+        IDatabase database,
+        CancellationToken cancellation
+    ) =>
         await database.Read(
             new Statement("SELECT value FROM installation WHERE name = 'journal-key-check'", []),
             row => row.Text("value"),

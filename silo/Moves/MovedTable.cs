@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Moves;
@@ -36,7 +34,9 @@ internal sealed record MovedTable(string Name, ImmutableArray<MovedColumn> Colum
         var where = after.IsEmpty ? "" : $"WHERE ({KeyColumnList}) > ({Placeholders(KeyColumns.Length)}) ";
         return await database.Read(
             new Statement($"SELECT {ColumnList} FROM {Name} {where}ORDER BY {KeyColumnList} LIMIT {PageSize}", after),
-            row => new MovedRow([.. row.Values().Select((value, place) => MovedValue.Normalise(value, Columns[place].PostgresType))]),
+            row => new MovedRow([
+                .. row.Values().Select((value, place) => MovedValue.Normalise(value, Columns[place].PostgresType)),
+            ]),
             cancellation
         );
     }
@@ -56,7 +56,8 @@ internal sealed record MovedTable(string Name, ImmutableArray<MovedColumn> Colum
         return counts[0];
     }
 
-    private static string Placeholders(int count) => string.Join(", ", Enumerable.Range(0, count).Select(it => $"@p{it}"));
+    private static string Placeholders(int count) =>
+        string.Join(", ", Enumerable.Range(0, count).Select(it => $"@p{it}"));
 }
 
 /// <summary>The values of a row, in the order of the columns.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 
@@ -43,7 +41,10 @@ internal static class MovedTables
         return tables.ToImmutable();
     }
 
-    private static async Task<ImmutableArray<string>> ReadTableNames(IDatabase database, CancellationToken cancellation) =>
+    private static async Task<ImmutableArray<string>> ReadTableNames(
+        IDatabase database,
+        CancellationToken cancellation
+    ) =>
         [
             .. (await Tables.ListNames(database, cancellation)).Where(it =>
                 !made.Contains(it.ToLowerInvariant()) && !StartObstacle.TableNames.Contains(it)

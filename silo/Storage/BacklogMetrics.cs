@@ -1,13 +1,14 @@
 using Microsoft.Extensions.Hosting;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Silo.Storage;
 
-/// <summary>Measures backlogs: undelivered outbox messages, events without an anchor, changes that are not queued for webhooks.</summary>
+/// <summary>
+/// Measures backlogs: undelivered outbox messages, events without an anchor, changes that are not queued for webhooks.
+/// </summary>
 internal sealed class BacklogMetrics(
     StorageStart start,
     IDatabase database,

@@ -1,6 +1,5 @@
 using System.Globalization;
 using NetworkBackend.Monitoring;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
@@ -15,7 +14,8 @@ internal static class BackupShortfall
     private const string Latest = "latest-backup-shortfall";
 
     /// <summary>Stores what a regular backup measured, in place of all earlier figures.</summary>
-    public static Task WriteAfterRegularBackup(IDatabase database, long bytes) => WriteValues(database, [Regular, Latest], bytes);
+    public static Task WriteAfterRegularBackup(IDatabase database, long bytes) =>
+        WriteValues(database, [Regular, Latest], bytes);
 
     /// <summary>Keeps the regular backups' figure: a single backup knows neither their disk nor their number.</summary>
     public static Task WriteAfterSingleBackup(IDatabase database, long bytes) => WriteValues(database, [Latest], bytes);

@@ -1,12 +1,13 @@
 using System.Globalization;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Shared.Installations;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
 
-/// <summary>Stores when something was last done with backups, so that every server on the database can report it.</summary>
+/// <summary>
+/// Stores when something was last done with backups, so that every server on the database can report it.
+/// </summary>
 internal sealed class BackupTimestamp(string name)
 {
     /// <summary>A nightly backup may fail once.</summary>
@@ -18,7 +19,11 @@ internal sealed class BackupTimestamp(string name)
     /// <summary>When a trial restore last succeeded.</summary>
     public static BackupTimestamp LastTrialRestore { get; } = new("restore-trial");
 
-    public static async Task<BackupState> ReadBackupState(IDatabase database, DateTimeOffset now, CancellationToken cancellation)
+    public static async Task<BackupState> ReadBackupState(
+        IDatabase database,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         if (await new BackupTimestamp(MaintenanceGrain.BackupsElsewhere).ReadTime(database, cancellation) is not null)
         {

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>The names of the files in a data folder.</summary>

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 
@@ -40,7 +39,10 @@ internal sealed partial class DatabaseClaim(
     private Task? stoppingOthers;
     private string? whyLost;
 
-    /// <summary>Cancelled when another process has taken the database, or it was replaced by an older copy. This process must then exit.</summary>
+    /// <summary>
+    /// Cancelled when another process has taken the database, or it was replaced by an older copy. This process must
+    /// then exit.
+    /// </summary>
     public CancellationToken LostToken => lost.Token;
 
     /// <summary>Why the database was lost, as a sentence; null while it is not.</summary>
@@ -53,7 +55,8 @@ internal sealed partial class DatabaseClaim(
     public KnownJournal KnownJournalState => known;
 
     /// <summary>
-    /// Opens the database, takes the lock and keeps it, and checks that no restore or migration is in progress. Does nothing if the lock is already held.
+    /// Opens the database, takes the lock and keeps it, and checks that no restore or migration is in progress. Does
+    /// nothing if the lock is already held.
     /// </summary>
     /// <exception cref="StartRefusedException">The database cannot be used, or another process runs on it.</exception>
     public async Task Acquire(CancellationToken cancellation)
@@ -70,11 +73,14 @@ internal sealed partial class DatabaseClaim(
             keeping = KeepLockHeld(held);
         }
 
-        StartRefusedException.ThrowIfReasonGiven(await StartObstacle.FindRefusalReason(database, cancellation, options.IsTrialRestore));
+        StartRefusedException.ThrowIfReasonGiven(
+            await StartObstacle.FindRefusalReason(database, cancellation, options.IsTrialRestore)
+        );
     }
 
     /// <summary>
-    /// Replaces the owner in <c>journal_head</c>, which stops appends of an earlier process. Must precede everything that is read and cached.
+    /// Replaces the owner in <c>journal_head</c>, which stops appends of an earlier process. Must precede everything
+    /// that is read and cached.
     /// </summary>
     public Task RegisterAsHolder() =>
         database.RunInTransaction(async session =>
@@ -144,7 +150,8 @@ internal sealed partial class DatabaseClaim(
 
                 Broken();
 
-                // Immediately: the process may be killed before the database responds again, and the next start must still notice an older copy.
+                // Immediately: the process may be killed before the database responds again, and the next start must
+                // still notice an older copy.
                 known.SaveNewestToFile();
             }
         }
@@ -186,7 +193,10 @@ internal sealed partial class DatabaseClaim(
         }
     }
 
-    /// <summary>Why the database is lost although the lock may be free; null if it is not. Releases the lock if it is lost or cannot be checked.</summary>
+    /// <summary>
+    /// Why the database is lost although the lock may be free; null if it is not. Releases the lock if it is lost or
+    /// cannot be checked.
+    /// </summary>
     private async Task<string?> FindReasonForLoss(IProcessLock? again)
     {
         var sentence = Taken;
@@ -194,7 +204,8 @@ internal sealed partial class DatabaseClaim(
         {
             if (again is not null)
             {
-                sentence = await known.FindContradiction(ending.Token) ?? DescribeHolderConflict(await ReadHolderName());
+                sentence = await known.FindContradiction(ending.Token)
+                    ?? DescribeHolderConflict(await ReadHolderName());
             }
 
             return sentence;

@@ -1,5 +1,4 @@
 using NetworkBackend.Monitoring;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
@@ -33,7 +32,11 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
 
     public async Task<DatabaseFacts> ReadDatabaseFacts(CancellationToken cancellation)
     {
-        var rows = await database.Read(VersionAndSizeQuery, row => (row.Text("version"), row.Long("bytes")), cancellation);
+        var rows = await database.Read(
+            VersionAndSizeQuery,
+            row => (row.Text("version"), row.Long("bytes")),
+            cancellation
+        );
         var (version, bytes) = rows[0];
 
         // The second query is timed, because the first may have had to open a connection.
@@ -41,8 +44,17 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
         var lastBackup = await BackupTimestamp.LastBackup.ReadTime(database, cancellation);
         var roundTrip = clock.GetElapsedTime(began);
         var lastTrial = await BackupTimestamp.LastTrialRestore.ReadTime(database, cancellation);
-        var erasures = Engine == DatabaseEngine.Postgres ? await ErasureProgress.ReadBacklog(database, cancellation) : null;
-        return new(version, bytes, roundTrip, await ReadOutboxBacklog(database, cancellation), lastBackup, lastTrial, erasures)
+        var erasures =
+            Engine == DatabaseEngine.Postgres ? await ErasureProgress.ReadBacklog(database, cancellation) : null;
+        return new(
+            version,
+            bytes,
+            roundTrip,
+            await ReadOutboxBacklog(database, cancellation),
+            lastBackup,
+            lastTrial,
+            erasures
+        )
         {
             Backups = await BackupTimestamp.ReadBackupState(database, clock.GetUtcNow(), cancellation),
             BackupShortfall = await BackupShortfall.ReadMissingBytes(database, cancellation),

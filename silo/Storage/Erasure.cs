@@ -1,13 +1,15 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>Something that was erased, by its id alone. Triggers write it to the table <c>erasure</c>.</summary>
-/// <param name="SequenceNumber">Increases with every erasure, also after a restore: microseconds since 1970, or the number before it plus one.</param>
+/// <param name="SequenceNumber">
+/// Increases with every erasure, also after a restore: microseconds since 1970, or the number before it plus one.
+/// </param>
 /// <param name="Kind">One of the constants here, or of <see cref="NoteKinds"/>.</param>
-/// <param name="ActivityOrStream">The activity of a registration or note, and the stream of a text; otherwise empty.</param>
+/// <param name="ActivityOrStream">
+/// The activity of a registration or note, and the stream of a text; otherwise empty.
+/// </param>
 /// <param name="ErasedId">The id; the hash of a text.</param>
 internal sealed record Erasure(long SequenceNumber, string Kind, string ActivityOrStream, string ErasedId)
 {
@@ -27,7 +29,10 @@ internal sealed record Erasure(long SequenceNumber, string Kind, string Activity
     public static ImmutableArray<string> NoteKinds { get; } = ["note", "food", "overnight", "transport"];
 
     public string LogLine =>
-        string.Create(CultureInfo.InvariantCulture, $"{SequenceNumber} {Kind} {(ActivityOrStream.Length == 0 ? NoOwner : ActivityOrStream)} {ErasedId}");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{SequenceNumber} {Kind} {(ActivityOrStream.Length == 0 ? NoOwner : ActivityOrStream)} {ErasedId}"
+        );
 
     public static Erasure Of(IRow row) => new(row.Long("number"), row.Text("kind"), row.Text("owner"), row.Text("id"));
 }

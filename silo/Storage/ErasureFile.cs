@@ -4,8 +4,9 @@ using System.Text;
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
-/// <c>erased.log</c>: a line for each erasure with number, kind, owner and id, and one for each <see cref="LoggedRemoval"/>.
-/// It has no names and no texts. A crash can leave an incomplete line at the end, which is ignored.
+/// <c>erased.log</c>: a line for each erasure with number, kind, owner and id, and one for each
+/// <see cref="LoggedRemoval"/>. It has no names and no texts. A crash can leave an incomplete line at the end, which is
+/// ignored.
 /// </summary>
 internal sealed class ErasureFile(string file)
 {

@@ -2,14 +2,14 @@ using System.Threading.Channels;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
-/// Copies the tables <c>erasure</c> and <c>removal</c> to <c>erased.log</c> in the data folder, which survives the loss of the database:
-/// at once after those of this process, and every minute for those of other silos. Each silo therefore has all of them.
+/// Copies the tables <c>erasure</c> and <c>removal</c> to <c>erased.log</c> in the data folder, which survives the loss
+/// of the database: at once after those of this process, and every minute for those of other silos. Each silo therefore
+/// has all of them.
 /// </summary>
 /// <remarks>
 /// <para>What stands in for an erased text after a restore:</para>
@@ -19,21 +19,25 @@ namespace NetworkBackend.Silo.Storage;
 /// <item>minutes, questions and notes: "Slettet" (erased), with the reason</item>
 /// <item>section of a response, text of an update: empty</item>
 /// <item>caption and credit of a picture: empty</item>
-/// <item>byline, original URL, or list of files and films of an update: all of these are missing, because they are stored as one text</item>
+/// <item>byline, original URL, or list of files and films of an update: all of these are missing, because they are
+/// stored as one text</item>
 /// <item>title of an offering or a page: "Uten tittel"</item>
 /// <item>price of an offering: "Spør oss om prisen" (ask us about the price)</item>
-/// <item>answer in an evaluation from which words were removed: the answer's text is left out, but the evaluation's counts do not change</item>
+/// <item>answer in an evaluation from which words were removed: the answer's text is left out, but the evaluation's
+/// counts do not change</item>
 /// <item>other texts of offerings, pages and opening hours, reasons, receipts: empty</item>
 /// <item>help words (the search terms for which the site shows where to get help): the default list</item>
 /// </list>
 /// <para>
-/// For some items, every edit erases the previous text. These items are offerings, opening hours, the profiles of networks and members, help
-/// words, and pages that are changed through the API. If staff removed a word from a field of such an item after the backup, a restore empties
-/// that field, because the word may have been a name. The whole list of help words counts as one field.
+/// For some items, every edit erases the previous text. These items are offerings, opening hours, the profiles of
+/// networks and members, help words, and pages that are changed through the API. If staff removed a word from a field
+/// of such an item after the backup, a restore empties that field, because the word may have been a name. The whole
+/// list of help words counts as one field.
 /// </para>
 /// <para>
-/// A task at the desk names the emptied fields. The item's other fields get their values from the backup, and an offering stays in the agenda.
-/// If the backup has unsaved text from the item's forms, the restore removes the erased words from that text, or deletes it.
+/// A task at the desk names the emptied fields. The item's other fields get their values from the backup, and an
+/// offering stays in the agenda. If the backup has unsaved text from the item's forms, the restore removes the erased
+/// words from that text, or deletes it.
 /// </para>
 /// </remarks>
 internal sealed partial class ErasureLog(

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Monitoring;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
@@ -53,8 +51,10 @@ internal static class ErasureProgress
             return files;
         });
 
-    public static ValueTask<ImmutableArray<TableFile>> ReadTableFiles(IDatabase database, CancellationToken cancellation) =>
-        database.Read(new Statement($"{Current} ORDER BY t.name", [tables]), TableFile.Of, cancellation);
+    public static ValueTask<ImmutableArray<TableFile>> ReadTableFiles(
+        IDatabase database,
+        CancellationToken cancellation
+    ) => database.Read(new Statement($"{Current} ORDER BY t.name", [tables]), TableFile.Of, cancellation);
 
     /// <summary>It goes by the database's clock, as the numbers do.</summary>
     public static async Task<ErasureBacklog> ReadBacklog(IDatabase database, CancellationToken cancellation)

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 using NetworkBackend.Silo.Storage.Databases;
 
@@ -34,8 +32,10 @@ internal sealed class EventStore(
     public async Task<AppendResult> Append(AppendRequest request, CancellationToken cancellation)
     {
         if (
-            (request.ExpectedVersion < 0 && (request.ExpectedVersion != AppendRequest.AnyVersion || !request.Events.IsEmpty))
-            || (request.OutboxJson is not null && request.Events.IsEmpty)
+            (
+                request.ExpectedVersion < 0
+                && (request.ExpectedVersion != AppendRequest.AnyVersion || !request.Events.IsEmpty)
+            ) || (request.OutboxJson is not null && request.Events.IsEmpty)
         )
         {
             throw new ArgumentException(
@@ -131,8 +131,8 @@ internal sealed class EventStore(
         queue.Add(new StatementItem(JournalSql.DeleteOutboxMessages(stream, version)), cancellation);
 
     /// <summary>
-    /// Makes sure that a standby has a recorded command: the response to its commit may have been lost before a standby had it. A later commit that waits for
-    /// the standby proves that it has both.
+    /// Makes sure that a standby has a recorded command: the response to its commit may have been lost before a standby
+    /// had it. A later commit that waits for the standby proves that it has both.
     /// </summary>
     private async Task ConfirmReplication(CancellationToken cancellation) =>
         await queue.Add(new StatementItem(JournalSql.TouchJournalHead()), cancellation);

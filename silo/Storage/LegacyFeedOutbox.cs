@@ -1,15 +1,14 @@
-using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
-/// Servers before schema compatibility level 5 recorded an update first, and changed its feeds later through the outbox. This delivers what such a server has
-/// left in the outbox, before anything else is recorded. Newer servers never leave any.
+/// Servers before schema compatibility level 5 recorded an update first, and changed its feeds later through the
+/// outbox. This delivers what such a server has left in the outbox, before anything else is recorded. Newer servers
+/// never leave any.
 /// </summary>
 internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, TimeProvider clock)
 {
@@ -21,7 +20,8 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
     internal sealed record LegacyFeedMessage(int Revision, ImmutableArray<FeedId> In, ImmutableArray<FeedId> Out);
 
     /// <summary>
-    /// Delivers all messages, the oldest of each update first. Another process may do the same: the database refuses repeated changes of a feed.
+    /// Delivers all messages, the oldest of each update first. Another process may do the same: the database refuses
+    /// repeated changes of a feed.
     /// </summary>
     /// <returns>The number of delivered messages.</returns>
     public async Task<int> DeliverAll(CancellationToken cancellation)
@@ -41,7 +41,12 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
             }
 
             var (stream, version, message) = next[0];
-            var result = await ApplyToFeeds(stream, version, JournalJson.Read<LegacyFeedMessage>(message), cancellation);
+            var result = await ApplyToFeeds(
+                stream,
+                version,
+                JournalJson.Read<LegacyFeedMessage>(message),
+                cancellation
+            );
             if (result is AppendResult.Appended)
             {
                 delivered++;
@@ -57,7 +62,12 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
     }
 
     /// <summary>Changes the feeds to a version of an update, unless they have that or a newer one.</summary>
-    public async Task<AppendResult> ApplyToFeeds(string stream, long version, LegacyFeedMessage news, CancellationToken cancellation)
+    public async Task<AppendResult> ApplyToFeeds(
+        string stream,
+        long version,
+        LegacyFeedMessage news,
+        CancellationToken cancellation
+    )
     {
         UpdateId update = new(GrainAccess.IdOfStream(stream));
         var at = clock.Now();
@@ -68,7 +78,10 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
                 .Concat((news.Out.IsDefault ? [] : news.Out).Select(it => (it, false)))
         )
         {
-            if (await RequiredFeedEvent(feed, update, version, belongs ? news.Revision : null, at, cancellation) is { } change)
+            if (
+                await RequiredFeedEvent(feed, update, version, belongs ? news.Revision : null, at, cancellation) is
+                { } change
+            )
             {
                 shared.Add(FeedChanges.ToSharedEvent(feed, change, Caller.System, at));
             }
@@ -108,7 +121,13 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
             ({ } known, _) when known.UpdateVersion >= version => null,
             ({ IsPresent: true }, { } shown) => new EntryChanged(update, version, shown),
             ({ IsPresent: true }, null) => new EntryLeft(update, version),
-            (_, { } shown) => new EntryJoined(update, version, shown, at, await BackdatedSortKey(feed, update, cancellation)),
+            (_, { } shown) => new EntryJoined(
+                update,
+                version,
+                shown,
+                at,
+                await BackdatedSortKey(feed, update, cancellation)
+            ),
             _ => null,
         };
 

@@ -1,18 +1,19 @@
-using NetworkBackend.Updates;
 using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
-/// Servers before 0.4.0 put an update into the joint feed as soon as another centre was invited. This takes out those that no other centre publishes, before
-/// anything else is recorded. Newer servers never leave any.
+/// Servers before 0.4.0 put an update into the joint feed as soon as another centre was invited. This takes out those
+/// that no other centre publishes, before anything else is recorded. Newer servers never leave any.
 /// </summary>
 internal sealed class LegacyJointFeedRepair(CommitQueue queue, IReadModel readModel, TimeProvider clock)
 {
-    /// <summary>Takes them out one by one. If another process does the same, the database refuses the second change.</summary>
+    /// <summary>
+    /// Takes them out one by one. If another process does the same, the database refuses the second change.
+    /// </summary>
     /// <returns>The number of updates that were taken out.</returns>
     public async Task<int> RemoveUnsharedUpdates(CancellationToken cancellation)
     {

@@ -1,12 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
 
-/// <summary>Gives searches half of the connections at most, so that slow ones stop no other read. Thread-safe.</summary>
+/// <summary>
+/// Gives searches half of the connections at most, so that slow ones stop no other read. Thread-safe.
+/// </summary>
 internal sealed class LimitedSearchIndex(IDatabase database) : ISearchIndex
 {
     private readonly SearchIndex index = new(database);

@@ -1,9 +1,11 @@
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Storage;
 
-/// <summary>A row of the table <c>removal</c>, and its line in <c>erased.log</c>. Of several for one step, the highest number counts.</summary>
+/// <summary>
+/// A row of the table <c>removal</c>, and its line in <c>erased.log</c>. Of several for one step, the highest number
+/// counts.
+/// </summary>
 internal sealed record LoggedRemoval(long SequenceNumber, string Stream, string Step, bool IsReversed)
 {
     /// <summary>The second word of its line.</summary>

@@ -1,13 +1,15 @@
 using System.Diagnostics.Metrics;
 using NetworkBackend.Monitoring;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>Measures disk space, backups and the doubt in the clock.</summary>
 internal sealed class MaintenanceMetrics : IDisposable
 {
-    /// <summary>In bytes, enough for years of a national network. A small volume that only has the anchors may have less, so the share counts, too.</summary>
+    /// <summary>
+    /// In bytes, enough for years of a national network. A small volume that only has the anchors may have less, so the
+    /// share counts, too.
+    /// </summary>
     private const long Little = 2L * 1024 * 1024 * 1024;
     private const double LittleOfAll = 0.1;
     private const long Nothing = 1024 * 1024;
@@ -77,7 +79,9 @@ internal sealed class MaintenanceMetrics : IDisposable
 
     public bool IsClockDoubted { get; set; }
 
-    /// <summary>Called when the database refuses a write for lack of room. PostgreSQL's disk can be seen in no other way.</summary>
+    /// <summary>
+    /// Called when the database refuses a write for lack of room. PostgreSQL's disk can be seen in no other way.
+    /// </summary>
     public void NoteFullDisk() => _refused = _clock.GetTimestamp();
 
     public DiskStatus ReadDiskStatus()

@@ -1,28 +1,27 @@
-using System.Collections.Immutable;
 using System.Data.Common;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using Npgsql;
 
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
-/// PostgreSQL keeps erased rows in its files until they are written anew with <c>VACUUM (FULL)</c>, which locks a table. This does it in the night after an
-/// erasure, once no older transaction needs the rows, and each night until all tables are done. It also runs after each start, in case a crash prevented it.
-/// It leaves out the tables that an operator or another silo has rewritten meanwhile.
+/// PostgreSQL keeps erased rows in its files until they are written anew with <c>VACUUM (FULL)</c>, which locks a
+/// table. This does it in the night after an erasure, once no older transaction needs the rows, and each night until
+/// all tables are done. It also runs after each start, in case a crash prevented it. It leaves out the tables that an
+/// operator or another silo has rewritten meanwhile.
 /// </summary>
 /// <remarks>
 /// <para>
-/// If a backup or another session locks a table for half a second, the server tries again ten minutes later. If a table cannot be rewritten
-/// within ten seconds, a warning names it, and the server tries again the next night.
+/// If a backup or another session locks a table for half a second, the server tries again ten minutes later. If a table
+/// cannot be rewritten within ten seconds, a warning names it, and the server tries again the next night.
 /// </para>
 /// <para>
-/// The stored contents of pictures and files need no rewrite, because each is encrypted with its own key. Erasing that key from the table
-/// <c>picture</c> or <c>file</c> makes the contents unreadable.
+/// The stored contents of pictures and files need no rewrite, because each is encrypted with its own key. Erasing that
+/// key from the table <c>picture</c> or <c>file</c> makes the contents unreadable.
 /// </para>
 /// </remarks>
 internal sealed partial class PostgresErasurePurger(
@@ -56,7 +55,9 @@ internal sealed partial class PostgresErasurePurger(
     private ImmutableArray<TableFile>? oldFiles;
 
     // csharpier-ignore
-    /// <summary>All tables that can hold names, texts that people wrote, or digests of them, as far as they can be erased.</summary>
+    /// <summary>
+    /// All tables that can hold names, texts that people wrote, or digests of them, as far as they can be erased.
+    /// </summary>
     public static ImmutableArray<string> ErasableTables { get; } =
     [
         "activity_row", "attention", "centre_row", "command", "content", "evaluation_turn", "file", "grain_state", "identity", "key_label",
@@ -227,8 +228,8 @@ internal sealed partial class PostgresErasurePurger(
     }
 
     /// <summary>
-    /// True while a transaction or a standby may still need erased rows: PostgreSQL would copy them to the new files. It compares transaction ids, because an
-    /// ordinary role does not see when those of other roles began.
+    /// True while a transaction or a standby may still need erased rows: PostgreSQL would copy them to the new files.
+    /// It compares transaction ids, because an ordinary role does not see when those of other roles began.
     /// </summary>
     private async Task<bool> HasOlderTransaction(string than, CancellationToken cancellation)
     {
@@ -289,7 +290,11 @@ internal sealed partial class PostgresErasurePurger(
         }
     }
 
-    private static async Task<object?> ExecuteScalar(DbConnection connection, string sql, CancellationToken cancellation)
+    private static async Task<object?> ExecuteScalar(
+        DbConnection connection,
+        string sql,
+        CancellationToken cancellation
+    )
     {
         await using var command = connection.CreateCommand();
         command.CommandText = sql;

@@ -1,10 +1,10 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
 
-/// <summary>Queries on pooled connections. On both databases, a query sees everything that was committed before it.</summary>
+/// <summary>
+/// Queries on pooled connections. On both databases, a query sees everything that was committed before it.
+/// </summary>
 internal sealed class ReadModel(IDatabase database) : IReadModel
 {
     public Task<ImmutableArray<T>> Query<T>(

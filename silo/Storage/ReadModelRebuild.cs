@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage.Appending;
 using NetworkBackend.Silo.Storage.Chain;
@@ -6,7 +5,10 @@ using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
 
-/// <summary>Rebuilds the read model from the event log. Appends wait meanwhile, and readers see the old rows until it is complete.</summary>
+/// <summary>
+/// Rebuilds the read model from the event log. Appends wait meanwhile, and readers see the old rows until it is
+/// complete.
+/// </summary>
 internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> replays)
 {
     /// <summary>A row of the table <c>installation</c> that exists while a rebuild is due.</summary>
@@ -19,7 +21,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
 
     /// <summary>Rebuilds the read model if a schema migration or new search terms require it.</summary>
     /// <param name="cancellation">Cancels it without any change.</param>
-    /// <param name="progress">Hears of the last event only after the commit.</param>
+    /// <param name="progress">Is notified of the last event only after the commit.</param>
     /// <returns>1 if it was rebuilt, otherwise 0.</returns>
     public async Task<int> RunIfDue(CancellationToken cancellation, PreparationProgress? progress = null) =>
         await database.RunInTransaction(IsDue, hasNoTimeLimit: true)
@@ -27,13 +29,17 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
             ? 1
             : 0;
 
-    /// <summary>Empties the tables and replays all events in the order of their positions, in one transaction.</summary>
+    /// <summary>
+    /// Empties the tables and replays all events in the order of their positions, in one transaction.
+    /// </summary>
     /// <returns>The number of events.</returns>
     /// <exception cref="InvalidDataException">A row violates a rule that the events should guarantee.</exception>
     public async Task<long> Rebuild(CancellationToken cancellation) =>
         (await Rebuild(onlyIfDue: false, null, cancellation))!.Value;
 
-    /// <summary>Returns null if the rebuild was no longer due when this process got the lock of the event log.</summary>
+    /// <summary>
+    /// Returns null if the rebuild was no longer due when this process got the lock of the event log.
+    /// </summary>
     private Task<long?> Rebuild(bool onlyIfDue, PreparationProgress? progress, CancellationToken cancellation) =>
         database.RunInTransaction(session => Rebuild(session, onlyIfDue, progress, cancellation), hasNoTimeLimit: true);
 
@@ -86,7 +92,10 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
         var lastPositions = await session.Query($"SELECT max(position) AS position FROM journal GROUP BY stream", row =>
             row.Long("position")
         );
-        StreamReplays streams = new(replays.ToDictionary(it => it.GrainTypeName, StringComparer.Ordinal), [.. lastPositions]);
+        StreamReplays streams = new(
+            replays.ToDictionary(it => it.GrainTypeName, StringComparer.Ordinal),
+            [.. lastPositions]
+        );
         for (long after = 0; after < head; after += Page)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -139,7 +148,9 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
                 open.Add(stream, replay);
             }
 
-            return replay.RowsForNextEvent(recorded).Select(row => BatchStatement.ForEventRow(work: 0, row, recorded.Position));
+            return replay
+                .RowsForNextEvent(recorded)
+                .Select(row => BatchStatement.ForEventRow(work: 0, row, recorded.Position));
         }
     }
 }

@@ -1,27 +1,28 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
-/// The full-text indexes of both databases over the same terms: GIN on PostgreSQL and FTS5 on SQLite. Both treat terms as plain words, so they find the same
-/// documents. Results are ordered by document number only, so they have the same order.
+/// The full-text indexes of both databases over the same terms: GIN on PostgreSQL and FTS5 on SQLite. Both treat terms
+/// as plain words, so they find the same documents. Results are ordered by document number only, so they have the same
+/// order.
 /// </summary>
 internal sealed class SearchIndex(IDatabase database) : ISearchIndex
 {
     private const string Columns =
         "d.number AS number, d.kind AS kind, d.id AS id, d.dated AS dated, d.texts AS texts, d.labels AS labels";
 
-    /// <summary>The number of candidates for a phrase that are checked first; ten times as many each time that too few match.</summary>
+    /// <summary>
+    /// The number of candidates for a phrase that are checked first; ten times as many each time that too few match.
+    /// </summary>
     private const int FirstCandidates = 200;
 
     /// <summary>
-    /// The size in bytes below which PostgreSQL's index has all positions of a text's words. It stores at most 256 positions of a word, and none after
-    /// 16,383, so this holds even if every fourth word is the same.
+    /// The size in bytes below which PostgreSQL's index has all positions of a text's words. It stores at most 256
+    /// positions of a word, and none after 16,383, so this holds even if every fourth word is the same.
     /// </summary>
     private const int AllPlaces = 4096;
 
@@ -91,8 +92,8 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     }
 
     /// <summary>
-    /// Finds phrases in two steps, because PostgreSQL's index lacks some word positions of long texts: the index finds documents with all words of the
-    /// phrase, and then their terms are checked for the phrase itself.
+    /// Finds phrases in two steps, because PostgreSQL's index lacks some word positions of long texts: the index finds
+    /// documents with all words of the phrase, and then their terms are checked for the phrase itself.
     /// </summary>
     private async Task<ImmutableArray<T>> FindPhrases<T>(
         Clause match,
@@ -186,14 +187,18 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
             _ when !HasPhrase(clause) => HasWords(clause),
             Clause.Phrase phrase =>
                 $"({HasWords(phrase)} OR (octet_length(d.terms) > {AllPlaces.ToString(CultureInfo.InvariantCulture)} AND strpos(' ' || d.terms || ' ', {Value($" {string.Join(' ', phrase.Terms)} ")}) > 0))",
-            Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(part => ToPostgresCondition(part, values)))})",
+            Clause.All all =>
+                $"({string.Join(" AND ", all.Clauses.Select(part => ToPostgresCondition(part, values)))})",
             Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(part => ToPostgresCondition(part, values)))})",
-            Clause.Except except => $"({ToPostgresCondition(except.Included, values)} AND NOT {ToPostgresCondition(except.Excluded, values)})",
+            Clause.Except except =>
+                $"({ToPostgresCondition(except.Included, values)} AND NOT {ToPostgresCondition(except.Excluded, values)})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
     }
 
-    /// <summary>The same for SQLite, whose rows have only the text of their terms. It never begins with a word.</summary>
+    /// <summary>
+    /// The same for SQLite, whose rows have only the text of their terms. It never begins with a word.
+    /// </summary>
     private static string ToSqliteCondition(Clause clause, List<object?> values)
     {
         string Has(string text)

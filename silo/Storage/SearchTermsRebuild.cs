@@ -1,5 +1,4 @@
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Silo.Storage.Appending;
@@ -9,7 +8,9 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.Storage;
 
-/// <summary>Computes the search terms and summaries of all texts again, if an older version of the analyser made them, or none.</summary>
+/// <summary>
+/// Computes the search terms and summaries of all texts again, if an older version of the analyser made them, or none.
+/// </summary>
 internal sealed class SearchTermsRebuild(IDatabase database)
 {
     /// <summary>The row of the table <c>installation</c> with the version of the stored terms.</summary>
@@ -18,7 +19,9 @@ internal sealed class SearchTermsRebuild(IDatabase database)
     private const int Page = 200;
     private const int TextsPerReport = 50 * Page;
 
-    /// <summary>Runs if the stored terms have an older version. Requests a rebuild of the read model if there were any texts.</summary>
+    /// <summary>
+    /// Runs if the stored terms have an older version. Requests a rebuild of the read model if there were any texts.
+    /// </summary>
     /// <returns>The number of analysed texts.</returns>
     public async Task<int> RunIfDue(CancellationToken cancellation, PreparationProgress? progress = null)
     {
@@ -27,7 +30,10 @@ internal sealed class SearchTermsRebuild(IDatabase database)
             return 0;
         }
 
-        return await database.RunInTransaction(session => RecomputeTerms(session, progress, cancellation), hasNoTimeLimit: true);
+        return await database.RunInTransaction(
+            session => RecomputeTerms(session, progress, cancellation),
+            hasNoTimeLimit: true
+        );
     }
 
     private static async ValueTask<bool> IsDue(ISession session)

@@ -5,8 +5,8 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
-/// Removes erased data from the files of SQLite. Retries until no reader needs the old data, and runs after each start, in case a crash prevented it.
-/// <see cref="PostgresErasurePurger"/> does it on PostgreSQL.
+/// Removes erased data from the files of SQLite. Retries until no reader needs the old data, and runs after each start,
+/// in case a crash prevented it. <see cref="PostgresErasurePurger"/> does it on PostgreSQL.
 /// </summary>
 internal sealed class SqliteErasurePurger(
     StorageStart start,

@@ -3,16 +3,25 @@ namespace NetworkBackend.Silo.Storage;
 /// <summary>Settings of the storage.</summary>
 internal sealed record StorageOptions
 {
-    /// <summary>The Npgsql connection string of a PostgreSQL database; null for an SQLite file in the data folder.</summary>
+    /// <summary>
+    /// The Npgsql connection string of a PostgreSQL database; null for an SQLite file in the data folder.
+    /// </summary>
     public string? PostgresConnectionString { get; init; }
 
-    /// <summary>The folder of the SQLite file, the journal key and the anchors. It is created if it does not exist.</summary>
+    /// <summary>
+    /// The folder of the SQLite file, the journal key and the anchors. It is created if it does not exist.
+    /// </summary>
     public required string DataFolder { get; init; }
 
-    /// <summary>The journal key as 64 hex digits, the same for every process on a database; null for the file <c>journal.key</c> in the data folder.</summary>
+    /// <summary>
+    /// The journal key as 64 hex digits, the same for every process on a database; null for the file <c>journal.key</c>
+    /// in the data folder.
+    /// </summary>
     public string? JournalKey { get; init; }
 
-    /// <summary>True for a single process, which must be alone on the database; false for a silo of a cluster.</summary>
+    /// <summary>
+    /// True for a single process, which must be alone on the database; false for a silo of a cluster.
+    /// </summary>
     public bool IsSingleProcess { get; init; }
 
     /// <summary>True for the first start after an older copy of the database was restored.</summary>
@@ -27,7 +36,10 @@ internal sealed record StorageOptions
     /// <summary>True for the copy of a trial restore, which nothing else may open.</summary>
     public bool IsTrialRestore { get; init; }
 
-    /// <summary>How long a start waits for another process that is about to end, and a process that has lost its lock tries to get it back.</summary>
+    /// <summary>
+    /// How long a start waits for another process that is about to end, and a process that has lost its lock tries to
+    /// get it back.
+    /// </summary>
     public TimeSpan ProcessLockTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>The number of events after which an anchor is written.</summary>
@@ -36,7 +48,10 @@ internal sealed record StorageOptions
     /// <summary>The maximum time between an event and its anchor.</summary>
     public TimeSpan MaxAnchorDelay { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>The time after which an idle transaction is rolled back. Shorter than <see cref="LockTimeout"/>, so that waiting writes succeed.</summary>
+    /// <summary>
+    /// The time after which an idle transaction is rolled back. Shorter than <see cref="LockTimeout"/>, so that waiting
+    /// writes succeed.
+    /// </summary>
     public TimeSpan IdleTransactionTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a write waits for the lock.</summary>
@@ -48,7 +63,9 @@ internal sealed record StorageOptions
     /// <summary>How long a request for verification runs before it returns its partial result.</summary>
     public TimeSpan VerificationSliceTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Called by everything that needs an existing database. Opening a missing SQLite file would create one.</summary>
+    /// <summary>
+    /// Called by everything that needs an existing database. Opening a missing SQLite file would create one.
+    /// </summary>
     /// <exception cref="StartRefusedException">There is no SQLite file in the data folder.</exception>
     public void EnsureDatabaseExists()
     {

@@ -2,7 +2,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Shared.Audit;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage.Appending;
@@ -14,7 +13,9 @@ namespace NetworkBackend.Silo.Storage;
 
 internal static class StorageServices
 {
-    /// <summary>Registers the event log and the read model. Call <see cref="StorageStart.Prepare"/> before the first use.</summary>
+    /// <summary>
+    /// Registers the event log and the read model. Call <see cref="StorageStart.Prepare"/> before the first use.
+    /// </summary>
     public static IServiceCollection AddNetworkStorage(this IServiceCollection services, StorageOptions options)
     {
         services.TryAddSingleton(TimeProvider.System);
@@ -71,7 +72,11 @@ internal static class StorageServices
     private static Migrations CreateMigrations(IServiceProvider services)
     {
         var database = services.GetRequiredService<IDatabase>();
-        return new(database, MigrationScript.LoadEmbedded(database.Dialect), services.GetRequiredService<TimeProvider>())
+        return new(
+            database,
+            MigrationScript.LoadEmbedded(database.Dialect),
+            services.GetRequiredService<TimeProvider>()
+        )
         {
             ShutdownTimeout = services.GetRequiredService<StorageOptions>().ProcessLockTimeout,
         };

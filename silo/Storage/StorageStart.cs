@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Journals;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Schema;
@@ -29,9 +28,12 @@ internal sealed class StorageStart(
     public Task Ready => ready.Task;
 
     /// <summary>
-    /// Opens and locks the database, migrates its schema, reads the journal key, compares the event log with its anchors, and rebuilds derived data if needed.
+    /// Opens and locks the database, migrates its schema, reads the journal key, compares the event log with its
+    /// anchors, and rebuilds derived data if needed.
     /// </summary>
-    /// <exception cref="StartRefusedException">The database cannot be used; the message says why in one sentence.</exception>
+    /// <exception cref="StartRefusedException">
+    /// The database cannot be used; the message says why in one sentence.
+    /// </exception>
     public Task<StorageStartResult> Prepare(CancellationToken cancellation, PreparationProgress? progress = null) =>
         RefuseStartOnFailure(async () =>
         {
@@ -45,10 +47,14 @@ internal sealed class StorageStart(
             return new StorageStartResult(version, fresh);
         });
 
-    /// <summary>Does the slow part before a start, which then has nothing left to do. Repeated or concurrent runs do it once.</summary>
-    /// <param name="progress">Hears of the slow steps.</param>
+    /// <summary>
+    /// Does the slow part before a start, which then has nothing left to do. Repeated or concurrent runs do it once.
+    /// </summary>
+    /// <param name="progress">Is notified of the slow steps.</param>
     /// <returns>The applied migrations, and whether the read model was rebuilt.</returns>
-    /// <exception cref="StartRefusedException">The database cannot be used; the message says why in one sentence.</exception>
+    /// <exception cref="StartRefusedException">
+    /// The database cannot be used; the message says why in one sentence.
+    /// </exception>
     public Task<(ImmutableArray<MigrationScript> Applied, bool Rebuilt)> PrepareBeforeStart(
         PreparationProgress progress,
         CancellationToken cancellation

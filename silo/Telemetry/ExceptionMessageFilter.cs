@@ -5,8 +5,9 @@ using OpenTelemetry;
 namespace NetworkBackend.Silo.Telemetry;
 
 /// <summary>
-/// Removes exception messages from spans, because they may repeat what people wrote. Drivers write them to tags and to events. .NET has no way to remove
-/// events, so the private field with them is cleared. If a runtime has no such field, spans with exceptions are not exported.
+/// Removes exception messages from spans, because they may repeat what people wrote. Drivers write them to tags and to
+/// events. .NET has no way to remove events, so the private field with them is cleared. If a runtime has no such field,
+/// spans with exceptions are not exported.
 /// </summary>
 internal sealed class ExceptionMessageFilter : BaseProcessor<Activity>
 {

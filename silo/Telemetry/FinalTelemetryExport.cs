@@ -7,10 +7,12 @@ using OpenTelemetry.Trace;
 namespace NetworkBackend.Silo.Telemetry;
 
 /// <summary>
-/// Exports the remaining traces, metrics and logs when the process stops. OpenTelemetry does this one signal after the other, so that a collector that
-/// accepts connections and never responds would delay the stop for each of them.
+/// Exports the remaining traces, metrics and logs when the process stops. OpenTelemetry does this one signal after the
+/// other, so that a collector that accepts connections and never responds would delay the stop for each of them.
 /// </summary>
-/// <param name="services">Has the providers. They export once they exist, and a start that is refused should not create them.</param>
+/// <param name="services">
+/// Has the providers. They export once they exist, and a start that is refused should not create them.
+/// </param>
 internal sealed class FinalTelemetryExport(IServiceProvider services) : IHostedLifecycleService
 {
     public Task StoppedAsync(CancellationToken cancellationToken)

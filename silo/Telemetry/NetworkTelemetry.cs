@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Logs;
@@ -11,7 +10,10 @@ using OpenTelemetry.Trace;
 
 namespace NetworkBackend.Silo.Telemetry;
 
-/// <summary>Exports traces, metrics and logs with OpenTelemetry. They contain ids, routes and codes, never texts that people wrote.</summary>
+/// <summary>
+/// Exports traces, metrics and logs with OpenTelemetry. They contain ids, routes and codes, never texts that people
+/// wrote.
+/// </summary>
 public static class NetworkTelemetry
 {
     /// <summary>The name of the meter with this server's metrics.</summary>
@@ -74,8 +76,8 @@ public static class NetworkTelemetry
         );
 
     /// <summary>
-    /// Configures an exporter. Without <see cref="TelemetrySettings.CollectorUrl"/>, OpenTelemetry's environment variables apply, with our defaults for what they
-    /// leave open.
+    /// Configures an exporter. Without <see cref="TelemetrySettings.CollectorUrl"/>, OpenTelemetry's environment
+    /// variables apply, with our defaults for what they leave open.
     /// </summary>
     internal static void ConfigureExporter(OtlpExporterOptions exporter, TelemetrySettings settings, string signal)
     {
@@ -91,7 +93,8 @@ public static class NetworkTelemetry
         }
         else if (!IsSetInEnvironment("PROTOCOL", signal))
         {
-            // The library defaults to gRPC, which does not work on a collector's HTTP port. Port 4317 is the usual one for gRPC.
+            // The library defaults to gRPC, which does not work on a collector's HTTP port. Port 4317 is the usual one
+            // for gRPC.
             exporter.Protocol =
                 settings.UsesGrpc || exporter.Endpoint.Port == GrpcPort
                     ? OtlpExportProtocol.Grpc

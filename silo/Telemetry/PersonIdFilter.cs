@@ -4,8 +4,8 @@ using OpenTelemetry;
 namespace NetworkBackend.Silo.Telemetry;
 
 /// <summary>
-/// Removes ids of people and API keys from the spans of grain calls and appends. Together with the request in the same trace, they would
-/// reveal who registered for what.
+/// Removes ids of people and API keys from the spans of grain calls and appends. Together with the request in the same
+/// trace, they would reveal who registered for what.
 /// </summary>
 internal sealed class PersonIdFilter : BaseProcessor<Activity>
 {

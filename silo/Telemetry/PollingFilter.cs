@@ -3,7 +3,9 @@ using OpenTelemetry;
 
 namespace NetworkBackend.Silo.Telemetry;
 
-/// <summary>Drops traces that begin with a query or a grain call. An idle server polls in these ways many times a second.</summary>
+/// <summary>
+/// Drops traces that begin with a query or a grain call. An idle server polls in these ways many times a second.
+/// </summary>
 internal sealed class PollingFilter : BaseProcessor<Activity>
 {
     /// <summary>At the start, so that the spans below it inherit the decision.</summary>

@@ -4,12 +4,16 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>
-/// Recognises texts that not everybody could read, although WordPress calls them public. Plugins for members mark whole texts with a field, and parts with
-/// shortcodes and blocks. A doubtful text counts as restricted: left out, it can be imported later, but published, it cannot be made unread.
+/// Recognises texts that not everybody could read, although WordPress calls them public. Plugins for members mark whole
+/// texts with a field, and parts with shortcodes and blocks. A doubtful text counts as restricted: left out, it can be
+/// imported later, but published, it cannot be made unread.
 /// </summary>
 internal static partial class AccessRestrictions
 {
-    /// <summary>Plugins that keep outside the export which texts are for members, by the type or text of an item that only their sites have.</summary>
+    /// <summary>
+    /// Plugins that keep outside the export which texts are for members, by the type or text of an item that only their
+    /// sites have.
+    /// </summary>
     private static readonly (string Sign, string Plugin)[] plugins =
     [
         ("memberpressrule", "MemberPress"),
@@ -40,7 +44,10 @@ internal static partial class AccessRestrictions
     {
         var block = BlockPattern()
             .Matches(text)
-            .FirstOrDefault(it => RestrictingWordPattern().IsMatch(it.Groups["name"].Value) || BlockSettingPattern().Matches(it.Value).Any(IsGuard));
+            .FirstOrDefault(it =>
+                RestrictingWordPattern().IsMatch(it.Groups["name"].Value)
+                || BlockSettingPattern().Matches(it.Value).Any(IsGuard)
+            );
         if (block is not null)
         {
             var key = BlockSettingPattern().Matches(block.Value).FirstOrDefault(IsGuard)?.Groups[1].Value;
@@ -66,11 +73,15 @@ internal static partial class AccessRestrictions
         static bool IsGuard(Match key) => RestrictingWordPattern().IsMatch(key.Groups[1].Value);
     }
 
-    /// <summary>The name of a field with which a plugin restricts a text, a file or a category; null if none does.</summary>
+    /// <summary>
+    /// The name of a field with which a plugin restricts a text, a file or a category; null if none does.
+    /// </summary>
     public static string? FindRestrictingField(IEnumerable<(string Key, string Value)> fields) =>
         fields.Where(it => IsRestrictingField(it.Key, it.Value)).Select(it => it.Key).FirstOrDefault();
 
-    /// <summary>The plugin that kept elsewhere who may read the texts of a site; null if there is no sign of one.</summary>
+    /// <summary>
+    /// The plugin that kept elsewhere who may read the texts of a site; null if there is no sign of one.
+    /// </summary>
     public static string? FindPlugin(IEnumerable<WordPressItem> site) =>
         (
             from item in site
@@ -90,7 +101,8 @@ internal static partial class AccessRestrictions
         };
 
     private static bool IsFormattingShortcode(string name) =>
-        PageBuilderPrefixPattern().IsMatch(name) || NameSeparatorPattern().Split(name).All(it => it.Length == 0 || looks.Contains(it));
+        PageBuilderPrefixPattern().IsMatch(name)
+        || NameSeparatorPattern().Split(name).All(it => it.Length == 0 || looks.Contains(it));
 
     [GeneratedRegex(@"<!--\s*wp:(?<name>[a-z0-9/_-]+).*?-->", RegexOptions.IgnoreCase | RegexOptions.Singleline)]
     private static partial Regex BlockPattern();
@@ -136,8 +148,8 @@ internal static partial class AccessRestrictions
     private static partial Regex NameSeparatorPattern();
 
     /// <summary>
-    /// The fields of Members, Ultimate Member, Restrict Content Pro, Groups, WP-Members, Ultimate Membership Pro, ARMember, Paid Member Subscriptions, Profile
-    /// Builder, Passster, Jetpack and others.
+    /// The fields of Members, Ultimate Member, Restrict Content Pro, Groups, WP-Members, Ultimate Membership Pro,
+    /// ARMember, Paid Member Subscriptions, Profile Builder, Passster, Jetpack and others.
     /// </summary>
     [GeneratedRegex(
         @"restrict|protect|paywall|passster|membership|members?[-_](?:access|only|level)|(?:^|[-_])access(?:$|[-_])|_um_|^rcp?_?(?:user|access|subscription)|groups-read|_wpmem_block|^ihc_mb|^_is_paid$|^arm_access|^_?(?:ppwp?|pda)_|private",

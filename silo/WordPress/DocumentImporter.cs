@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Files;
 using NetworkBackend.Members;
@@ -53,7 +52,9 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
 
             FileId id = new($"fil-{site.UniqueHashOf(document, owner.Value)}");
             var (file, why) = mayStore
-                ? await _stored.GetOrAdd(id, _ => new(() => FindOrStore(id, document, owner, uploads, cancellation))).Value
+                ? await _stored
+                    .GetOrAdd(id, _ => new(() => FindOrStore(id, document, owner, uploads, cancellation)))
+                    .Value
                 : ((await grains.FileQueries.OfOwner(owner, [id], cancellation)).FirstOrDefault(), null);
             if (file is null)
             {

@@ -13,7 +13,9 @@ internal sealed partial class EarlierPaths(WordPressExport export)
     {
         var path = CurrentPathOf(item);
         var renamed = item
-            .OldSlugs.Select(it => WithSlug(path, OldAddresses.NormalisePath(item.Slug), OldAddresses.NormalisePath(it)))
+            .OldSlugs.Select(it =>
+                WithSlug(path, OldAddresses.NormalisePath(item.Slug), OldAddresses.NormalisePath(it))
+            )
             .Append(path);
         return renamed
             .SelectMany(named => item.OldDates.Select(date => WithDate(named, date)).Append(named))

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Intake;
 using NetworkBackend.Members;
 using NetworkBackend.Pages;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using NetworkBackend.Versions;
 
@@ -28,12 +26,19 @@ internal sealed class ImportHistory(IReadModel readModel, IEnumerable<IConcept> 
     }
 
     /// <inheritdoc cref="PostMatcher.CopiesByDerivedId"/>
-    public Task<List<PostCopy>> FindCopiesOfPost(OrganisationId owner, UpdateId derived, CancellationToken cancellation) =>
-        posts.CopiesByDerivedId(owner, derived, cancellation);
+    public Task<List<PostCopy>> FindCopiesOfPost(
+        OrganisationId owner,
+        UpdateId derived,
+        CancellationToken cancellation
+    ) => posts.CopiesByDerivedId(owner, derived, cancellation);
 
     /// <summary>True if the post came and was removed after a backup that has been restored.</summary>
     public Task<bool> WasRemovedAfterBackup(OriginalPost post, CancellationToken cancellation) =>
-        posts.WasRemovedBeforeRestore(post, [.. UpdateRemovals.EndingSteps, UpdateRemovals.WithdrawnAtSource], cancellation);
+        posts.WasRemovedBeforeRestore(
+            post,
+            [.. UpdateRemovals.EndingSteps, UpdateRemovals.WithdrawnAtSource],
+            cancellation
+        );
 
     /// <summary>The ids in WordPress that earlier imports of a site have redirected, each with the path here.</summary>
     /// <param name="host">The host of the site.</param>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Net;
 using NetworkBackend.Callers;
@@ -15,7 +14,11 @@ namespace NetworkBackend.Silo.WordPress;
 /// <param name="Export">What the site has.</param>
 /// <param name="OwningCentre">The centre that it belongs to; null for the site of the network.</param>
 /// <param name="Centres">All centres.</param>
-internal sealed record ImportedSite(WordPressExport Export, OrganisationId? OwningCentre, ImmutableArray<CentreView> Centres)
+internal sealed record ImportedSite(
+    WordPressExport Export,
+    OrganisationId? OwningCentre,
+    ImmutableArray<CentreView> Centres
+)
 {
     private const int LongestTag = UpdateContentLimits.Tags;
     private const int MostTags = UpdateContentLimits.TagsItems;
@@ -30,8 +33,8 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owni
     public string? RestrictionPlugin { get; } = AccessRestrictions.FindPlugin(Export.Items);
 
     /// <summary>
-    /// A text that only this item has on this server, because ids are unique only within one site. With <paramref name="isOld"/> as release 0.3.0 derived it,
-    /// which took the sites of a host for one.
+    /// A text that only this item has on this server, because ids are unique only within one site. With
+    /// <paramref name="isOld"/> as release 0.3.0 derived it, which took the sites of a host for one.
     /// </summary>
     public string UniqueHashOf(WordPressItem item, string more = "", bool isOld = false) =>
         Digest.Of(
@@ -44,7 +47,8 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owni
         new(Caller.System, $"{ImportHistory.Prefix}{step}:{UniqueHashOf(item, isOld: isOld)}", "");
 
     /// <summary>
-    /// The part of a page's URL that it is named after. WordPress allows the same last part below different pages, so it is the whole path for these.
+    /// The part of a page's URL that it is named after. WordPress allows the same last part below different pages, so
+    /// it is the whole path for these.
     /// </summary>
     public string NamingPathOf(WordPressItem page)
     {
@@ -60,12 +64,16 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owni
 
     /// <summary>The centre of a post: the one that a category names, else that of the site.</summary>
     public OrganisationId? OwnerOf(WordPressItem post) =>
-        Centres.FirstOrDefault(it => post.Categories.Any(category => MatchesCategory(it, category)))?.Id ?? OwningCentre;
+        Centres.FirstOrDefault(it => post.Categories.Any(category => MatchesCategory(it, category)))?.Id
+        ?? OwningCentre;
 
     /// <summary>The centre that a category names; null for another category.</summary>
-    public OrganisationId? CentreOf(WordPressTerm category) => Centres.FirstOrDefault(it => MatchesCategory(it, category))?.Id;
+    public OrganisationId? CentreOf(WordPressTerm category) =>
+        Centres.FirstOrDefault(it => MatchesCategory(it, category))?.Id;
 
-    /// <summary>The tags of an update: categories that name no centre, and tags. The second part does not fit.</summary>
+    /// <summary>
+    /// The tags of an update: categories that name no centre, and tags. The second part does not fit.
+    /// </summary>
     public (ImmutableArray<string> Taken, ImmutableArray<string> Left) PartitionTags(WordPressItem post)
     {
         string[] all =
@@ -106,7 +114,10 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owni
 
     /// <summary>The language of an item. Plugins for several languages store it as a term.</summary>
     public string LanguageOf(WordPressItem item, string text) =>
-        LanguageDetector.Detect(text, item.Terms.FirstOrDefault(it => it.Taxonomy == "language")?.Slug ?? Export.Language);
+        LanguageDetector.Detect(
+            text,
+            item.Terms.FirstOrDefault(it => it.Taxonomy == "language")?.Slug ?? Export.Language
+        );
 
     public static string ToPlainText(string html) => FeedHeading.FromHtml(html) ?? "";
 

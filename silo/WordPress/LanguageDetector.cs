@@ -6,8 +6,9 @@ using NetworkBackend.Sources.Reading;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>
-/// Recognises in which language a text is written, for screen readers and the search. The language that an export declares is that of the menus of WordPress:
-/// often English for a Norwegian site, and one for all texts of a site that writes in two.
+/// Recognises in which language a text is written, for screen readers and the search. The language that an export
+/// declares is that of the menus of WordPress: often English for a Norwegian site, and one for all texts of a site that
+/// writes in two.
 /// </summary>
 internal static partial class LanguageDetector
 {

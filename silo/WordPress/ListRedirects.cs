@@ -18,7 +18,8 @@ internal static class ListRedirects
         foreach (var category in posts.SelectMany(it => it.Categories).DistinctBy(it => it.Slug))
         {
             var centre = site.CentreOf(category);
-            var tag = centre is null && !ImportedSite.IsUncategorised(category) ? ImportedSite.TagNameOf(category) : null;
+            var tag =
+                centre is null && !ImportedSite.IsUncategorised(category) ? ImportedSite.TagNameOf(category) : null;
             var to = NewsPath(centre ?? site.OwningCentre, tag);
             var any = NewsPath(centre, tag);
             foreach (

@@ -6,7 +6,8 @@ using NetworkBackend.Pages;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>
-/// Names pages after their old URL. A centre's pages begin with its id, so that none becomes that of another centre or of the network.
+/// Names pages after their old URL. A centre's pages begin with its id, so that none becomes that of another centre or
+/// of the network.
 /// </summary>
 internal static partial class PageIds
 {
@@ -16,13 +17,16 @@ internal static partial class PageIds
     private const string New = "ny";
 
     /// <summary>Possible ids, the best first. The last ones are unique within the site, and on this server.</summary>
-    /// <param name="path">The part of its URL to name it after: the last one, or the whole path where other pages end in the same.</param>
+    /// <param name="path">
+    /// The part of its URL to name it after: the last one, or the whole path where other pages end in the same.
+    /// </param>
     /// <param name="centre">The centre that it belongs to; null for the whole network.</param>
     /// <param name="digest">A text that only this page has.</param>
     public static IEnumerable<PageId> Candidates(WordPressItem page, string path, OrganisationId? centre, string digest)
     {
         path = OldAddresses.NormalisePath(path);
-        var name = $"{(centre is null ? "" : $"{centre}-")}{NonAlphanumericPattern().Replace(path, "-").Trim('-')}".Trim('-');
+        var name =
+            $"{(centre is null ? "" : $"{centre}-")}{NonAlphanumericPattern().Replace(path, "-").Trim('-')}".Trim('-');
         string Ended(string end) =>
             $"{(name.Length + end.Length < Longest ? name : name[..(Longest - end.Length - 1)].TrimEnd('-'))}-{end}".TrimStart(
                 '-'

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pages;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;
@@ -60,7 +58,14 @@ internal sealed class PageImporter(
     private async Task<string?> Add(ImportedText text, ImmutableArray<UpdateText> texts, CancellationToken cancellation)
     {
         Refusal? refusal = null;
-        foreach (var id in PageIds.Candidates(text.Item, site.NamingPathOf(text.Item), site.OwningCentre, site.UniqueHashOf(text.Item)))
+        foreach (
+            var id in PageIds.Candidates(
+                text.Item,
+                site.NamingPathOf(text.Item),
+                site.OwningCentre,
+                site.UniqueHashOf(text.Item)
+            )
+        )
         {
             if ((await grains.Page(id).Get(cancellation)).Succeeded)
             {
@@ -69,7 +74,15 @@ internal sealed class PageImporter(
 
             var outcome = await grains
                 .Page(id)
-                .Bring(site.CommandFor("page", text.Item) with { Expected = 0 }, site.OwningCentre, texts, cancellation);
+                .Bring(
+                    site.CommandFor("page", text.Item) with
+                    {
+                        Expected = 0,
+                    },
+                    site.OwningCentre,
+                    texts,
+                    cancellation
+                );
             if (outcome.Succeeded)
             {
                 AddedCount++;
@@ -103,7 +116,8 @@ internal sealed class PageImporter(
     }
 
     /// <summary>
-    /// Brings along what was changed in WordPress, and names the centre, which release 0.3.0 did not know. A page that was deleted here stays so.
+    /// Brings along what was changed in WordPress, and names the centre, which release 0.3.0 did not know. A page that
+    /// was deleted here stays so.
     /// </summary>
     private async Task UpdateFromWordPress(
         PageId id,
@@ -141,7 +155,10 @@ internal sealed class PageImporter(
             {
                 Expected = page.Version,
             };
-            left.AcceptOrReport(await grains.Page(id).Bring(command, page.Centre ?? site.OwningCentre, wanted, cancellation), text);
+            left.AcceptOrReport(
+                await grains.Page(id).Bring(command, page.Centre ?? site.OwningCentre, wanted, cancellation),
+                text
+            );
         }
     }
 }

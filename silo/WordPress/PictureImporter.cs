@@ -104,7 +104,9 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
             _ when !mayStore => "staff have changed the post here, or erased from it",
             { Kind: RefusalKind.NotFound } => "it was deleted here",
             not null => refusal.Detail,
-            _ => uploads.HasLocalFolder ? "the file is missing in the uploads folder, is no picture, or is too small" : null,
+            _ => uploads.HasLocalFolder
+                ? "the file is missing in the uploads folder, is no picture, or is too small"
+                : null,
         };
 
     /// <summary>False for a picture that can never have been the lead: a restricted one, an icon or a logo.</summary>

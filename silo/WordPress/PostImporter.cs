@@ -5,7 +5,10 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;
 
-/// <summary>Imports the posts of a site as updates, and also documents that only pages link to, because pages have no files. Thread-safe.</summary>
+/// <summary>
+/// Imports the posts of a site as updates, and also documents that only pages link to, because pages have no files.
+/// Thread-safe.
+/// </summary>
 internal sealed class PostImporter(
     IGrainFactory grains,
     ImportHistory written,
@@ -88,7 +91,10 @@ internal sealed class PostImporter(
             gallery.Count > 0
                 ? gallery
                 : [.. (update?.View.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
-        var body = gallery.Count == 0 ? text.CleanedText.WithPictureDescriptions(text.Title) : text.MarkdownWithoutCaptions(figures);
+        var body =
+            gallery.Count == 0
+                ? text.CleanedText.WithPictureDescriptions(text.Title)
+                : text.MarkdownWithoutCaptions(figures);
         var content = new UpdateContent([new(text.Language, text.Title, body)], Topics: [], tags, Networks: [])
         {
             Files = files,
@@ -96,7 +102,9 @@ internal sealed class PostImporter(
         if (update is not null)
         {
             Interlocked.Add(ref known, text.Item.Upload is null ? 1 : 0);
-            return isOurs && !await UpdateFromWordPress(update.View, text, content, cancellation) ? null : PublicPathOf(kept);
+            return isOurs && !await UpdateFromWordPress(update.View, text, content, cancellation)
+                ? null
+                : PublicPathOf(kept);
         }
 
         UpdateDraft draft = new(centre, content, [], text.Item.PublishedAt)
@@ -104,8 +112,14 @@ internal sealed class PostImporter(
             Files = [.. content.Files.Select(file => file.Id)],
         };
         if (
-            !left.AcceptOrReport(await grains.Update(id).Draft(site.CommandFor("draft", text.Item), draft, cancellation), text)
-            || !left.AcceptOrReport(await grains.Update(id).Publish(site.CommandFor("publish", text.Item), cancellation), text)
+            !left.AcceptOrReport(
+                await grains.Update(id).Draft(site.CommandFor("draft", text.Item), draft, cancellation),
+                text
+            )
+            || !left.AcceptOrReport(
+                await grains.Update(id).Publish(site.CommandFor("publish", text.Item), cancellation),
+                text
+            )
         )
         {
             return null;
@@ -120,7 +134,10 @@ internal sealed class PostImporter(
     public async Task<string?> FindPublishedPath(WordPressItem post, CancellationToken cancellation)
     {
         var id = await ResolveUpdateId(post, cancellation);
-        if (site.OwnerOf(post) is { } owner && await written.FindCopiesOfPost(owner, id, cancellation) is [.., var update])
+        if (
+            site.OwnerOf(post) is { } owner
+            && await written.FindCopiesOfPost(owner, id, cancellation) is [.., var update]
+        )
         {
             id = update.Id;
         }

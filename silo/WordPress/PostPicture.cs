@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Updates;
 
@@ -34,11 +33,15 @@ internal sealed record PostPicture(
             var own = byUpload[upload.Upload!.Url];
             var isInGallery = inGalleries.Contains(upload);
 
-            // Only galleries show the caption from the media library. Elsewhere, it can be a note that nobody was meant to see.
+            // Only galleries show the caption from the media library. Elsewhere, it can be a note that nobody was meant
+            // to see.
             var ofLibrary = isInGallery ? ImportedSite.ToPlainText(upload.Excerpt) : null;
             var fitting = own.Select(it => it.Caption).Where(it => it?.Length <= UpdatePictureLimits.Caption);
             var caption = FirstNonEmpty([ofLibrary, .. fitting]);
-            var alt = FirstNonEmpty([ImportedSite.ToPlainText(upload.Upload.AltText ?? ""), .. own.Select(it => it.Alt)]);
+            var alt = FirstNonEmpty([
+                ImportedSite.ToPlainText(upload.Upload.AltText ?? ""),
+                .. own.Select(it => it.Alt),
+            ]);
             yield return new(
                 upload,
                 alt ?? "",
@@ -49,5 +52,6 @@ internal sealed record PostPicture(
         }
     }
 
-    private static string? FirstNonEmpty(IEnumerable<string?> texts) => texts.FirstOrDefault(it => !string.IsNullOrEmpty(it));
+    private static string? FirstNonEmpty(IEnumerable<string?> texts) =>
+        texts.FirstOrDefault(it => !string.IsNullOrEmpty(it));
 }

@@ -5,8 +5,9 @@ using NetworkBackend.Sources.Reading.Characters;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>
-/// Reads a WordPress export as XML that can be parsed. WordPress copies texts into it as they are, also with control characters from Word, which XML forbids,
-/// and with bytes that are not UTF-8. Messages of PHP can stand before the document.
+/// Reads a WordPress export as XML that can be parsed. WordPress copies texts into it as they are, also with control
+/// characters from Word, which XML forbids, and with bytes that are not UTF-8. Messages of PHP can stand before the
+/// document.
 /// </summary>
 internal sealed partial class SanitisedExportReader : TextReader
 {
@@ -20,7 +21,10 @@ internal sealed partial class SanitisedExportReader : TextReader
 
     public SanitisedExportReader(Stream file)
     {
-        _file = new(file, Encoding.GetEncoding("utf-8", EncoderFallback.ReplacementFallback, new Windows1252Fallback()));
+        _file = new(
+            file,
+            Encoding.GetEncoding("utf-8", EncoderFallback.ReplacementFallback, new Windows1252Fallback())
+        );
         _end = _file.ReadBlock(_begun);
         _next = DocumentStartPattern().Match(new string(_begun, 0, _end)) is { Success: true } match ? match.Index : 0;
     }

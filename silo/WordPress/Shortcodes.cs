@@ -6,8 +6,8 @@ using NetworkBackend.Sources.Cleaning;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>
-/// Replaces shortcodes, the commands in square brackets of WordPress and its plugins, by what they show: texts, links and pictures that stand in them. Other
-/// text in brackets stays, such as "[sic]" and "[1]".
+/// Replaces shortcodes, the commands in square brackets of WordPress and its plugins, by what they show: texts, links
+/// and pictures that stand in them. Other text in brackets stays, such as "[sic]" and "[1]".
 /// </summary>
 internal sealed partial class Shortcodes
 {
@@ -84,7 +84,9 @@ internal sealed partial class Shortcodes
     /// <summary>The caption follows the picture. Before WordPress 3.4, it was a value of the command.</summary>
     private string CaptionToFigureHtml(Match captioned)
     {
-        var caption = ShortcodePattern().Replace(captioned.Groups["command"].Value, RenderShortcode) + captioned.Groups["caption"].Value;
+        var caption =
+            ShortcodePattern().Replace(captioned.Groups["command"].Value, RenderShortcode)
+            + captioned.Groups["caption"].Value;
         return $"<figure>{captioned.Groups["picture"].Value}<figcaption>{caption.Trim()}</figcaption></figure>";
     }
 
@@ -119,7 +121,8 @@ internal sealed partial class Shortcodes
         }
 
         var isLayout =
-            builders.Any(it => name.StartsWith(it, StringComparison.OrdinalIgnoreCase)) && !DynamicContentPattern().IsMatch(name);
+            builders.Any(it => name.StartsWith(it, StringComparison.OrdinalIgnoreCase))
+            && !DynamicContentPattern().IsMatch(name);
         if (values.SelectMany(it => it).Select(ExtractUrl).FirstOrDefault(it => it is not null) is { } address)
         {
             if (!PictureFilePattern().IsMatch(address))
@@ -159,7 +162,8 @@ internal sealed partial class Shortcodes
     }
 
     /// <summary>
-    /// A command with its values: <c>[name key="value"]</c>, <c>[name https://…]</c> or <c>[/name]</c>, in two pairs of brackets to show it as it is.
+    /// A command with its values: <c>[name key="value"]</c>, <c>[name https://…]</c> or <c>[/name]</c>, in two pairs of
+    /// brackets to show it as it is.
     /// </summary>
     [GeneratedRegex(
         """

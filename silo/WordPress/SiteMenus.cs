@@ -26,7 +26,9 @@ internal static partial class SiteMenus
         {
             Add(
                 titles[menu.Id],
-                LinkLabelPattern().Matches(menu.Content).Select(it => ImportedSite.ToPlainText(Regex.Unescape(it.Groups[1].Value)))
+                LinkLabelPattern()
+                    .Matches(menu.Content)
+                    .Select(it => ImportedSite.ToPlainText(Regex.Unescape(it.Groups[1].Value)))
             );
         }
 

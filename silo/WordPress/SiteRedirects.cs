@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Pages;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;
@@ -28,12 +27,15 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
             targets[item.Id] = there;
         }
 
-        return SaveRedirects(OldAddressesOf(item).Concat(earlier.Of(item)).Select(it => (site.Host, it, there)), cancellation);
+        return SaveRedirects(
+            OldAddressesOf(item).Concat(earlier.Of(item)).Select(it => (site.Host, it, there)),
+            cancellation
+        );
     }
 
     /// <summary>
-    /// Redirects uploads, and the page that WordPress has for each. A picture that was not imported leads to the text that it was uploaded for; another file
-    /// does not, because a link in that text would seem to do nothing.
+    /// Redirects uploads, and the page that WordPress has for each. A picture that was not imported leads to the text
+    /// that it was uploaded for; another file does not, because a link in that text would seem to do nothing.
     /// </summary>
     public async Task RedirectUploads(Uploads uploads, CancellationToken cancellation)
     {
@@ -44,21 +46,34 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
             await SaveRedirects(
                 [
                     .. RedirectsTo(there ?? file, OldAddressesOf(upload)),
-                    .. RedirectsTo(file ?? (Uploads.IsPicture(upload) ? there : null), Uploads.ComparablePaths(upload.Upload!)),
+                    .. RedirectsTo(
+                        file ?? (Uploads.IsPicture(upload) ? there : null),
+                        Uploads.ComparablePaths(upload.Upload!)
+                    ),
                 ],
                 cancellation
             );
         }
     }
 
-    /// <summary>Redirects lists, and the front page of a centre's site, unless the whole network has that host now.</summary>
+    /// <summary>
+    /// Redirects lists, and the front page of a centre's site, unless the whole network has that host now.
+    /// </summary>
     public Task RedirectLists(Uri? here, CancellationToken cancellation)
     {
         var isOfNetwork =
-            site.OwningCentre is null || OldAddresses.NormaliseHost(here?.IdnHost ?? "") == OldAddresses.NormaliseHost(site.Host);
+            site.OwningCentre is null
+            || OldAddresses.NormaliseHost(here?.IdnHost ?? "") == OldAddresses.NormaliseHost(site.Host);
         (string, string, string)[] front = isOfNetwork
             ? []
-            : [(site.Host, site.BasePath.Length > 0 ? site.BasePath : OldAddresses.Front, $"/sentre/{site.OwningCentre}")];
+            :
+            [
+                (
+                    site.Host,
+                    site.BasePath.Length > 0 ? site.BasePath : OldAddresses.Front,
+                    $"/sentre/{site.OwningCentre}"
+                ),
+            ];
         var lists = ListRedirects.ListOldAndNewPaths(site).ToArray();
         return SaveRedirects(
             front
@@ -78,7 +93,9 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
             cancellation
         ) == there;
 
-    /// <summary>Reports texts that an earlier import published, and that somebody has deleted in WordPress since.</summary>
+    /// <summary>
+    /// Reports texts that an earlier import published, and that somebody has deleted in WordPress since.
+    /// </summary>
     public async Task ReportDeletedInWordPress(ImportHistory written, SkippedItems left, CancellationToken cancellation)
     {
         var there = site.Export.Items.Select(it => it.Id).ToHashSet();

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Outcomes;
 
@@ -24,7 +23,9 @@ internal sealed class SkippedItems
         (WordPressItem Upload, string? Why, ImmutableSortedSet<string> Users)
     > _uploads = new(StringComparer.Ordinal);
 
-    /// <summary>One line for each thing: first what is public here and not there, then posts, pages, and the rest.</summary>
+    /// <summary>
+    /// One line for each thing: first what is public here and not there, then posts, pages, and the rest.
+    /// </summary>
     /// <param name="uploads">The files, of which some were imported in the end.</param>
     public ImmutableArray<string> ReportLines(Uploads uploads)
     {
@@ -63,7 +64,12 @@ internal sealed class SkippedItems
 
     /// <summary>These come before everything else.</summary>
     public void AddWrongPicture(ImportedText post, string finding) =>
-        _all.Add(SortableLine(post.Item.Type, post.Item.Id, $"{DescribeItem(post.Item, post.Title)}: {finding}") with { Place = -2 });
+        _all.Add(
+            SortableLine(post.Item.Type, post.Item.Id, $"{DescribeItem(post.Item, post.Title)}: {finding}") with
+            {
+                Place = -2,
+            }
+        );
 
     public void Add(WordPressItem item, string title, string why) =>
         _all.Add(SortableLine(item.Type, item.Id, $"{DescribeItem(item, title)}: {why}"));
@@ -71,10 +77,16 @@ internal sealed class SkippedItems
     /// <summary>Adds something that WordPress stores in several items.</summary>
     public void Add(string type, string name, string why) => _all.Add(SortableLine(type, 0, $"{type} '{name}': {why}"));
 
-    /// <summary>Adds a text that is public here, because an earlier import published it, and not there. These are listed first.</summary>
+    /// <summary>
+    /// Adds a text that is public here, because an earlier import published it, and not there. These are listed first.
+    /// </summary>
     public void AddStillPublic(string type, long id, string title, string why, string there) =>
         _all.Add(
-            SortableLine(type, id, $"{DescribeItem(type, id, title)}: {why}, but an earlier import published it at {there}") with
+            SortableLine(
+                type,
+                id,
+                $"{DescribeItem(type, id, title)}: {why}, but an earlier import published it at {there}"
+            ) with
             {
                 Place = -1,
             }
@@ -106,7 +118,10 @@ internal sealed class SkippedItems
                     !text.RenderedText.UnsupportedNames.IsEmpty,
                     $"what WordPress and plugins showed in it is not taken: {string.Join(", ", text.RenderedText.UnsupportedNames)}"
                 ),
-                (!text.Item.CustomFieldNames.IsEmpty, $"its custom fields are not taken: {string.Join(", ", text.Item.CustomFieldNames)}"),
+                (
+                    !text.Item.CustomFieldNames.IsEmpty,
+                    $"its custom fields are not taken: {string.Join(", ", text.Item.CustomFieldNames)}"
+                ),
                 (lacksLead, $"its leading picture (attachment {text.Item.FeaturedPictureId}) is not in the export"),
                 (missing.Length > 0, $"these attachments of its galleries are not in the export: {missing}"),
                 (text.CleanedText.IsTruncated, "its text is too long, and the end is not taken"),
@@ -121,11 +136,15 @@ internal sealed class SkippedItems
     }
 
     /// <summary>
-    /// Adds all uploads that a page shows or links to, because pages have none, and returns the documents among them. Those may be taken later.
+    /// Adds all uploads that a page shows or links to, because pages have none, and returns the documents among them.
+    /// Those may be taken later.
     /// </summary>
     public IEnumerable<WordPressItem> AddUploadsOfPage(ImportedText page, Uploads uploads)
     {
-        WordPressItem[] files = [.. uploads.LinkedIn(page.RenderedText, page.BaseUrl).Where(it => !Uploads.IsPicture(it))];
+        WordPressItem[] files =
+        [
+            .. uploads.LinkedIn(page.RenderedText, page.BaseUrl).Where(it => !Uploads.IsPicture(it)),
+        ];
         foreach (var upload in files.Concat(PostPicture.AllShownInPost(page, uploads).Select(it => it.Upload)))
         {
             AddSkippedUpload(upload, page.Item, page.Title);
@@ -139,7 +158,12 @@ internal sealed class SkippedItems
     /// <param name="user">A text that shows it or links to it; null if there is none.</param>
     /// <param name="title">The title of that text.</param>
     /// <param name="why">Why it could not be taken; null for the usual reason.</param>
-    public void AddSkippedUpload(WordPressItem upload, WordPressItem? user = null, string title = "", string? why = null) =>
+    public void AddSkippedUpload(
+        WordPressItem upload,
+        WordPressItem? user = null,
+        string title = "",
+        string? why = null
+    ) =>
         _uploads.AddOrUpdate(
             upload.Upload!.Url,
             _ => (upload, why, user is null ? [] : [DescribeItem(user, title)]),

@@ -8,7 +8,10 @@ using NetworkBackend.Pages;
 
 namespace NetworkBackend.Silo.WordPress;
 
-/// <summary>The uploaded files of a WordPress site: what a text shows and links to, and where the copies of the files are. Thread-safe.</summary>
+/// <summary>
+/// The uploaded files of a WordPress site: what a text shows and links to, and where the copies of the files are.
+/// Thread-safe.
+/// </summary>
 internal sealed partial class Uploads
 {
     private readonly FrozenDictionary<long, WordPressItem> _byId;
@@ -66,17 +69,26 @@ internal sealed partial class Uploads
 
     public WordPressItem? Find(long id) => _byId.GetValueOrDefault(id);
 
-    /// <summary>The uploads that a text shows as pictures, in their order, without repetitions. Also those that the export does not list.</summary>
+    /// <summary>
+    /// The uploads that a text shows as pictures, in their order, without repetitions. Also those that the export does
+    /// not list.
+    /// </summary>
     /// <param name="item">The post or page.</param>
     /// <param name="shown">The URLs of the pictures that are for readers, as opposed to emoji and trackers.</param>
-    public IEnumerable<WordPressItem> PicturesShownIn(WordPressItem item, WordPressText text, IEnumerable<string> shown) =>
-        ResolveByUrl(text, shown).Concat(PicturesInShortcodes(item, text)).DistinctBy(it => it.Upload!.Url);
+    public IEnumerable<WordPressItem> PicturesShownIn(
+        WordPressItem item,
+        WordPressText text,
+        IEnumerable<string> shown
+    ) => ResolveByUrl(text, shown).Concat(PicturesInShortcodes(item, text)).DistinctBy(it => it.Upload!.Url);
 
     /// <summary>The uploads that the shortcodes of a text show.</summary>
     public IEnumerable<WordPressItem> PicturesInShortcodes(WordPressItem item, WordPressText text)
     {
         var attached = text.ShowsAllPictures ? _byParent[item.Id].Where(IsPicture) : [];
-        return text.PictureIds.Select(Find).OfType<WordPressItem>().Concat(attached.ExceptBy(text.ExcludedPictureIds, it => it.Id));
+        return text
+            .PictureIds.Select(Find)
+            .OfType<WordPressItem>()
+            .Concat(attached.ExceptBy(text.ExcludedPictureIds, it => it.Id));
     }
 
     /// <summary>The upload for each URL of a picture in a text.</summary>
@@ -93,7 +105,8 @@ internal sealed partial class Uploads
 
         // The number alone proves nothing: it comes along when a picture is copied from another site.
         return shown.Select(address =>
-            ids[ComparablePath(address)].Select(Find).FirstOrDefault(it => HasSameFileName(it, address)) ?? ResolveByUrl(address)
+            ids[ComparablePath(address)].Select(Find).FirstOrDefault(it => HasSameFileName(it, address))
+            ?? ResolveByUrl(address)
         );
     }
 
@@ -115,7 +128,8 @@ internal sealed partial class Uploads
         ).DistinctBy(it => it.Upload!.Url);
 
     /// <summary>True for pictures in formats that the site can show.</summary>
-    public static bool IsPicture(WordPressItem upload) => PictureFilePattern().IsMatch(ComparablePath(upload.Upload!.Url));
+    public static bool IsPicture(WordPressItem upload) =>
+        PictureFilePattern().IsMatch(ComparablePath(upload.Upload!.Url));
 
     /// <summary>The copy of an upload, never a file outside of the folder; null if it is missing.</summary>
     public string? FindLocalFile(WordPressUpload upload)
@@ -129,7 +143,9 @@ internal sealed partial class Uploads
             Uri.TryCreate(upload.Url, UriKind.Absolute, out var address) ? address.AbsolutePath : upload.Url
         );
         var root = Path.GetFullPath(_folder);
-        var within = UploadsFolderPattern().Match(path) is { Success: true } folder ? path[(folder.Index + folder.Length)..] : null;
+        var within = UploadsFolderPattern().Match(path) is { Success: true } folder
+            ? path[(folder.Index + folder.Length)..]
+            : null;
 
         // macOS decomposes the letter å in the names of files.
         return new[] { upload.PathInUploadsFolder, within, MonthAndFilePattern().Match(path).Value }
@@ -174,21 +190,30 @@ internal sealed partial class Uploads
         return null;
     }
 
-    /// <summary>True for the folder of a plugin for members or sales, or one that the web server of the site kept closed.</summary>
+    /// <summary>
+    /// True for the folder of a plugin for members or sales, or one that the web server of the site kept closed.
+    /// </summary>
     private bool IsRestrictedFolder(string folder)
     {
         var root = Path.GetFullPath(_folder!);
         var rules = Path.Combine(folder, ".htaccess");
         return RestrictedFolderPattern().IsMatch(Path.GetRelativePath(root, folder))
-            || (File.Exists(rules) && DenyAllRulePattern().IsMatch(FilesSectionPattern().Replace(File.ReadAllText(rules), "")))
+            || (
+                File.Exists(rules)
+                && DenyAllRulePattern().IsMatch(FilesSectionPattern().Replace(File.ReadAllText(rules), ""))
+            )
             || (folder.Length > root.Length && IsRestrictedFolder(Path.GetDirectoryName(folder)!));
     }
 
-    /// <summary>The path of an upload for comparisons, without the host of a service that delivers its pictures.</summary>
+    /// <summary>
+    /// The path of an upload for comparisons, without the host of a service that delivers its pictures.
+    /// </summary>
     public static string ComparablePath(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var whole)
             ? OldAddresses.NormalisePath(
-                JetpackHostPattern().IsMatch(whole.IdnHost) ? FirstPathSegmentPattern().Replace(whole.AbsolutePath, "") : whole.AbsolutePath
+                JetpackHostPattern().IsMatch(whole.IdnHost)
+                    ? FirstPathSegmentPattern().Replace(whole.AbsolutePath, "")
+                    : whole.AbsolutePath
             )
             : "";
 
@@ -196,11 +221,15 @@ internal sealed partial class Uploads
     public static IEnumerable<string> ComparablePaths(WordPressUpload upload) =>
         new[] { ComparablePath(upload.Url), ComparablePath(EditedSuffixPattern().Replace(upload.Url, "")) }.Distinct();
 
-    /// <summary>The upload with a URL, or that it is a smaller copy of: <c>bilde-300x200.jpg</c>. One that the export does not list has the id 0.</summary>
+    /// <summary>
+    /// The upload with a URL, or that it is a smaller copy of: <c>bilde-300x200.jpg</c>. One that the export does not
+    /// list has the id 0.
+    /// </summary>
     private WordPressItem ResolveByUrl(string address)
     {
         var path = ComparablePath(address);
-        var listed = _byPath.GetValueOrDefault(path) ?? _byPath.GetValueOrDefault(SizeSuffixPattern().Replace(path, ""));
+        var listed = _byPath.GetValueOrDefault(path)
+            ?? _byPath.GetValueOrDefault(SizeSuffixPattern().Replace(path, ""));
         return (IsOnSiteHost(address) ? listed : null)
             ?? new(
                 0,
@@ -274,7 +303,9 @@ internal sealed partial class Uploads
     [GeneratedRegex(@"\.(?:jpe?g|png|gif|webp)$")]
     private static partial Regex PictureFilePattern();
 
-    /// <summary>The folders of uploads: of a site, of one in a network of sites, and of one in an old network.</summary>
+    /// <summary>
+    /// The folders of uploads: of a site, of one in a network of sites, and of one in an old network.
+    /// </summary>
     [GeneratedRegex(@"/(?:uploads/(?:sites/[0-9]+/)?|files/)")]
     private static partial Regex UploadsFolderPattern();
 

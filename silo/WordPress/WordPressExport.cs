@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using System.Xml;
@@ -25,7 +24,9 @@ internal sealed partial record WordPressExport(
 
     private const string Advice = "Create one in WordPress under Tools, Export, All content.";
 
-    /// <summary>External references are never fetched. References to control characters (<c>&amp;#11;</c>) are accepted.</summary>
+    /// <summary>
+    /// External references are never fetched. References to control characters (<c>&amp;#11;</c>) are accepted.
+    /// </summary>
     private static readonly XmlReaderSettings settings = new()
     {
         CheckCharacters = false,
@@ -131,7 +132,8 @@ internal sealed partial record WordPressExport(
             Url: ((string?)item.Element("link") ?? "").Trim(),
             Slug: ReadWordPressElement(item, "post_name") ?? "",
             ParentId: ParseNumber(ReadWordPressElement(item, "post_parent")) ?? 0,
-            PublishedAt: ParseUtcTime(ReadWordPressElement(item, "post_date_gmt")) ?? ParseLocalTime(ReadWordPressElement(item, "post_date")),
+            PublishedAt: ParseUtcTime(ReadWordPressElement(item, "post_date_gmt"))
+                ?? ParseLocalTime(ReadWordPressElement(item, "post_date")),
             Content: ReadEncodedElement(item, "/content/"),
             Excerpt: ReadEncodedElement(item, "/excerpt/"),
             Terms:
@@ -155,7 +157,9 @@ internal sealed partial record WordPressExport(
                 : null,
             CustomFieldNames:
             [
-                .. meta.Where(it => !HiddenFieldPattern().IsMatch(it.Key) && it.Any(value => SentencePattern().IsMatch(value)))
+                .. meta.Where(it =>
+                        !HiddenFieldPattern().IsMatch(it.Key) && it.Any(value => SentencePattern().IsMatch(value))
+                    )
                     .Select(it => it.Key),
             ]
         )
@@ -209,11 +213,17 @@ internal sealed partial record WordPressExport(
             ? time
             : null;
 
-    /// <summary>An export does not name its time zone. In Norway's, the post shows the day that it showed there.</summary>
+    /// <summary>
+    /// An export does not name its time zone. In Norway's, the post shows the day that it showed there.
+    /// </summary>
     private static DateTimeOffset? ParseLocalTime(string? text) =>
-        ParseUtcTime(text) is { Year: > 1 and < 9999 } time ? Oslo.InstantOfLocalTime(time.DateTime).ToUniversalTime() : null;
+        ParseUtcTime(text) is { Year: > 1 and < 9999 } time
+            ? Oslo.InstantOfLocalTime(time.DateTime).ToUniversalTime()
+            : null;
 
-    /// <summary>The names of fields that visitors did not see: those of WordPress itself, and descriptions for search engines.</summary>
+    /// <summary>
+    /// The names of fields that visitors did not see: those of WordPress itself, and descriptions for search engines.
+    /// </summary>
     [GeneratedRegex("^(?:_|rank_math|seopress|$)")]
     private static partial Regex HiddenFieldPattern();
 
@@ -233,7 +243,12 @@ internal sealed partial record WordPressExport(
         public void Add(XElement element)
         {
             if (
-                (ReadWordPressElement(element, "category_nicename") ?? ReadWordPressElement(element, "tag_slug") ?? ReadWordPressElement(element, "term_slug")) is { } slug
+                (
+                    ReadWordPressElement(element, "category_nicename")
+                    ?? ReadWordPressElement(element, "tag_slug")
+                    ?? ReadWordPressElement(element, "term_slug")
+                )
+                    is { } slug
                 && AccessRestrictions.FindRestrictingField(ReadMetaFields(element, "termmeta")) is not null
             )
             {

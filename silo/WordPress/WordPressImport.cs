@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Sources.Cleaning;
 
@@ -9,9 +7,16 @@ namespace NetworkBackend.Silo.WordPress;
 /// <summary>The WordPress site to import.</summary>
 /// <param name="ExportPath">Its export file, or a folder with all parts of it.</param>
 /// <param name="UploadsFolder">A copy of its folder <c>wp-content/uploads</c>; null to import no pictures.</param>
-/// <param name="OwningCentreId">The centre that owns the pages, and the posts whose categories name no centre; null for the site of the network.</param>
+/// <param name="OwningCentreId">
+/// The centre that owns the pages, and the posts whose categories name no centre; null for the site of the network.
+/// </param>
 /// <param name="ServerUrl">The public URL of this server; null if it is unknown.</param>
-public sealed record WordPressSite(string ExportPath, string? UploadsFolder, string? OwningCentreId, Uri? ServerUrl = null);
+public sealed record WordPressSite(
+    string ExportPath,
+    string? UploadsFolder,
+    string? OwningCentreId,
+    Uri? ServerUrl = null
+);
 
 /// <summary>The result of an import.</summary>
 /// <param name="ImportedPostCount">The number of posts that were imported now.</param>
@@ -20,7 +25,9 @@ public sealed record WordPressSite(string ExportPath, string? UploadsFolder, str
 /// <param name="AlreadyImported">The number of items that had been imported before.</param>
 /// <param name="Skipped">What could not be imported, each thing by name and with the reason.</param>
 /// <param name="ImportedDocumentCount">The number of documents that were imported now.</param>
-/// <param name="StillPublicCount">How many texts an earlier import published that are not public there; the first lines of <paramref name="Skipped"/>.</param>
+/// <param name="StillPublicCount">
+/// How many texts an earlier import published that are not public there; the first lines of <paramref name="Skipped"/>.
+/// </param>
 public sealed record WordPressReport(
     int ImportedPostCount,
     int ImportedPageCount,
@@ -38,12 +45,13 @@ public sealed record WordPressReport(
 }
 
 /// <summary>
-/// Imports posts, pages and pictures of a WordPress site, and redirects its URLs to them. Ids are derived from those in WordPress, so another import completes
-/// an interrupted one without duplicates. It also brings along what was changed in WordPress since, except in texts that somebody has changed here.
+/// Imports posts, pages and pictures of a WordPress site, and redirects its URLs to them. Ids are derived from those in
+/// WordPress, so another import completes an interrupted one without duplicates. It also brings along what was changed
+/// in WordPress since, except in texts that somebody has changed here.
 /// </summary>
 /// <remarks>
-/// <para>A repeated import adds missing pictures to posts that were imported earlier. A post that the server has also received
-/// from a feed or from a program that mirrors the website through the API is not duplicated.</para>
+/// <para>A repeated import adds missing pictures to posts that were imported earlier. A post that the server has also
+/// received from a feed or from a program that mirrors the website through the API is not duplicated.</para>
 /// </remarks>
 internal sealed class WordPressImport(
     IGrainFactory grains,
@@ -77,7 +85,9 @@ internal sealed class WordPressImport(
         WrongPictures wrongPictures = new(grains, site, uploads);
         PostImporter posts = new(grains, written, pictures, documents, redirects, site, uploads, wrongPictures, left);
         var rest = site
-            .Export.Items.Where(it => it.Upload is null && it.Type != ReusedBlocks.Type && !SkippedItems.IsSiteSetting(it))
+            .Export.Items.Where(it =>
+                it.Upload is null && it.Type != ReusedBlocks.Type && !SkippedItems.IsSiteSetting(it)
+            )
             .ToArray();
         List<WordPressItem> ofPages = [];
         var done = 0;
@@ -203,9 +213,10 @@ internal sealed class WordPressImport(
             { Status: not "publish" } => $"it was not public ({text.Item.Status})",
             { Type: not ("post" or "page") } => "it is neither a post nor a page",
             { RestrictingField: { } field } => $"not everybody may have seen it ({field})",
-            _ when text.Item.Terms.FirstOrDefault(term => site.Export.RestrictedTermSlugs.Contains(term.Slug)) is { } term =>
-                $"not everybody may have seen what is in '{term.NameHtml}'",
-            _ when site.RestrictionPlugin is { } plugin => $"{plugin} decided who saw it, and the export does not say who",
+            _ when text.Item.Terms.FirstOrDefault(term => site.Export.RestrictedTermSlugs.Contains(term.Slug))
+                    is { } term => $"not everybody may have seen what is in '{term.NameHtml}'",
+            _ when site.RestrictionPlugin is { } plugin =>
+                $"{plugin} decided who saw it, and the export does not say who",
             _ => text.RenderedText.RestrictionReason ?? AccessRestrictions.FindReasonInText(text.Item.Excerpt),
         };
 }
@@ -243,6 +254,8 @@ internal sealed record ImportedText(
         var summary = CleanText.FromHtml(item.Excerpt, at, null);
 
         // Lists showed the summary instead of the beginning of the text, and do so here if it is that.
-        return summary.IsEmpty || clean.ContainsText(summary) ? clean : CleanText.FromHtml($"<p>{item.Excerpt}</p>\n{html}", at, null);
+        return summary.IsEmpty || clean.ContainsText(summary)
+            ? clean
+            : CleanText.FromHtml($"<p>{item.Excerpt}</p>\n{html}", at, null);
     }
 }

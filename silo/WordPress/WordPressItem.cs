@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>An item of a WordPress export: a post, a page, an uploaded file, or something of a plugin.</summary>
@@ -9,7 +7,9 @@ namespace NetworkBackend.Silo.WordPress;
 /// <param name="TitleHtml">HTML, as WordPress stores it.</param>
 /// <param name="Url">Its URL.</param>
 /// <param name="Slug">The last part of its URL.</param>
-/// <param name="ParentId">The id of the page above a page, or of the item that a file was uploaded for; 0 for none.</param>
+/// <param name="ParentId">
+/// The id of the page above a page, or of the item that a file was uploaded for; 0 for none.
+/// </param>
 /// <param name="PublishedAt">The publication time; null if it is unknown.</param>
 /// <param name="Content">The text, as WordPress stores it.</param>
 /// <param name="Excerpt">A summary that somebody wrote; usually empty.</param>

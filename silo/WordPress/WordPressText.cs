@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
 
@@ -7,7 +6,9 @@ namespace NetworkBackend.Silo.WordPress;
 /// <summary>A stored text as the HTML that visitors saw.</summary>
 /// <param name="PictureIds">The ids of pictures that are shown without an HTML element, in order.</param>
 /// <param name="ShowsAllPictures">True if a gallery shows all pictures that were uploaded for the text.</param>
-/// <param name="UnsupportedNames">The names of shortcodes and blocks whose content is not in the text, such as forms and maps.</param>
+/// <param name="UnsupportedNames">
+/// The names of shortcodes and blocks whose content is not in the text, such as forms and maps.
+/// </param>
 internal sealed partial record WordPressText(
     string Html,
     ImmutableArray<long> PictureIds,
@@ -28,7 +29,10 @@ internal sealed partial record WordPressText(
     private const string Blocks =
         "address|article|aside|blockquote|center|dd|details|div|dl|dt|fieldset|figcaption|figure|footer|form|h[1-6]|header|hr|li|main|nav|ol|p|pre|section|summary|table|tbody|td|tfoot|th|thead|tr|ul";
 
-    /// <summary>Renders a text as WordPress does. In texts of the older editor, blank lines separate paragraphs, and a line break is one for readers.</summary>
+    /// <summary>
+    /// Renders a text as WordPress does. In texts of the older editor, blank lines separate paragraphs, and a line
+    /// break is one for readers.
+    /// </summary>
     /// <param name="stored">The stored text.</param>
     /// <param name="reused">Returns the stored text of a reusable block; null if there is none.</param>
     public static WordPressText Render(string stored, Func<long, string?> reused)
@@ -36,14 +40,24 @@ internal sealed partial record WordPressText(
         var text = ExpandReusedBlocks(stored.ReplaceLineEndings("\n"), reused, 0);
         Shortcodes shortcodes = new();
         SortedSet<string> missing = new(StringComparer.Ordinal);
-        var html = MediaElementPattern().Replace(shortcodes.ExpandShortcodes(DynamicBlockPattern().Replace(text, it => DynamicBlockToLink(it, missing))), MediaToLink);
+        var html = MediaElementPattern()
+            .Replace(
+                shortcodes.ExpandShortcodes(DynamicBlockPattern().Replace(text, it => DynamicBlockToLink(it, missing))),
+                MediaToLink
+            );
         html = CoverBlockPattern().Replace(html, "$0<img src=\"$1\">");
         var galleries = shortcodes.Galleries;
         html = text.Contains("<!-- wp:", StringComparison.Ordinal) ? html : AddParagraphTags(html);
-        return new(html, [.. galleries.PictureIds], galleries.ShowsAllPictures, [.. shortcodes.UnsupportedNames, .. missing])
+        return new(
+            html,
+            [.. galleries.PictureIds],
+            galleries.ShowsAllPictures,
+            [.. shortcodes.UnsupportedNames, .. missing]
+        )
         {
             ExcludedPictureIds = [.. galleries.ExcludedIds],
-            RestrictionReason = WordPress.AccessRestrictions.FindReasonInText(stored) ?? WordPress.AccessRestrictions.FindReasonInText(text),
+            RestrictionReason = WordPress.AccessRestrictions.FindReasonInText(stored)
+                ?? WordPress.AccessRestrictions.FindReasonInText(text),
         };
     }
 
@@ -58,7 +72,9 @@ internal sealed partial record WordPressText(
         }
     }
 
-    /// <summary>The link in a block without a text, such as that to a social network. Another one is missing here.</summary>
+    /// <summary>
+    /// The link in a block without a text, such as that to a social network. Another one is missing here.
+    /// </summary>
     private static string DynamicBlockToLink(Match block, SortedSet<string> missing)
     {
         if (UrlSettingPattern().Match(block.Value) is { Success: true } target)

@@ -12,7 +12,9 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
     private readonly ConcurrentBag<(ImportedText Post, UpdateId Update, PictureId Picture)> _wrong = [];
     private readonly ConcurrentDictionary<PictureId, bool> _shownByAnyPost = [];
 
-    /// <summary>Returns the wrong pictures of a post, and remembers them and its right ones for <see cref="AddToImportReport"/>.</summary>
+    /// <summary>
+    /// Returns the wrong pictures of a post, and remembers them and its right ones for <see cref="AddToImportReport"/>.
+    /// </summary>
     /// <remarks>Looks at all revisions, so that every import reports a picture until it is erased.</remarks>
     public async Task<List<PictureId>> FindAndRemember(
         ImportedText post,
@@ -33,7 +35,11 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
         }
 
         HashSet<PictureId> shownByThisPost = [];
-        foreach (var picture in PostPicture.AllShownInPost(post, uploads).Where(it => uploads.RestrictionReason(it.Upload) is null))
+        foreach (
+            var picture in PostPicture
+                .AllShownInPost(post, uploads)
+                .Where(it => uploads.RestrictionReason(it.Upload) is null)
+        )
         {
             shownByThisPost.Add(new PictureId($"pic-{site.UniqueHashOf(picture.Upload, owner.Value)}"));
             shownByThisPost.Add(new PictureId($"pic-{site.UniqueHashOf(picture.Upload, owner.Value, isOld: true)}"));

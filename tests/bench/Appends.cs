@@ -7,8 +7,8 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures durable appends: by 32 callers to many streams, one at a time to one stream, 32 at once to one stream, and to a long stream compared with a short
-/// one.
+/// Measures durable appends: by 32 callers to many streams, one at a time to one stream, 32 at once to one stream, and
+/// to a long stream compared with a short one.
 /// </summary>
 internal static class Appends
 {

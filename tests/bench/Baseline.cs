@@ -5,7 +5,8 @@ using Microsoft.Extensions.Primitives;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Runs bare Kestrel as a reference: it returns the body and headers that another URL returned once, and an empty 304 to conditional requests.
+/// Runs bare Kestrel as a reference: it returns the body and headers that another URL returned once, and an empty 304
+/// to conditional requests.
 /// </summary>
 internal static class Baseline
 {

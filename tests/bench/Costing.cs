@@ -4,7 +4,10 @@ using System.Net.Http.Headers;
 
 namespace NetworkBackend.Bench;
 
-/// <summary>Repeats an operation with 16 concurrent callers and prints its average cost. Without meters it only warms up the server.</summary>
+/// <summary>
+/// Repeats an operation with 16 concurrent callers and prints its average cost. Without meters it only warms up the
+/// server.
+/// </summary>
 internal sealed class Costing(
     HttpMessageInvoker client,
     string address,

@@ -4,8 +4,8 @@ using System.Text.Json;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures the cost of one operation of each kind: processor time of the server and of PostgreSQL, rows, write-ahead log and growth, and bytes over the
-/// network. Prints a row of a Markdown table for each.
+/// Measures the cost of one operation of each kind: processor time of the server and of PostgreSQL, rows, write-ahead
+/// log and growth, and bytes over the network. Prints a row of a Markdown table for each.
 /// </summary>
 internal static class Costs
 {

@@ -3,7 +3,9 @@ using System.Text.Json;
 
 namespace NetworkBackend.Bench;
 
-/// <summary>Follows the links to next pages of a list, and prints the URL after a number of pages, or of the last page.</summary>
+/// <summary>
+/// Follows the links to next pages of a list, and prints the URL after a number of pages, or of the last page.
+/// </summary>
 internal static class Deep
 {
     public static async Task<int> Run(string address, string pages)

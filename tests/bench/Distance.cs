@@ -79,7 +79,9 @@ internal sealed class Distance(int target, int milliseconds)
         return packet.Arrived.Task;
     }
 
-    /// <summary>A thread sleeps for the time that it asks for. Timers follow a clock that can tick only every 4 ms.</summary>
+    /// <summary>
+    /// A thread sleeps for the time that it asks for. Timers follow a clock that can tick only every 4 ms.
+    /// </summary>
     private void Deliver()
     {
         foreach (var packet in underWay.GetConsumingEnumerable())

@@ -10,7 +10,8 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures how long a large file takes to be stored, and what hundreds of files cost each backup. The reference is a folder with the same files.
+/// Measures how long a large file takes to be stored, and what hundreds of files cost each backup. The reference is a
+/// folder with the same files.
 /// </summary>
 internal static class FileCosts
 {

@@ -7,8 +7,8 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Writes a long feed directly to a database, with the events that the server would have written: each update is drafted and published, and joins only the
-/// feed <c>topics/hope</c>.
+/// Writes a long feed directly to a database, with the events that the server would have written: each update is
+/// drafted and published, and joins only the feed <c>topics/hope</c>.
 /// </summary>
 internal static class Fill
 {

@@ -6,7 +6,9 @@ using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Bench;
 
-/// <summary>Fills the tables that selections read, with one statement for each. The updates have no events of their own.</summary>
+/// <summary>
+/// Fills the tables that selections read, with one statement for each. The updates have no events of their own.
+/// </summary>
 internal static class LabelledUpdates
 {
     private const int Centres = 61;
@@ -71,7 +73,9 @@ internal static class LabelledUpdates
         );
     }
 
-    /// <summary>The rare ones are spread over the whole feed, so that no scan from either end finds them early.</summary>
+    /// <summary>
+    /// The rare ones are spread over the whole feed, so that no scan from either end finds them early.
+    /// </summary>
     private static Statement Update(int number, int count, Dictionary<string, string> terms)
     {
         var (tag, topic, word) = (number % (count / Rare), number % 50, number % 4) switch

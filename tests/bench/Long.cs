@@ -10,9 +10,9 @@ using Npgsql;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures how the cost of a feed depends on its length. Feeds of very different length in one database are activated and read in turn, through
-/// their grains. SQL writes their rows and events, so the updates have no events or labels of their own, one language, and the same publication time. The
-/// hashes are zeros, so this event log does not verify.
+/// Measures how the cost of a feed depends on its length. Feeds of very different length in one database are activated
+/// and read in turn, through their grains. SQL writes their rows and events, so the updates have no events or labels of
+/// their own, one language, and the same publication time. The hashes are zeros, so this event log does not verify.
 /// </summary>
 internal static class Long
 {
@@ -98,7 +98,10 @@ internal static class Long
         await Compare("a page in the middle", it => it.ListOlderEntries(large, length / 2, Page + 1, none));
 
         PostgresDatabase Open(string connection) =>
-            new(new() { DataFolder = folder, PostgresConnectionString = connection }, NullLogger<PostgresDatabase>.Instance);
+            new(
+                new() { DataFolder = folder, PostgresConnectionString = connection },
+                NullLogger<PostgresDatabase>.Instance
+            );
 
         Task Compare(string part, Func<FeedEntries, Task> read)
         {

@@ -54,7 +54,9 @@ internal sealed class Meters(int server, string connection) : IAsyncDisposable
         ];
     }
 
-    /// <summary>The fields of <c>/proc/…/stat</c> after the name, which can contain spaces. The first is the state.</summary>
+    /// <summary>
+    /// The fields of <c>/proc/…/stat</c> after the name, which can contain spaces. The first is the state.
+    /// </summary>
     private static string[]? Fields(int process)
     {
         try

@@ -9,7 +9,9 @@ using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Bench;
 
-/// <summary>Measures the week of one town, first with the town's own offerings alone, then with those of the whole country.</summary>
+/// <summary>
+/// Measures the week of one town, first with the town's own offerings alone, then with those of the whole country.
+/// </summary>
 internal static class Offerings
 {
     private const int Here = 20;

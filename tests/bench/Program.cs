@@ -2,7 +2,8 @@ using System.Globalization;
 using NetworkBackend.Bench;
 using NetworkBackend.Bench.Loading;
 
-// The measurements for deploy/bench.sh, except those with wrk and pgbench, and the program of deploy/load.sh. See docs/performance.md.
+// The measurements for deploy/bench.sh, except those with wrk and pgbench, and the program of deploy/load.sh. See
+// docs/performance.md.
 return args switch
 {
     ["baseline", var port, var address] => await Baseline.Run(port, address),

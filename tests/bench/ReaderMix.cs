@@ -7,7 +7,10 @@ using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Bench;
 
-/// <summary>Prepares a mix of readers for wrk: a network that is made through the API, the paths that its readers ask for, and a writer beside them.</summary>
+/// <summary>
+/// Prepares a mix of readers for wrk: a network that is made through the API, the paths that its readers ask for, and a
+/// writer beside them.
+/// </summary>
 internal sealed partial class ReaderMix : IDisposable
 {
     private const int WritesASecond = 5;
@@ -118,7 +121,10 @@ internal sealed partial class ReaderMix : IDisposable
 
     public void Dispose() => client.Dispose();
 
-    /// <summary>Half are five popular pages, a quarter a crawler's, an eighth searches, and an eighth ask for a place by its postcode.</summary>
+    /// <summary>
+    /// Half are five popular pages, a quarter a crawler's, an eighth searches, and an eighth ask for a place by its
+    /// postcode.
+    /// </summary>
     private async Task<IEnumerable<string>> Paths()
     {
         List<string> all = [];

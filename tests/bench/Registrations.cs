@@ -11,8 +11,8 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures registrations for an activity with many participants compared with a small one, alternately, and the opening of registration with thousands of
-/// requests in the first seconds. Calls the grains without HTTP.
+/// Measures registrations for an activity with many participants compared with a small one, alternately, and the
+/// opening of registration with thousands of requests in the first seconds. Calls the grains without HTTP.
 /// </summary>
 internal static class Registrations
 {
@@ -159,7 +159,9 @@ internal static class Registrations
         return new(began, Stopwatch.GetTimestamp(), view);
     }
 
-    /// <summary>The number of people who got a later position than somebody who registered only after their response.</summary>
+    /// <summary>
+    /// The number of people who got a later position than somebody who registered only after their response.
+    /// </summary>
     private static int NotInOrder(Asked[] answers)
     {
         var ended = answers.OrderBy(it => it.Ended).ToArray();

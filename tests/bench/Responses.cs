@@ -10,8 +10,8 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures how the cost of a joint response depends on its size: one of the maximum size and one with two short sections are written and read alternately,
-/// through their grains.
+/// Measures how the cost of a joint response depends on its size: one of the maximum size and one with two short
+/// sections are written and read alternately, through their grains.
 /// </summary>
 internal static class Responses
 {

@@ -12,9 +12,10 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures searches among many documents, compared with the database's own full-text search over the same texts: PostgreSQL's <c>norwegian</c> with
-/// <c>ts_rank</c>, SQLite's FTS5 with <c>bm25</c>. The texts consist of words of the lexicon with a natural distribution (Zipf), and the queries are those of
-/// tests/Search/Corpus. SQL writes the rows, so they have no events.
+/// Measures searches among many documents, compared with the database's own full-text search over the same texts:
+/// PostgreSQL's <c>norwegian</c> with <c>ts_rank</c>, SQLite's FTS5 with <c>bm25</c>. The texts consist of words of the
+/// lexicon with a natural distribution (Zipf), and the queries are those of tests/Search/Corpus. SQL writes the rows,
+/// so they have no events.
 /// </summary>
 internal static class Searches
 {
@@ -137,7 +138,8 @@ internal static class Searches
         var id = string.Create(CultureInfo.InvariantCulture, $"act-{i:00000000}");
         var dated = start.AddMinutes(i);
         var number = SearchDocument.SortNumberOf(dated, ThingKind.Activity, id);
-        var labels = $"{SearchLabels.KindTerm(ThingKind.Activity)} {SearchLabels.Public} {SearchLabels.LanguageTerm("nb")}";
+        var labels =
+            $"{SearchLabels.KindTerm(ThingKind.Activity)} {SearchLabels.Public} {SearchLabels.LanguageTerm("nb")}";
         var texts = JournalJson.Write(new[] { new SearchDocumentText("nb", null, title, text) });
         var noLabels = JournalJson.Write(new SearchDocumentLabels([], [], []));
         yield return Statement.Of(

@@ -6,7 +6,9 @@ using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Bench;
 
-/// <summary>Measures the first page of selections among many updates, in turns with a database that has a tenth as many.</summary>
+/// <summary>
+/// Measures the first page of selections among many updates, in turns with a database that has a tenth as many.
+/// </summary>
 internal static class SelectionCosts
 {
     private const int Page = 20;

@@ -14,9 +14,9 @@ using NetworkBackend.Sources;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures the polling of many sources, each at its own address on this machine. Three of a hundred fail or never respond. All are polled for the first
-/// time, with ten items each, and then repeatedly as fast as possible without news. The result is compared with the highest rate at which that many sources
-/// are due.
+/// Measures the polling of many sources, each at its own address on this machine. Three of a hundred fail or never
+/// respond. All are polled for the first time, with ten items each, and then repeatedly as fast as possible without
+/// news. The result is compared with the highest rate at which that many sources are due.
 /// </summary>
 internal static class Sources
 {
@@ -96,7 +96,10 @@ internal static class Sources
         return 0;
     }
 
-    /// <summary>Waits until the first polls are recorded, also those of silent servers. A later record would undo <see cref="MakeDue"/>.</summary>
+    /// <summary>
+    /// Waits until the first polls are recorded, also those of silent servers. A later record would undo
+    /// <see cref="MakeDue"/>.
+    /// </summary>
     private static async Task UntilRecorded(RunningSilo silo)
     {
         var asked = ProcessClock.Current.GetUtcNow();

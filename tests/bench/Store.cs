@@ -9,7 +9,9 @@ internal static class Store
     public static IServiceCollection Services(string folder, string database) =>
         new ServiceCollection()
             .AddLogging()
-            .AddNetworkStorage(new() { DataFolder = folder, PostgresConnectionString = database is "sqlite" ? null : database })
+            .AddNetworkStorage(
+                new() { DataFolder = folder, PostgresConnectionString = database is "sqlite" ? null : database }
+            )
             .AddNetworkGrains();
 
     public static async Task<ServiceProvider> Open(string folder, string database)

@@ -9,8 +9,8 @@ using System.Text.Json;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures many readers of streams, each at its own address on this machine: the memory that they need in the server, and the time until all of them have
-/// received a publication. Compared with bare Kestrel that only forwards the bytes.
+/// Measures many readers of streams, each at its own address on this machine: the memory that they need in the server,
+/// and the time until all of them have received a publication. Compared with bare Kestrel that only forwards the bytes.
 /// </summary>
 internal static class Streams
 {
@@ -66,7 +66,9 @@ internal static class Streams
         return 0;
     }
 
-    /// <summary>Runs bare Kestrel that keeps all responses open, and sends the body of each POST to all of them.</summary>
+    /// <summary>
+    /// Runs bare Kestrel that keeps all responses open, and sends the body of each POST to all of them.
+    /// </summary>
     public static async Task<int> Bare(string port)
     {
         var builder = WebApplication.CreateSlimBuilder();

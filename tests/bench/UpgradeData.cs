@@ -68,7 +68,9 @@ internal static class UpgradeData
         // A server without migrations takes all that the database has for newer ones of its own level.
         var services = Store
             .Services(folder, database)
-            .AddSingleton(it => ActivatorUtilities.CreateInstance<Migrations>(it, ImmutableArray<MigrationScript>.Empty))
+            .AddSingleton(it =>
+                ActivatorUtilities.CreateInstance<Migrations>(it, ImmutableArray<MigrationScript>.Empty)
+            )
             .BuildServiceProvider();
         await services.GetRequiredService<StorageStart>().Prepare(CancellationToken.None);
         return services;
@@ -86,7 +88,12 @@ internal static class UpgradeData
         UpdatePublished published = new(at);
         var entries = FeedChanges
             .DeriveEvents(id, Update.None, Update.None.With(drafted).With(published), version: 2, at)
-            .Select(it => FeedChanges.ToSharedEvent(it.Feed, it.Change, Caller.System, at) with { RowsForVersion = _ => [] });
+            .Select(it =>
+                FeedChanges.ToSharedEvent(it.Feed, it.Change, Caller.System, at) with
+                {
+                    RowsForVersion = _ => [],
+                }
+            );
         return new(
             Stream: $"update/u:{id}",
             ExpectedVersion: 0,

@@ -10,8 +10,9 @@ using NetworkBackend.Webhooks;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures deliveries to many webhooks, and whether unresponsive ones delay the others. Each has its own address on this machine. The same changes are
-/// delivered while all respond, and while one of a hundred accepts connections but never responds.
+/// Measures deliveries to many webhooks, and whether unresponsive ones delay the others. Each has its own address on
+/// this machine. The same changes are delivered while all respond, and while one of a hundred accepts connections but
+/// never responds.
 /// </summary>
 internal static class Webhooks
 {

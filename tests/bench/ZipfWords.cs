@@ -2,7 +2,9 @@ using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.Bench;
 
-/// <summary>Words of the lexicon and compounds of them. The frequency of a word is in inverse proportion to its rank.</summary>
+/// <summary>
+/// Words of the lexicon and compounds of them. The frequency of a word is in inverse proportion to its rank.
+/// </summary>
 internal sealed class ZipfWords
 {
     private const int Compounds = 100_000;

@@ -7,8 +7,8 @@ using System.Security.Cryptography;
 namespace NetworkBackend.Tests;
 
 /// <summary>
-/// Ports of this machine that stay a test's own, also while what listened there is down: each is given once in a run, and none is one that the system gives to
-/// connections, which would take it meanwhile.
+/// Ports of this machine that stay a test's own, also while what listened there is down: each is given once in a run,
+/// and none is one that the system gives to connections, which would take it meanwhile.
 /// </summary>
 public static class Ports
 {

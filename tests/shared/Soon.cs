@@ -3,12 +3,15 @@ using Xunit.Sdk;
 namespace NetworkBackend.Tests;
 
 /// <summary>
-/// An instant some seconds ahead, for a server process, whose clock a test cannot move. On a busy machine it can come before the test has
-/// prepared for it. The test then begins again with twice the time. With a silo in the test's process, set the clock instead.
+/// An instant some seconds ahead, for a server process, whose clock a test cannot move. On a busy machine it can come
+/// before the test has prepared for it. The test then begins again with twice the time. With a silo in the test's
+/// process, set the clock instead.
 /// </summary>
 internal sealed class Soon
 {
-    /// <summary>The last has eight times the time of the first. With more, a wait for a feed would end before the instant.</summary>
+    /// <summary>
+    /// The last has eight times the time of the first. With more, a wait for a feed would end before the instant.
+    /// </summary>
     private const int MostAttempts = 4;
 
     private readonly TimeSpan _ahead;
@@ -24,8 +27,8 @@ internal sealed class Soon
     private bool HasCome => _at <= TestClock.Now;
 
     /// <summary>
-    /// Runs a test that calls <see cref="Prepared"/>. It is repeated if an assertion fails before that call, and the instant has come when the test ends. So
-    /// assert what the test is about after the call.
+    /// Runs a test that calls <see cref="Prepared"/>. It is repeated if an assertion fails before that call, and the
+    /// instant has come when the test ends. So assert what the test is about after the call.
     /// </summary>
     public static async Task Run(double seconds, Func<Soon, Task> test)
     {

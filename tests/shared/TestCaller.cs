@@ -4,7 +4,9 @@ using NetworkBackend.Persons;
 
 namespace NetworkBackend.Tests;
 
-/// <summary>Callers with a role in an organisation, and neither scopes nor a key. Without a person, the caller is a program.</summary>
+/// <summary>
+/// Callers with a role in an organisation, and neither scopes nor a key. Without a person, the caller is a program.
+/// </summary>
 internal static class TestCaller
 {
     public static Caller Reader(OrganisationId organisation, PersonId? person = null) =>

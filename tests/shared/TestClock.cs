@@ -4,8 +4,8 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Tests;
 
 /// <summary>
-/// The running clock of tests and of the servers that they start. It begins on the same day in every run, unless <c>NETWORK_TEST_DAY</c>
-/// names another instant.
+/// The running clock of tests and of the servers that they start. It begins on the same day in every run, unless
+/// <c>NETWORK_TEST_DAY</c> names another instant.
 /// </summary>
 /// <remarks>
 /// <para>Opening hours, holidays and deadlines depend on the date. A test on the system's clock could pass or fail
@@ -27,7 +27,9 @@ internal static class TestClock
     /// <summary>A Tuesday morning, weeks from any holiday and with no change of the clocks ahead.</summary>
     public static DateTimeOffset OrdinaryDay { get; } = new(2026, 11, 3, 8, 0, 0, TimeSpan.Zero);
 
-    /// <summary>The system's clock, for what other programs compare with theirs: certificates, and PostgreSQL's <c>now()</c>.</summary>
+    /// <summary>
+    /// The system's clock, for what other programs compare with theirs: certificates, and PostgreSQL's <c>now()</c>.
+    /// </summary>
 #pragma warning disable RS0030 // This is the one place that names it.
     public static TimeProvider Real => TimeProvider.System;
 #pragma warning restore RS0030

@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Selections;
@@ -37,7 +34,7 @@ public sealed record ShownActivities(
 /// <summary>The model of an activity's page.</summary>
 /// <param name="NextOccurrence">Its next day, or its last one.</param>
 /// <param name="Days">All its days.</param>
-/// <param name="OrganiserHours">The doors of its organisers.</param>
+/// <param name="OrganiserHours">The opening statuses of its organisers.</param>
 /// <param name="Offering">The offering of which it is one date.</param>
 public sealed record ShownActivity(
     Occurrence NextOccurrence,
@@ -68,11 +65,8 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         path switch
         {
             ["aktiviteter"] => RenderList(at, query, cancellation),
-            ["aktiviteter", var activity] when SiteLinks.ExtractId<ActivityId>(activity, "act") is { } id => RenderActivity(
-                at,
-                id,
-                cancellation
-            ),
+            ["aktiviteter", var activity] when SiteLinks.ExtractId<ActivityId>(activity, "act") is { } id =>
+                RenderActivity(at, id, cancellation),
             _ => null,
         };
 
@@ -87,7 +81,10 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
                         most,
                         cancellation
                     ),
-                it => it.State == ActivityState.Reported ? null : new(at.Links.PathOf(it.Id, it.Profile.Title), it.Changed)
+                it =>
+                    it.State == ActivityState.Reported
+                        ? null
+                        : new(at.Links.PathOf(it.Id, it.Profile.Title), it.Changed)
             )
             .Prepend(new SitemapEntry(at.Links.Activities));
 

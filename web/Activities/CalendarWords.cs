@@ -105,7 +105,9 @@ internal static class CalendarWords
             _ => words["Debatt", "Debatt", "Debate"],
         };
 
-        /// <summary>Returns the display name of an activity's state; null for states that readers need not know.</summary>
+        /// <summary>
+        /// Returns the display name of an activity's state; null for states that readers need not know.
+        /// </summary>
         public string? DisplayName(ActivityState state) => state switch
         {
             ActivityState.Open => words["Åpen for påmelding", "Open for påmelding", "Open for sign-up"],

@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 
@@ -32,7 +31,8 @@ internal static class ParticipationWords
                 : null;
 
         /// <summary>
-        /// When a course meets that has days without it in between, e.g. "8 ganger, tirsdag 7. september kl. 18–20 til 26. oktober"; null for others.
+        /// When a course meets that has days without it in between, e.g. "8 ganger, tirsdag 7. september kl. 18–20
+        /// til 26. oktober"; null for others.
         /// </summary>
         private string? DescribeCourseMeetings(ActivityView activity, DateTimeOffset now)
         {
@@ -80,12 +80,15 @@ internal static class ParticipationWords
         }
     }
 
-    /// <summary>The number of seats that anybody can have. Those held for people of the organisers are not among them.</summary>
+    /// <summary>
+    /// The number of seats that anybody can have. Those held for people of the organisers are not among them.
+    /// </summary>
     public static int FreeSeatsIn(PoolView pool) =>
         Math.Max(0, (pool.Capacity ?? 0) - pool.Taken - pool.Offered - pool.Held);
 
     /// <summary>
-    /// Where to go, e.g. "Sagatun Recovery, Hamar" if people know the town only. On the centre's own page its name and town would say nothing.
+    /// Where to go, e.g. "Sagatun Recovery, Hamar" if people know the town only. On the centre's own page its name and
+    /// town would say nothing.
     /// </summary>
     public static string? DescribePlace(ActivityView activity, SiteContext at, OrganisationId? here = null)
     {

@@ -14,7 +14,10 @@ internal static class CentreJsonLd
         var door = centre.VisitingDetails.Door;
 
         // A day without hours would mean that it is closed, so those of which nobody knows are left out.
-        var known = centre.VisitingDetails.Days.Where(day => !day.IsUncertain).SelectMany(HoursSpecificationsFor).ToArray();
+        var known = centre
+            .VisitingDetails.Days.Where(day => !day.IsUncertain)
+            .SelectMany(HoursSpecificationsFor)
+            .ToArray();
         return JsonSerializer.Serialize(
             WithoutNulls(
                 new Dictionary<string, object?>()
@@ -26,7 +29,11 @@ internal static class CentreJsonLd
                     ["url"] = $"{at.PublicOrigin}{at.Links.PathOf(centre.Centre.Id)}",
                     ["image"] =
                         at.PublicOrigin
-                        + (centre.Picture is { } picture ? PictureUrls.PathOf(picture) : SiteFiles.HashedUrlOf("share.jpg")),
+                        + (
+                            centre.Picture is { } picture
+                                ? PictureUrls.PathOf(picture)
+                                : SiteFiles.HashedUrlOf("share.jpg")
+                        ),
                     ["telephone"] = door.Telephone ?? profile.Contact?.Telephone,
                     ["email"] = profile.Contact?.Email,
                     ["address"] = WithoutNulls(
@@ -47,7 +54,9 @@ internal static class CentreJsonLd
     private static Dictionary<string, object?> WithoutNulls(Dictionary<string, object?> all) =>
         all.Where(it => it.Value is not null).ToDictionary();
 
-    /// <summary>The hours of one date, so that public holidays are right. A closed day opens and closes at midnight.</summary>
+    /// <summary>
+    /// The hours of one date, so that public holidays are right. A closed day opens and closes at midnight.
+    /// </summary>
     private static IEnumerable<Dictionary<string, string>> HoursSpecificationsFor(NetworkBackend.OpenDoors.DoorDay day)
     {
         var date = day.Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
 using NetworkBackend.Selections;
@@ -16,7 +13,9 @@ namespace NetworkBackend.Web.Centres;
 /// <summary>The model of a centre's page.</summary>
 /// <param name="VisitingDetails">What it says about visits.</param>
 /// <param name="LatestNews">The newest updates that it publishes or co-publishes.</param>
-/// <param name="UpcomingAgenda">What is on there this week, its next activities, and what it offers without dates.</param>
+/// <param name="UpcomingAgenda">
+/// What is on there this week, its next activities, and what it offers without dates.
+/// </param>
 /// <param name="Pages">Its own pages.</param>
 public sealed record ShownCentre(
     CentreView Centre,
@@ -30,12 +29,20 @@ public sealed record ShownCentre(
 /// <summary>The model of a closed centre's page.</summary>
 /// <param name="OpenCentreToCall">A centre that is open now and has a telephone.</param>
 /// <param name="LatestNews">The newest updates that it published.</param>
-public sealed record ShownClosedCentre(CentreView Centre, OtherTelephone? OpenCentreToCall, ImmutableArray<FeedEntry> LatestNews);
+public sealed record ShownClosedCentre(
+    CentreView Centre,
+    OtherTelephone? OpenCentreToCall,
+    ImmutableArray<FeedEntry> LatestNews
+);
 
 /// <summary>The model of the list of centres.</summary>
 /// <param name="TypedPlace">The place that somebody asked for, as typed.</param>
-/// <param name="NearPlace">The doors from there; null without a place, or for an unknown one.</param>
-/// <param name="OpeningStatuses">All doors: nearest first from a place, else open ones first.</param>
+/// <param name="NearPlace">
+/// The centres' opening statuses, with their distances from there; null without a place, or for an unknown one.
+/// </param>
+/// <param name="OpeningStatuses">
+/// The opening statuses of all centres: nearest first from a place, else open ones first.
+/// </param>
 public sealed record ShownCentres(string? TypedPlace, DoorsFromPlace? NearPlace, ImmutableArray<Door> OpeningStatuses)
 {
     /// <summary>True to show the help numbers before the centres.</summary>
@@ -64,7 +71,11 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
         path switch
         {
             ["sentre"] => RenderList(at, query, cancellation),
-            ["sentre", var centre] when OrganisationId.TryFrom(centre, out var id) => RenderCentre(at, id, cancellation),
+            ["sentre", var centre] when OrganisationId.TryFrom(centre, out var id) => RenderCentre(
+                at,
+                id,
+                cancellation
+            ),
             _ => null,
         };
 
@@ -83,12 +94,16 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var doors = near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation);
-        return (await renderer.RenderSitePage<CentresPage>(at, new ShownCentres(query.Place, near, doors))).ValidUntilStatusChanges(
-            doors.AsSpan()
-        );
+        return (
+            await renderer.RenderSitePage<CentresPage>(at, new ShownCentres(query.Place, near, doors))
+        ).ValidUntilStatusChanges(doors.AsSpan());
     }
 
-    private async Task<Outcome<SitePage>> RenderCentre(SiteContext at, OrganisationId id, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderCentre(
+        SiteContext at,
+        OrganisationId id,
+        CancellationToken cancellation
+    )
     {
         var centre = await grains.Centre(id).Get(cancellation);
         if (!centre.Succeeded)

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using System.Text;
 using System.Text.RegularExpressions;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Html;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Consultations;
@@ -17,7 +14,11 @@ public sealed record ListedConsultation(ConsultationView Consultation, Submissio
 /// <param name="Consultations">The consultations, latest deadline first.</param>
 /// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
 /// <param name="IsLaterPage">True for a page after the first.</param>
-public sealed record ShownResponses(ImmutableArray<ListedConsultation> Consultations, string? NextPageUrl, bool IsLaterPage);
+public sealed record ShownResponses(
+    ImmutableArray<ListedConsultation> Consultations,
+    string? NextPageUrl,
+    bool IsLaterPage
+);
 
 /// <summary>The model of a consultation's page.</summary>
 /// <param name="Submission">The submitted response, if there is one.</param>
@@ -30,7 +31,9 @@ public sealed record ShownResponse(
     string TextLanguage
 )
 {
-    /// <summary>The section of the text that says it in short, as sanitised HTML; null if the centres wrote none.</summary>
+    /// <summary>
+    /// The section of the text that says it in short, as sanitised HTML; null if the centres wrote none.
+    /// </summary>
     public string? SummaryHtml { get; init; }
 }
 
@@ -52,11 +55,8 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         path switch
         {
             ["horingssvar"] => RenderList(at, query, cancellation),
-            ["horingssvar", var hearing] when SiteLinks.ExtractId<ConsultationId>(hearing, "con") is { } id => RenderConsultation(
-                at,
-                id,
-                cancellation
-            ),
+            ["horingssvar", var hearing] when SiteLinks.ExtractId<ConsultationId>(hearing, "con") is { } id =>
+                RenderConsultation(at, id, cancellation),
             _ => null,
         };
 
@@ -98,7 +98,9 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         );
     }
 
-    /// <summary>Returns the consultations with the latest deadlines that the centres have answered, or still can.</summary>
+    /// <summary>
+    /// Returns the consultations with the latest deadlines that the centres have answered, or still can.
+    /// </summary>
     public static async Task<ImmutableArray<ListedConsultation>> ReadLatest(
         IGrainFactory grains,
         int number,
@@ -140,7 +142,11 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             ),
         ];
 
-    private async Task<Outcome<SitePage>> RenderConsultation(SiteContext at, ConsultationId id, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderConsultation(
+        SiteContext at,
+        ConsultationId id,
+        CancellationToken cancellation
+    )
     {
         var consultation = await grains.Consultation(id).Get(Caller.Public, cancellation);
         if (!consultation.Succeeded)

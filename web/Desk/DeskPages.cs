@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Pasting;
@@ -51,7 +49,9 @@ internal sealed class DeskPages(
         try
         {
             var isOfStaff = page.MinimumRole != Role.None && bare.By is { Person: not null, Organisation: not null };
-            var tag = isOfStaff ? await language.ResolveAndSaveChoice(bare.By, grains, cancellation) : language.RequestLanguage;
+            var tag = isOfStaff
+                ? await language.ResolveAndSaveChoice(bare.By, grains, cancellation)
+                : language.RequestLanguage;
             return await AuthoriseAndDispatch(
                 page,
                 request(await directory.WithCentresAndNetworks(Bare(tag), cancellation), DeskWords.ForLanguage(tag)),
@@ -68,13 +68,19 @@ internal sealed class DeskPages(
         }
     }
 
-    /// <summary>Many forms are sent to a path that has no page, so the language links of their responses lead to the start page.</summary>
+    /// <summary>
+    /// Many forms are sent to a path that has no page, so the language links of their responses lead to the start page.
+    /// </summary>
     private string LanguageLinkAddress(DeskPage page, DeskContext at) =>
         All.Any(it => it.HttpMethodName == "GET" && it.RoutePattern == page.RoutePattern)
             ? at.PageUrl
             : $"{DeskLinks.Choice}/{at.Organisation}".TrimEnd('/');
 
-    private async Task<DeskResponse> AuthoriseAndDispatch(DeskPage page, DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> AuthoriseAndDispatch(
+        DeskPage page,
+        DeskRequest request,
+        CancellationToken cancellation
+    )
     {
         var context = request.Context with
         {
@@ -90,10 +96,18 @@ internal sealed class DeskPages(
         }
 
         // Only staff have editors, and converting their texts is much work.
-        var form = page.MinimumRole == Role.None ? request.SubmittedFields : EditedTexts.ApplyEditsToForm(request.SubmittedFields);
+        var form =
+            page.MinimumRole == Role.None
+                ? request.SubmittedFields
+                : EditedTexts.ApplyEditsToForm(request.SubmittedFields);
         if (form is null)
         {
-            return await KeepTextAndShowFailure(request.WithError(request.Context.Words.FieldTooLongMessage(new FieldTooLongException(EditedTexts.Limit))), cancellation);
+            return await KeepTextAndShowFailure(
+                request.WithError(
+                    request.Context.Words.FieldTooLongMessage(new FieldTooLongException(EditedTexts.Limit))
+                ),
+                cancellation
+            );
         }
 
         request = request with { Context = request.Context with { SubmittedFields = form } };
@@ -103,7 +117,10 @@ internal sealed class DeskPages(
         }
 
         await unsaved.KeepText(request, cancellation);
-        return await signIn.AskToConfirmIdentity(page, request, cancellation) with { StatusCode = StatusCodes.Status401Unauthorized };
+        return await signIn.AskToConfirmIdentity(page, request, cancellation) with
+        {
+            StatusCode = StatusCodes.Status401Unauthorized,
+        };
     }
 
     private static bool HasRequiredRole(DeskPage page, DeskRequest request)
@@ -119,7 +136,9 @@ internal sealed class DeskPages(
     }
 
     private static bool HasValidOrganisation(DeskPage page, DeskRequest request) =>
-        request.Context.Organisation is { } named ? request.Context.Site.OrganisationNames.ContainsKey(named) : !page.BelongsToOrganisation;
+        request.Context.Organisation is { } named
+            ? request.Context.Site.OrganisationNames.ContainsKey(named)
+            : !page.BelongsToOrganisation;
 
     private async Task<DeskResponse> DenyAccess(DeskPage page, DeskRequest request)
     {
@@ -127,7 +146,10 @@ internal sealed class DeskPages(
         var organisation = request.Context.Organisation;
         if (by.Role != Role.None && (by.Organisation == organisation || by.IsOperator))
         {
-            return await renderer.RenderDeskPage<NoAccessPage>(request.Context) with { StatusCode = StatusCodes.Status403Forbidden };
+            return await renderer.RenderDeskPage<NoAccessPage>(request.Context) with
+            {
+                StatusCode = StatusCodes.Status403Forbidden,
+            };
         }
 
         // An expired session must not take precedence over an operator's valid one.
@@ -151,7 +173,10 @@ internal sealed class DeskPages(
         };
     }
 
-    /// <summary>Handles a form. A duplicate that arrives while the first is being processed, e.g. after a double click, gets the same response.</summary>
+    /// <summary>
+    /// Handles a form. A duplicate that arrives while the first is being processed, e.g. after a double click, gets the
+    /// same response.
+    /// </summary>
     private async Task<DeskResponse> DispatchOnce(DeskPage page, DeskRequest request, CancellationToken cancellation)
     {
         if (page.HttpMethodName == "GET")
@@ -168,7 +193,10 @@ internal sealed class DeskPages(
         }
         catch (FieldTooLongException e)
         {
-            return await KeepTextAndShowFailure(request.WithError(request.Context.Words.FieldTooLongMessage(e)), cancellation);
+            return await KeepTextAndShowFailure(
+                request.WithError(request.Context.Words.FieldTooLongMessage(e)),
+                cancellation
+            );
         }
         catch (StorageException e) when (e.IsFull && request.By.Role != Role.None)
         {
@@ -192,7 +220,9 @@ internal sealed class DeskPages(
 
         // A form has its page at the same path or at the one above.
         var above = page.RoutePattern[..page.RoutePattern.LastIndexOf('/')];
-        var shown = All.Where(it => it.HttpMethodName == "GET" && (it.RoutePattern == page.RoutePattern || it.RoutePattern == above))
+        var shown = All.Where(it =>
+                it.HttpMethodName == "GET" && (it.RoutePattern == page.RoutePattern || it.RoutePattern == above)
+            )
             .MaxBy(it => it.RoutePattern.Length);
         if (page.FindPublicTexts is not null && request.HasField(PersonalDataQuestion.Correct))
         {

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
 using NetworkBackend.Updates;
@@ -11,7 +10,9 @@ namespace NetworkBackend.Web.Front;
 public sealed record RegionalNews(CentreView Centre, FeedEntry? NewestUnshownItem);
 
 /// <summary>The news on the front page, each item once.</summary>
-/// <param name="Stories">The joint items, and other news if there is room. The first one is shown large; the rest are ordered by date.</param>
+/// <param name="Stories">
+/// The joint items, and other news if there is room. The first one is shown large; the rest are ordered by date.
+/// </param>
 /// <param name="RegionalCentreNews">The regional centres, whether or not they take visits.</param>
 internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArray<RegionalNews> RegionalCentreNews)
 {
@@ -42,7 +43,11 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
     /// <param name="newest">The result of <see cref="ReadNewestEntries"/>.</param>
     /// <param name="at">The context of the page.</param>
     /// <param name="elsewhere">Updates that other parts of the page stand for.</param>
-    public static FrontNews ChooseStories(ImmutableArray<FeedEntry> newest, SiteContext at, IEnumerable<UpdateId> elsewhere)
+    public static FrontNews ChooseStories(
+        ImmutableArray<FeedEntry> newest,
+        SiteContext at,
+        IEnumerable<UpdateId> elsewhere
+    )
     {
         HashSet<UpdateId> shown = [.. elsewhere];
         var joint = newest

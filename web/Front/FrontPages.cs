@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Feeds;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
@@ -11,7 +9,7 @@ using NetworkBackend.Web.OpenDoors;
 namespace NetworkBackend.Web.Front;
 
 /// <summary>The model of the front page. Each item is in it once.</summary>
-/// <param name="CentresToVisit">The doors that people can go to, open ones first.</param>
+/// <param name="CentresToVisit">The centres that people can go to, open ones first.</param>
 /// <param name="Upcoming">What is on today and tomorrow, and the next activities.</param>
 /// <param name="LeadStory">The large story, if there is any news.</param>
 /// <param name="OtherStories">Smaller stories.</param>

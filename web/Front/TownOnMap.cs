@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using NetworkBackend.OpenDoors;
 
 namespace NetworkBackend.Web.Front;
@@ -81,5 +80,7 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool HasOpenCentre, 
 
     /// <summary>True if its name would stand on this point.</summary>
     private bool NameCoversPoint((int X, int Y) point) =>
-        HasRoomForName && Math.Abs(Y - point.Y) < LineHeight && (IsNameOnLeft ? X - point.X : point.X - X) is > 0 and < NameWidth;
+        HasRoomForName
+        && Math.Abs(Y - point.Y) < LineHeight
+        && (IsNameOnLeft ? X - point.X : point.X - X) is > 0 and < NameWidth;
 }

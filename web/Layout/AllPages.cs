@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Layout;
 
 /// <summary>Reads paginated lists completely.</summary>
@@ -7,7 +5,9 @@ internal static class AllPages
 {
     private const int PageSize = 200;
 
-    /// <param name="read">Reads the page after an element (null for the first page), with a maximum number of elements.</param>
+    /// <param name="read">
+    /// Reads the page after an element (null for the first page), with a maximum number of elements.
+    /// </param>
     public static async Task<ImmutableArray<T>> ReadAll<T>(Func<T?, int, Task<ImmutableArray<T>>> read)
         where T : class
     {

@@ -6,10 +6,14 @@ internal static class FittingText
     /// <summary>The longest word that a phone shows on one line in the usual size.</summary>
     private const int LongestWord = 15;
 
-    /// <summary>The longest word that a phone shows on one line in letters that are still larger than other headings.</summary>
+    /// <summary>
+    /// The longest word that a phone shows on one line in letters that are still larger than other headings.
+    /// </summary>
     private const int LongestCompound = 18;
 
-    /// <summary>Returns the CSS class of a title: smaller letters if it has a word that would break, as Norwegian compounds do.</summary>
+    /// <summary>
+    /// Returns the CSS class of a title: smaller letters if it has a word that would break, as Norwegian compounds do.
+    /// </summary>
     public static string? TitleCssClass(string title) =>
         title.Split(' ', '-').Max(it => it.Length) switch
         {

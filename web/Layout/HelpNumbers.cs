@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Layout;

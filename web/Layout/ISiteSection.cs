@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Web.Layout;
 
 /// <summary>Pages of the public site that belong together. Found by type.</summary>
@@ -62,4 +59,8 @@ internal sealed record SitemapEntry(string PagePath, DateTimeOffset? LastModifie
 /// <param name="SortOrder">Entries are in this order.</param>
 /// <param name="PagePath">Its path.</param>
 /// <param name="Label">Its text.</param>
-internal sealed record SiteMenuEntry(int SortOrder, Func<SiteLinks, string> PagePath, Func<Words.SiteWords, string> Label);
+internal sealed record SiteMenuEntry(
+    int SortOrder,
+    Func<SiteLinks, string> PagePath,
+    Func<Words.SiteWords, string> Label
+);

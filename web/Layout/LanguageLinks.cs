@@ -24,7 +24,9 @@ namespace NetworkBackend.Web.Layout;
 /// </remarks>
 internal static class LanguageLinks
 {
-    /// <summary>For people who cannot read the page. It is outside the menu, which they would have to find first.</summary>
+    /// <summary>
+    /// For people who cannot read the page. It is outside the menu, which they would have to find first.
+    /// </summary>
     public static string HeaderHtml(SiteWords words, Func<SiteWords, string> addressIn)
     {
         var (other, name) = words.IsEnglish ? (SiteWords.Bokmal, "Norsk") : (SiteWords.English, "English");

@@ -4,7 +4,9 @@ using Microsoft.AspNetCore.Components;
 
 namespace NetworkBackend.Web.Layout;
 
-/// <summary>Marks what people wrote within a sentence of the interface, so that screen readers change their voice.</summary>
+/// <summary>
+/// Marks what people wrote within a sentence of the interface, so that screen readers change their voice.
+/// </summary>
 internal static class LanguageMarks
 {
     private static readonly HtmlEncoder encoder = HtmlEncoder.Create(UnicodeRanges.All);

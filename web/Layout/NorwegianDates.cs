@@ -20,12 +20,15 @@ public static class NorwegianDates
     /// <summary>Returns the start of a day in Norway.</summary>
     public static DateTimeOffset StartOfDay(DateTime day) => new(day, oslo.GetUtcOffset(day));
 
-    /// <summary>Formats a date, e.g. "4. mars"; with the year if it differs from that of <paramref name="now"/>.</summary>
+    /// <summary>
+    /// Formats a date, e.g. "4. mars"; with the year if it differs from that of <paramref name="now"/>.
+    /// </summary>
     public static string FormatDate(DateTimeOffset at, InterfaceWords words, DateTimeOffset now) =>
         FormatDate(ToLocal(at), ToLocal(now).Year, words);
 
     /// <summary>Formats a local date without a year, e.g. "4. mars".</summary>
-    public static string FormatDateWithoutYear(DateTime local, InterfaceWords words) => FormatDate(local, local.Year, words);
+    public static string FormatDateWithoutYear(DateTime local, InterfaceWords words) =>
+        FormatDate(local, local.Year, words);
 
     /// <summary>Formats a local date with its weekday, e.g. "Torsdag 4. mars".</summary>
     public static string FormatDateWithWeekday(DateTime local, SiteWords words, DateOnly today) =>
@@ -51,15 +54,27 @@ public static class NorwegianDates
     }
 
     /// <summary>Formats a time range, e.g. "torsdag 4. mars kl. 18–20.30".</summary>
-    public static string FormatDateTimeRange(DateTimeOffset from, DateTimeOffset to, SiteWords words, DateTimeOffset now) =>
+    public static string FormatDateTimeRange(
+        DateTimeOffset from,
+        DateTimeOffset to,
+        SiteWords words,
+        DateTimeOffset now
+    ) =>
         ToLocal(from).Date == ToLocal(to).Date
             ? $"{FormatDateAndTime(from, words, now)}–{FormatTime(ToLocal(to), words)}"
             : $"{FormatDateAndTime(from, words, now)} – {FormatDateAndTime(to, words, now)}";
 
-    /// <summary>Formats an ISO 8601 period: a year, a month, a day, or two days separated by a slash. Other text is returned unchanged.</summary>
+    /// <summary>
+    /// Formats an ISO 8601 period: a year, a month, a day, or two days separated by a slash. Other text is returned
+    /// unchanged.
+    /// </summary>
     public static string FormatPeriod(string period, InterfaceWords words)
     {
-        if (period.Split('/') is [var first, var last] && ParseIsoDate(first) is { } from && ParseIsoDate(last) is { } to)
+        if (
+            period.Split('/') is [var first, var last]
+            && ParseIsoDate(first) is { } from
+            && ParseIsoDate(last) is { } to
+        )
         {
             if (from.Year != to.Year)
             {
@@ -87,7 +102,10 @@ public static class NorwegianDates
     public static string FormatRfc3339(DateTimeOffset at) =>
         at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 
-    /// <summary>Formats a time of day, e.g. "18" or "18.30"; in English "18:00", as on the signs and timetables around the reader.</summary>
+    /// <summary>
+    /// Formats a time of day, e.g. "18" or "18.30"; in English "18:00", as on the signs and timetables around the
+    /// reader.
+    /// </summary>
     public static string FormatTime(TimeOnly time, InterfaceWords words)
     {
         var norwegian = time.Minute == 0 ? "%H" : "H.mm";
@@ -95,9 +113,12 @@ public static class NorwegianDates
     }
 
     /// <inheritdoc cref="FormatTime(TimeOnly, InterfaceWords)"/>
-    public static string FormatTime(DateTime local, InterfaceWords words) => FormatTime(TimeOnly.FromDateTime(local), words);
+    public static string FormatTime(DateTime local, InterfaceWords words) =>
+        FormatTime(TimeOnly.FromDateTime(local), words);
 
-    /// <summary>Formats a day as people name it today: "i dag", "i morgen", "onsdag" within a week, else "4. januar".</summary>
+    /// <summary>
+    /// Formats a day as people name it today: "i dag", "i morgen", "onsdag" within a week, else "4. januar".
+    /// </summary>
     public static string FormatRelativeDay(DateTime day, SiteWords words, DateTimeOffset now) =>
         (day.Date - ToLocal(now).Date).Days switch
         {
@@ -143,17 +164,21 @@ public static class NorwegianDates
 
     /// <summary>Formats a time range within a day, e.g. "8–15.30".</summary>
     public static string FormatTimeRange(DateTimeOffset from, DateTimeOffset to, InterfaceWords words) =>
-        from == to ? FormatTime(ToLocal(from), words) : $"{FormatTime(ToLocal(from), words)}–{FormatEndTime(to, words)}";
+        from == to
+            ? FormatTime(ToLocal(from), words)
+            : $"{FormatTime(ToLocal(from), words)}–{FormatEndTime(to, words)}";
 
     /// <summary>Formats the hours of something that returns, e.g. "18–24".</summary>
     public static string FormatTimeRange(TimeOnly from, TimeOnly to, InterfaceWords words) =>
         $"{FormatTime(from, words)}–{FormatEndTime(to, words)}";
 
     /// <summary>Formats the time of day at which something ends. Midnight is "24" then.</summary>
-    public static string FormatEndTime(DateTimeOffset at, InterfaceWords words) => FormatEndTime(TimeOnly.FromDateTime(ToLocal(at)), words);
+    public static string FormatEndTime(DateTimeOffset at, InterfaceWords words) =>
+        FormatEndTime(TimeOnly.FromDateTime(ToLocal(at)), words);
 
     /// <summary>Returns the text with a capital first letter.</summary>
-    public static string Capitalise(string text) => text.Length == 0 ? "" : $"{char.ToUpperInvariant(text[0])}{text[1..]}";
+    public static string Capitalise(string text) =>
+        text.Length == 0 ? "" : $"{char.ToUpperInvariant(text[0])}{text[1..]}";
 
     private static string FormatDate(DateTime day, int? thisYear, InterfaceWords words) =>
         string.Create(

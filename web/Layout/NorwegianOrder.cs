@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace NetworkBackend.Web.Layout;
 
-/// <summary>Sorts names as Norwegians look for them, with Æ, Ø and Å last, whatever the language of the machine.</summary>
+/// <summary>
+/// Sorts names as Norwegians look for them, with Æ, Ø and Å last, whatever the language of the machine.
+/// </summary>
 public static class NorwegianOrder
 {
     /// <summary>The order, without regard to capitals.</summary>

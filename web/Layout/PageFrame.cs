@@ -12,8 +12,8 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Web.Layout;
 
 /// <summary>
-/// What stands around the content of every page for visitors: help, menu and footer, as HTML. Also for pages that must work when nothing else does, such as
-/// errors.
+/// What stands around the content of every page for visitors: help, menu and footer, as HTML. Also for pages that must
+/// work when nothing else does, such as errors.
 /// </summary>
 public static partial class PageFrame
 {

@@ -3,7 +3,6 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Search;
@@ -12,7 +11,10 @@ using NetworkBackend.Web.Offerings;
 
 namespace NetworkBackend.Web.Layout;
 
-/// <summary>The query parameters of a page. Invalid values are ignored, because people share URLs that were truncated or extended.</summary>
+/// <summary>
+/// The query parameters of a page. Invalid values are ignored, because people share URLs that were truncated or
+/// extended.
+/// </summary>
 public sealed record PageQuery
 {
     /// <summary>The language of a text, as in <c>?lang=en</c>.</summary>
@@ -63,7 +65,10 @@ public sealed record PageQuery
     /// <summary>Whom materials are for, as in <c>?hvem=relatives</c>.</summary>
     public ForWhom? ForWhom { get; init; }
 
-    /// <summary>The page cursor of materials and of updates by tag or time, as in <c>?for=638…_upd-…</c>: publication time in ticks, and id.</summary>
+    /// <summary>
+    /// The page cursor of materials and of updates by tag or time, as in <c>?for=638…_upd-…</c>: publication time in
+    /// ticks, and id.
+    /// </summary>
     public (DateTimeOffset Dated, UpdateId Id)? BeforeUpdate { get; init; }
 
     /// <summary>The page cursor of a feed, as in <c>?eldre=120</c>.</summary>
@@ -78,7 +83,9 @@ public sealed record PageQuery
     /// <summary>The page cursor of search results, as in <c>?fra=1_200</c>.</summary>
     public SearchCursor? AfterFound { get; init; }
 
-    /// <summary>The whole query string; only for the page that makes addresses, which reads a selection from it.</summary>
+    /// <summary>
+    /// The whole query string; only for the page that makes addresses, which reads a selection from it.
+    /// </summary>
     public string? Whole { get; init; }
 
     /// <summary>Parses the query parameters.</summary>

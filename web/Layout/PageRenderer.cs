@@ -16,7 +16,7 @@ namespace NetworkBackend.Web.Layout;
 /// <para>An update's page is rendered from the read model, so that a crawler does not activate a grain for every
 /// update.</para>
 /// <para>The public site is for a person who is looking for a recovery centre to visit today. It must work on an old
-/// phone, never send anybody to a locked door, and give a telephone number even while the database is down.</para>
+/// phone, never send anybody to a closed centre, and give a telephone number even while the database is down.</para>
 /// <para>The site must show news as soon as it is published, and must work with screen readers. The centres have nobody
 /// who could run a separate web application. The server therefore renders complete HTML pages itself, and keeps them in
 /// the same cache as feeds. The language is part of the URL, so a page never depends on a cookie or a header.</para>
@@ -29,7 +29,9 @@ namespace NetworkBackend.Web.Layout;
 /// </remarks>
 internal sealed class PageRenderer(ILoggerFactory logs) : IDisposable, ISingleton
 {
-    /// <summary>The encoder keeps all Unicode letters; by default, the framework would encode å as a character reference.</summary>
+    /// <summary>
+    /// The encoder keeps all Unicode letters; by default, the framework would encode å as a character reference.
+    /// </summary>
     private readonly ServiceProvider services = new ServiceCollection()
         .AddSingleton(HtmlEncoder.Create(UnicodeRanges.All))
         .AddSingleton(logs)

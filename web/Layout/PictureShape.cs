@@ -14,7 +14,10 @@ internal static class PictureShape
     /// <summary>Banners and wide logos are wider than this, and would lose their ends.</summary>
     private const double Banner = 1.9;
 
-    /// <summary>Returns the CSS classes of a picture in a list: photographs are cropped around their focal point, posters and logos shown whole.</summary>
+    /// <summary>
+    /// Returns the CSS classes of a picture in a list: photographs are cropped around their focal point, posters and
+    /// logos shown whole.
+    /// </summary>
     public static string CssClassesFor(ShownPicture picture) =>
         (double)picture.Width / picture.Height is < Photograph or > Banner ? "thumb whole" : "thumb";
 }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Web.Layout;
 

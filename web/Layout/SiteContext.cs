@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Web.Words;
@@ -80,8 +78,12 @@ public sealed record SiteContext(SiteWords Words, string PublicOrigin, string Pa
     /// <summary>The path of a centre's or member's page.</summary>
     public string PagePathOf(OrganisationId id) => IsMemberOrganisation(id) ? Links.PathOfMember(id) : Links.PathOf(id);
 
-    /// <summary>True for a centre of the demo network that exists only to show the site. Its name begins with "Eksempel", and pages with it say so.</summary>
-    public bool IsExampleCentre(OrganisationId centre) => NameOf(centre).StartsWith("Eksempel", StringComparison.Ordinal);
+    /// <summary>
+    /// True for a centre of the demo network that exists only to show the site. Its name begins with "Eksempel", and
+    /// pages with it say so.
+    /// </summary>
+    public bool IsExampleCentre(OrganisationId centre) =>
+        NameOf(centre).StartsWith("Eksempel", StringComparison.Ordinal);
 
     /// <summary>Returns the name of a network; its id if it is unknown.</summary>
     public string NameOf(NetworkId id) => Networks.FirstOrDefault(it => it.Id == id)?.Profile.Name ?? id.Value;
@@ -116,7 +118,9 @@ public sealed record PageInfo(string Title)
     /// <summary>The path of the canonical URL, if the page has several.</summary>
     public string? CanonicalPath { get; init; }
 
-    /// <summary>The path of the canonical URL in each language of the interface, if more than the prefix differs.</summary>
+    /// <summary>
+    /// The path of the canonical URL in each language of the interface, if more than the prefix differs.
+    /// </summary>
     public Func<SiteWords, string>? CanonicalPathInLanguage { get; init; }
 
     /// <summary>Feeds to advertise for autodiscovery, by title.</summary>
@@ -143,6 +147,8 @@ public sealed record SitePage(string? Content, string? RedirectPath = null)
     /// <summary>The media type of the content.</summary>
     public string MediaType { get; init; } = "text/html; charset=utf-8";
 
-    /// <summary>Until when the page is valid, e.g. because it says what is open now; null if time does not change it.</summary>
+    /// <summary>
+    /// Until when the page is valid, e.g. because it says what is open now; null if time does not change it.
+    /// </summary>
     public DateTimeOffset? ValidUntil { get; init; }
 }

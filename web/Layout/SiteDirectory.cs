@@ -1,13 +1,14 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Web.Layout;
 
-/// <summary>Knows the names and logos of all centres, members and networks. It reads them again only when one of them has changed. Thread-safe.</summary>
+/// <summary>
+/// Knows the names and logos of all centres, members and networks. It reads them again only when one of them has
+/// changed. Thread-safe.
+/// </summary>
 internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISingleton
 {
     private static readonly ImmutableArray<string> changes =
@@ -25,13 +26,19 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     private SiteDirectorySnapshot? known;
 
     /// <summary>The last change of any centre, its hours, a member or a network. It takes one statement.</summary>
-    public Task<long> ReadLastChange(CancellationToken cancellation) => grains.ChangeQueries.LastOf(changes, cancellation);
+    public Task<long> ReadLastChange(CancellationToken cancellation) =>
+        grains.ChangeQueries.LastOf(changes, cancellation);
 
     /// <summary>Returns the context with the current centres, networks and names. Called once per page.</summary>
     public async Task<SiteContext> WithCentresAndNetworks(SiteContext at, CancellationToken cancellation)
     {
         var names = await GetCurrentSnapshot(at, cancellation);
-        at = at with { FormerRegions = names.FormerRegions, OrganisationLogos = names.OrganisationLogos, NetworkLogos = names.NetworkLogos };
+        at = at with
+        {
+            FormerRegions = names.FormerRegions,
+            OrganisationLogos = names.OrganisationLogos,
+            NetworkLogos = names.NetworkLogos,
+        };
         at = at with { MemberOrganisations = names.MemberOrganisations, MemberTelephones = names.MemberTelephones };
         return at with
         {

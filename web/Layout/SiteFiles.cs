@@ -21,7 +21,11 @@ public static partial class SiteFiles
     ];
 
     private static readonly FrozenDictionary<string, (byte[] Content, string MediaType)> files =
-        names.ToFrozenDictionary(it => $"/site/{it.Name}", it => (ReadEmbeddedFile(it.Name), it.MediaType), StringComparer.Ordinal);
+        names.ToFrozenDictionary(
+            it => $"/site/{it.Name}",
+            it => (ReadEmbeddedFile(it.Name), it.MediaType),
+            StringComparer.Ordinal
+        );
 
     private static readonly FrozenDictionary<string, string> addresses = files.ToFrozenDictionary(
         it => it.Key,
@@ -32,7 +36,9 @@ public static partial class SiteFiles
     /// <summary>The URL of the style sheet.</summary>
     public static string StyleSheetUrl { get; } = HashedUrlOf("site.css");
 
-    /// <summary>Returns the URL of a file. It contains a hash of the content, so that browsers can cache it permanently.</summary>
+    /// <summary>
+    /// Returns the URL of a file. It contains a hash of the content, so that browsers can cache it permanently.
+    /// </summary>
     public static string HashedUrlOf(string name) => addresses[$"/site/{name}"];
 
     /// <summary>The network's logo: five points connected to a light in the middle.</summary>
@@ -43,7 +49,9 @@ public static partial class SiteFiles
     public static (byte[] Content, string MediaType)? Find(string path) =>
         files.TryGetValue(path, out var file) ? file : null;
 
-    /// <summary>Reads an embedded file. The desk's script is joined from its source files, without comments and indentation.</summary>
+    /// <summary>
+    /// Reads an embedded file. The desk's script is joined from its source files, without comments and indentation.
+    /// </summary>
     private static byte[] ReadEmbeddedFile(string name)
     {
         if (name != "desk.js")

@@ -5,7 +5,6 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Html;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Pages;
@@ -15,8 +14,8 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Web.Layout;
 
 /// <summary>
-/// The paths of the site's pages. That of an update, activity or consultation contains its title for readers and ends in its id. Only the id counts, so links
-/// stay valid when the title changes.
+/// The paths of the site's pages. That of an update, activity or consultation contains its title for readers and ends
+/// in its id. Only the id counts, so links stay valid when the title changes.
 /// </summary>
 /// <param name="LanguagePrefix">The language prefix: empty, <c>/nn</c> or <c>/en</c>.</param>
 public sealed record SiteLinks(string LanguagePrefix)
@@ -60,14 +59,19 @@ public sealed record SiteLinks(string LanguagePrefix)
     public string PathOf(ActivityId id, string? title) => $"{Activities}/{SlugWithId(title, id.Value)}";
 
     /// <param name="id">The offering.</param>
-    /// <param name="centre">The name of its centre, which stands in the path instead of the title: it must not tell others what somebody needs.</param>
+    /// <param name="centre">
+    /// The name of its centre, which stands in the path instead of the title: it must not reveal to others what
+    /// somebody needs.
+    /// </param>
     public string PathOf(OfferingId id, string? centre) => $"{Offerings}/{SlugWithId(centre, id.Value)}";
 
     public string PathOf(ConsultationId id, string? title) => $"{Responses}/{SlugWithId(title, id.Value)}";
 
     /// <summary>The page of an announcement's source.</summary>
     public string PathOf(Announced source) =>
-        source.Activity is { } activity ? PathOf(activity, title: null) : PathOf(source.Consultation!.Value, title: null);
+        source.Activity is { } activity
+            ? PathOf(activity, title: null)
+            : PathOf(source.Consultation!.Value, title: null);
 
     public string PathOf(OrganisationId id) => $"{Centres}/{id}";
 
@@ -87,7 +91,9 @@ public sealed record SiteLinks(string LanguagePrefix)
         return bare == "/" ? new SiteLinks(words.Prefix).FrontPagePath : words.Prefix + bare;
     }
 
-    /// <summary>Keeps the reader's language in an address that staff typed, if it is that of a list or of one of its pages.</summary>
+    /// <summary>
+    /// Keeps the reader's language in an address that staff typed, if it is that of a list or of one of its pages.
+    /// </summary>
     public string WithLanguagePrefix(string address)
     {
         string[] lists =
@@ -104,7 +110,9 @@ public sealed record SiteLinks(string LanguagePrefix)
             $"{LanguagePrefix}/sider",
         ];
         var path = $"{LanguagePrefix}{address.Split('?', '#')[0]}/";
-        return lists.Any(it => path.StartsWith($"{it}/", StringComparison.Ordinal)) ? LanguagePrefix + address : address;
+        return lists.Any(it => path.StartsWith($"{it}/", StringComparison.Ordinal))
+            ? LanguagePrefix + address
+            : address;
     }
 
     /// <summary>The query string for feeds and calendars, which are in Norwegian without one.</summary>
@@ -121,7 +129,9 @@ public sealed record SiteLinks(string LanguagePrefix)
         return at >= 0 && (at == 0 || part[at - 1] == '-') && TId.TryFrom(part[at..], out var id) ? id : null;
     }
 
-    /// <summary>Converts a title to a URL slug: lower-case letters, digits and hyphens, truncated between words.</summary>
+    /// <summary>
+    /// Converts a title to a URL slug: lower-case letters, digits and hyphens, truncated between words.
+    /// </summary>
     public static string Slugify(string title)
     {
         StringBuilder slug = new(LongestTitle + 10);

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Web.Layout;
 
 /// <summary>Errors of the public site. The codes are public and never change.</summary>

@@ -3,7 +3,10 @@ namespace NetworkBackend.Web.Layout;
 /// <summary>Formats telephone numbers.</summary>
 internal static class TelephoneNumber
 {
-    /// <summary>Converts a number for a <c>tel:</c> link. Norwegian numbers get the country code, so that they also work from abroad.</summary>
+    /// <summary>
+    /// Converts a number for a <c>tel:</c> link. Norwegian numbers get the country code, so that they also work from
+    /// abroad.
+    /// </summary>
     public static string ToDiallable(string telephone) => Html.DialledNumber.Extract(telephone);
 
     /// <summary>Returns whether a number can get text messages: Norwegian mobile numbers begin with 4 or 9.</summary>

@@ -4,7 +4,9 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Materials;
 
-/// <summary>The URLs of files. They can be printed: the name in them may be an old one, and a new version has the same.</summary>
+/// <summary>
+/// The URLs of files. They can be printed: the name in them may be an old one, and a new version has the same.
+/// </summary>
 public static class FileUrls
 {
     /// <summary>The path that all files are below, on the site and at each desk.</summary>
@@ -15,7 +17,9 @@ public static class FileUrls
 
     /// <summary>Returns the path of the newest version.</summary>
     /// <param name="file">Any version.</param>
-    /// <param name="desk">The start page of an organisation's desk, for a URL below it; null for the public one.</param>
+    /// <param name="desk">
+    /// The start page of an organisation's desk, for a URL below it; null for the public one.
+    /// </param>
     public static string LatestVersionPath(AttachedFile file, string? desk = null)
     {
         var name = Path.GetFileNameWithoutExtension(file.Name);

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
@@ -35,7 +32,11 @@ internal sealed class MaterialPages(IGrainFactory grains, PageRenderer renderer)
     public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         new[] { new SitemapEntry(at.Links.Materials) }.ToAsyncEnumerable();
 
-    private async Task<Outcome<SitePage>> RenderMaterialList(SiteContext at, PageQuery query, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderMaterialList(
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    )
     {
         UpdateFilter filter = new(
             Owner: null,

@@ -1,12 +1,8 @@
-using NetworkBackend.Selections;
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
+using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Networks;
@@ -29,7 +25,11 @@ public sealed record ShownNetwork(
 );
 
 /// <summary>The model of a member organisation's page, with its active memberships.</summary>
-public sealed record ShownMember(MemberView Member, ImmutableArray<MembershipView> Memberships, NewestPublicItems NewestItems);
+public sealed record ShownMember(
+    MemberView Member,
+    ImmutableArray<MembershipView> Memberships,
+    NewestPublicItems NewestItems
+);
 
 /// <summary>Renders the pages of networks.</summary>
 internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
@@ -52,7 +52,11 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
         path switch
         {
             ["nettverk"] => RenderNetworkList(at),
-            ["nettverk", var network] when NetworkId.TryFrom(network, out var id) => RenderNetwork(at, id, cancellation),
+            ["nettverk", var network] when NetworkId.TryFrom(network, out var id) => RenderNetwork(
+                at,
+                id,
+                cancellation
+            ),
             ["organisasjoner", var member] when OrganisationId.TryFrom(member, out var id) => RenderMember(
                 at,
                 id,
@@ -69,7 +73,8 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
             .Select(it => new SitemapEntry(it))
             .ToAsyncEnumerable();
 
-    private async Task<Outcome<SitePage>> RenderNetworkList(SiteContext at) => await renderer.RenderSitePage<NetworksPage>(at, at.Networks);
+    private async Task<Outcome<SitePage>> RenderNetworkList(SiteContext at) =>
+        await renderer.RenderSitePage<NetworksPage>(at, at.Networks);
 
     private async Task<Outcome<SitePage>> RenderNetwork(SiteContext at, NetworkId id, CancellationToken cancellation)
     {
@@ -91,7 +96,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
         var responses = await AllPages.ReadAll<SubmittedResponse>(
             (last, limit) =>
                 grains.ConsultationQueries.Submitted(
-                    new Selection() { Networks = [id] },
+                    new Selection { Networks = [id] },
                     last is null ? null : new(last.Submitted, last.Consultation),
                     limit,
                     cancellation
@@ -151,7 +156,11 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
         return [.. begun.Where(it => it.IsOver(now)).Take(PastShown)];
     }
 
-    private async Task<Outcome<SitePage>> RenderMember(SiteContext at, OrganisationId id, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderMember(
+        SiteContext at,
+        OrganisationId id,
+        CancellationToken cancellation
+    )
     {
         var member = await grains.Member(id).Get(cancellation);
         if (!member.Succeeded)

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;

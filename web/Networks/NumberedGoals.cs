@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Html.Reading;
 
 namespace NetworkBackend.Web.Networks;
@@ -14,7 +13,10 @@ internal static class NumberedGoals
     public static ImmutableArray<string> WithoutNumbersOrBullets(ImmutableArray<string> lines)
     {
         var goals = FindIntroductionLine(lines) is null ? lines : lines[1..];
-        ImmutableArray<string> texts = [.. goals.Select((goal, index) => TextAfterLabel(goal, index + 1)).OfType<string>()];
+        ImmutableArray<string> texts =
+        [
+            .. goals.Select((goal, index) => TextAfterLabel(goal, index + 1)).OfType<string>(),
+        ];
         return goals.Length > 1 && texts.Length == goals.Length ? texts : goals;
     }
 

@@ -6,20 +6,37 @@ namespace NetworkBackend.Web.Offerings;
 
 /// <summary>An occurrence in words for other websites.</summary>
 /// <param name="Title">When it is, and what.</param>
-/// <param name="PracticalDetails">Where it is, how to take part, whom it is for and its price; empty if nothing is known.</param>
+/// <param name="PracticalDetails">
+/// Where it is, how to take part, whom it is for and its price; empty if nothing is known.
+/// </param>
 /// <param name="PagePath">The path of its page, where people sign up.</param>
 /// <param name="FeedItemKey">Differs for each date, because readers show an item once for each key.</param>
 public sealed record AgendaItem(string Title, string PracticalDetails, string PagePath, string FeedItemKey)
 {
-    /// <summary>Names the day, not "today", because other websites show a feed for hours. Some show only titles, so these have the state.</summary>
+    /// <summary>
+    /// Names the day, not "today", because other websites show a feed for hours. Some show only titles, so these have
+    /// the state.
+    /// </summary>
     public static AgendaItem Of(Occurrence occurrence, SiteContext at)
     {
         var entry = DayEntry.Of(occurrence, at);
-        var when = entry.ApproximatePeriod is { } period ? NorwegianDates.FormatPeriod(period, at.Words) : FormatStartAndEnd(occurrence, at);
+        var when = entry.ApproximatePeriod is { } period
+            ? NorwegianDates.FormatPeriod(period, at.Words)
+            : FormatStartAndEnd(occurrence, at);
         var isOn = occurrence.State == OccurrenceState.On;
         var title = string.Join(": ", new[] { isOn ? null : entry.HowToJoin, when, entry.Title }.OfType<string>());
-        string?[] toJoin = [entry.HowToJoin, at.Words.DescribeAudience(occurrence.ForWhom()), at.Words.DescribePrice(occurrence.Price())];
-        string?[] text = [entry.LocationText, entry.ChangeReason?.TrimEnd('.'), .. occurrence.IsCancelled ? [] : toJoin];
+        string?[] toJoin =
+        [
+            entry.HowToJoin,
+            at.Words.DescribeAudience(occurrence.ForWhom()),
+            at.Words.DescribePrice(occurrence.Price()),
+        ];
+        string?[] text =
+        [
+            entry.LocationText,
+            entry.ChangeReason?.TrimEnd('.'),
+            .. occurrence.IsCancelled ? [] : toJoin,
+        ];
         var key = occurrence.Id == occurrence.Activity?.Id.Value ? entry.PagePath : $"{entry.PagePath}#{occurrence.Id}";
         return new(NorwegianDates.Capitalise(title), string.Join(". ", text.OfType<string>()), entry.PagePath, key);
     }
@@ -36,7 +53,9 @@ public sealed record AgendaItem(string Title, string PracticalDetails, string Pa
         }
 
         var start = NorwegianDates.FormatDateAndTime(occurrence.Starts, at.Words, at.Now);
-        return occurrence.Ends > occurrence.Starts ? $"{start}–{NorwegianDates.FormatEndTime(occurrence.Ends, at.Words)}" : start;
+        return occurrence.Ends > occurrence.Starts
+            ? $"{start}–{NorwegianDates.FormatEndTime(occurrence.Ends, at.Words)}"
+            : start;
     }
 }
 

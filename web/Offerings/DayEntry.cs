@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 
@@ -34,7 +33,9 @@ public sealed record DayEntry(string PagePath, string Title, string TitleLanguag
             var offering = occurrence.Offering!;
             var text = offering.Facts.Texts.FirstOrDefault(it => it.Language == at.RequestedTextLanguage)
                 ?? offering.TextInLanguage(at.Words);
-            var place = occurrence.Place.IsElsewhere ? VenueOutsideCentre(occurrence.Place) : offering.DescribeLocation(at, here);
+            var place = occurrence.Place.IsElsewhere
+                ? VenueOutsideCentre(occurrence.Place)
+                : offering.DescribeLocation(at, here);
             return new(at.OfferingPathOf(offering), text.Title, text.Language)
             {
                 LocationText = place,
@@ -44,13 +45,19 @@ public sealed record DayEntry(string PagePath, string Title, string TitleLanguag
         }
 
         var where = JoinNonEmpty(
-            activity.Format == ActivityFormat.Digital ? at.Words.WhereYouAre : ParticipationWords.DescribePlace(activity, at, here),
+            activity.Format == ActivityFormat.Digital
+                ? at.Words.WhereYouAre
+                : ParticipationWords.DescribePlace(activity, at, here),
             activity.Format == ActivityFormat.Hybrid ? at.Words.AlsoOnline : null,
             occurrence is { Precision: not TimePrecision.Rough, LastsDays: true }
                 ? $"{at.Words.Until} {NorwegianDates.FormatDate(occurrence.LastMoment, at.Words, at.Now)}"
                 : null
         );
-        return new(at.Links.PathOf(activity.Id, activity.Profile.Title), activity.Profile.Title, activity.Profile.Language)
+        return new(
+            at.Links.PathOf(activity.Id, activity.Profile.Title),
+            activity.Profile.Title,
+            activity.Profile.Language
+        )
         {
             ApproximatePeriod = occurrence.Precision == TimePrecision.Exact ? null : activity.Period ?? "",
             LocationText = where,

@@ -15,13 +15,17 @@ internal static class OccurrenceWords
         /// <summary>What ends at midnight does not last into the next day.</summary>
         public DateTimeOffset LastMoment => occurrence.Ends.AddTicks(-1);
 
-        /// <summary>True for an activity that ends on a later day. A date of an offering that passes midnight is one evening.</summary>
+        /// <summary>
+        /// True for an activity that ends on a later day. A date of an offering that passes midnight is one evening.
+        /// </summary>
         public bool LastsDays => occurrence.Activity is not null && DateOnly.FromDateTime(NorwegianDates.ToLocal(occurrence.LastMoment)) > occurrence.Day;
     }
 
     extension(SiteWords words)
     {
-        /// <summary>How to take part, e.g. "Bare kom", unless the state is more important. Null if there is nothing to say.</summary>
+        /// <summary>
+        /// How to take part, e.g. "Bare kom", unless the state is more important. Null if there is nothing to say.
+        /// </summary>
         public string? DescribeHowToJoin(Occurrence occurrence) => occurrence switch
         {
             { Cause: OccurrenceCause.Postponed } => words.DisplayName(ActivityState.Postponed),
@@ -60,7 +64,10 @@ internal static class OccurrenceWords
             _ => null,
         };
 
-        /// <summary>Why it is cancelled, in doubt or at another time: its cause, and what staff wrote. Null if there is nothing to say.</summary>
+        /// <summary>
+        /// Why it is cancelled, in doubt or at another time: its cause, and what staff wrote. Null if there is nothing
+        /// to say.
+        /// </summary>
         public string? DescribeCause(Occurrence occurrence)
         {
             var cause = occurrence switch

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Places;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
@@ -33,7 +30,7 @@ public sealed record ShownWeek(
 /// <param name="ChosenLanguage">The language that somebody chose; null for that of the page.</param>
 /// <param name="NextOccurrences">Its next dates, also those that were cancelled.</param>
 /// <param name="DatesWithSignUp">Its dates for which people sign up.</param>
-/// <param name="CentreStatus">The door of its centre.</param>
+/// <param name="CentreStatus">The opening status of its centre.</param>
 public sealed record ShownOffering(
     OfferingView Offering,
     string? ChosenLanguage,
@@ -106,9 +103,15 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             );
         var doors = isAnythingOn
             ? []
-            : OpenCentresOnPages.NearestToVisit(near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation), DoorsShown);
+            : OpenCentresOnPages.NearestToVisit(
+                near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation),
+                DoorsShown
+            );
         ShownWeek week = new(query, days, near, agenda, doors);
-        week = week with { CentresOpenWithoutProgramme = await LoadCentresOpenWithoutProgramme(week, at.Now, cancellation) };
+        week = week with
+        {
+            CentresOpenWithoutProgramme = await LoadCentresOpenWithoutProgramme(week, at.Now, cancellation),
+        };
         return (await renderer.RenderSitePage<WeekPage>(at, week)).ValidUntilStatusChanges(doors.AsSpan());
     }
 
@@ -179,7 +182,10 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
     }
 
     /// <summary>If all of them are cancelled, the date on which it begins again follows.</summary>
-    private async Task<ImmutableArray<Occurrence>> LoadNextDates(AgendaSelection selection, CancellationToken cancellation)
+    private async Task<ImmutableArray<Occurrence>> LoadNextDates(
+        AgendaSelection selection,
+        CancellationToken cancellation
+    )
     {
         var page = await grains.AgendaQueries.Read(selection, null, DatesShown, cancellation);
         if (page.Next is null || page.Items.Any(it => !it.IsCancelled))

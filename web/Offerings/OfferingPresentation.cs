@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Activities;
@@ -11,11 +9,15 @@ namespace NetworkBackend.Web.Offerings;
 /// <summary>What pages say about an offering.</summary>
 internal static class OfferingPresentation
 {
-    /// <summary>The path of its page. It names the centre, not the topic, because others may see it in the browser's history.</summary>
+    /// <summary>
+    /// The path of its page. It names the centre, not the topic, because others may see it in the browser's history.
+    /// </summary>
     public static string OfferingPathOf(this SiteContext at, OfferingView offering) =>
         at.Links.PathOf(offering.Id, at.NameOf(offering.Owner));
 
-    /// <summary>The text in the language of the page, else a Norwegian one. If all were erased, its title says what it is.</summary>
+    /// <summary>
+    /// The text in the language of the page, else a Norwegian one. If all were erased, its title says what it is.
+    /// </summary>
     public static UpdateText TextInLanguage(this OfferingView offering, SiteWords words) =>
         offering.Facts.Texts.TextInLanguage(words) ?? new(words.Language, words.LabelOf(offering.Facts.Kind), "");
 
@@ -24,7 +26,10 @@ internal static class OfferingPresentation
         ?? texts.FirstOrDefault(it => it.Language is "nb" or "nn")
         ?? texts.FirstOrDefault();
 
-    /// <summary>Where to go in one line: the centre and the town, or the venue if it is in another town than the centre. On the centre's own page its name would say nothing.</summary>
+    /// <summary>
+    /// Where to go in one line: the centre and the town, or the venue if it is in another town than the centre. On the
+    /// centre's own page its name would say nothing.
+    /// </summary>
     public static string? DescribeLocation(this OfferingView offering, SiteContext at, OrganisationId? here = null)
     {
         var centre = at.NameOf(offering.Owner);

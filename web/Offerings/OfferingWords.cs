@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Layout;
@@ -101,7 +100,9 @@ internal static class OfferingWords
         /// <summary>Says what something costs, without a full stop; null if staff have given no price.</summary>
         public string? DescribePrice(string? price) => price is null ? null : $"{words.Price}: {price.TrimEnd('.')}";
 
-        /// <summary>Says when something returns, e.g. "Hver mandag kl. 18–20" or "Første tirsdag i måneden kl. 12–14".</summary>
+        /// <summary>
+        /// Says when something returns, e.g. "Hver mandag kl. 18–20" or "Første tirsdag i måneden kl. 12–14".
+        /// </summary>
         public string DescribeRecurrence(WeeklyTime time)
         {
             ImmutableArray<int> days = [.. time.Days.Select(it => week.IndexOf(it)).Distinct().Order()];
@@ -136,7 +137,10 @@ internal static class OfferingWords
             _ => SiteWords.NativeLanguageName(language),
         };
 
-        /// <summary>Says between which days something returns, e.g. "Fra 11. januar til og med 31. mai"; empty if it already does, and always will.</summary>
+        /// <summary>
+        /// Says between which days something returns, e.g. "Fra 11. januar til og med 31. mai"; empty if it already
+        /// does, and always will.
+        /// </summary>
         public string DescribeSeason(WeeklyTimes times, DateOnly today) => NorwegianDates.Capitalise(string.Join(" ", new[]
         {
             times.From is { } from && from > today ? $"{words["fra", "frå", "from"]} {NorwegianDates.FormatDateRange(from, from, words, today)}" : null,

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
@@ -65,7 +64,9 @@ internal static class CentreStatusWords
         /// <summary>Asks people to ring only where there is a number.</summary>
         public string ContactFirstHint(Door door) => door.Telephone is null ? words.AskFirst : words.RingFirst;
 
-        /// <summary>Says e.g. "nå, til 21". Everybody knows which day "til 2" means in the evening, but not "til 16".</summary>
+        /// <summary>
+        /// Says e.g. "nå, til 21". Everybody knows which day "til 2" means in the evening, but not "til 16".
+        /// </summary>
         public string DescribeOngoingUntil(DateTimeOffset ends, DateTimeOffset now)
         {
             var end = HoursFromStartOfToday(ends, now) switch
@@ -94,7 +95,10 @@ internal static class CentreStatusWords
             return string.Join(", ", new[] { hours, reason }.OfType<string>());
         }
 
-        /// <summary>Says the announced days that differ from other weeks, e.g. "24.–26. desember: Stengt". Neighbours that say the same are one.</summary>
+        /// <summary>
+        /// Says the announced days that differ from other weeks, e.g. "24.–26. desember: Stengt". Neighbours that say
+        /// the same are one.
+        /// </summary>
         public ImmutableArray<string> DescribeExceptions(ImmutableArray<DoorDay> days, DateOnly? today = null)
         {
             var lines = ImmutableArray.CreateBuilder<string>();

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Web.Layout;
@@ -8,7 +7,9 @@ namespace NetworkBackend.Web.OpenDoors;
 /// <summary>Pages that say what is open must not be served after it has changed.</summary>
 internal static class OpenCentresOnPages
 {
-    /// <summary>Sets until when a page is valid: until the first of the centres on it changes its opening status.</summary>
+    /// <summary>
+    /// Sets until when a page is valid: until the first of the centres on it changes its opening status.
+    /// </summary>
     public static SitePage ValidUntilStatusChanges(this SitePage page, params ReadOnlySpan<Door> doors)
     {
         var until = page.ValidUntil;
@@ -24,7 +25,8 @@ internal static class OpenCentresOnPages
     }
 
     /// <summary>
-    /// The search page, for somebody who writes "krise" where a place is asked for: they need help, not the nearest name. Null for everybody else.
+    /// The search page, for somebody who writes "krise" where a place is asked for: they need help, not the nearest
+    /// name. Null for everybody else.
     /// </summary>
     /// <param name="at">The context.</param>
     /// <param name="typed">What was written; null for nothing.</param>
@@ -52,8 +54,10 @@ internal static class OpenCentresOnPages
             ? new(open.Centre, number)
             : null;
 
-    /// <summary>The nearest centres that people can visit. If all of them are closed, the nearest open one takes the last place.</summary>
-    /// <param name="doors">All doors, nearest first.</param>
+    /// <summary>
+    /// The nearest centres that people can visit. If all of them are closed, the nearest open one takes the last place.
+    /// </summary>
+    /// <param name="doors">The opening statuses of all centres, nearest first.</param>
     /// <param name="most">How many there is room for.</param>
     public static ImmutableArray<Door> NearestToVisit(ImmutableArray<Door> doors, int most)
     {
@@ -65,9 +69,13 @@ internal static class OpenCentresOnPages
     }
 
     /// <summary>The centres that people can visit, and those that they can only call.</summary>
-    public static (ImmutableArray<Door> ToVisit, ImmutableArray<Door> ToCall) SplitByVisitOrCall(ImmutableArray<Door> doors) =>
-        (doors.RemoveAll(it => !it.TakesVisitors), doors.RemoveAll(it => it.TakesVisitors));
+    public static (ImmutableArray<Door> ToVisit, ImmutableArray<Door> ToCall) SplitByVisitOrCall(
+        ImmutableArray<Door> doors
+    ) => (doors.RemoveAll(it => !it.TakesVisitors), doors.RemoveAll(it => it.TakesVisitors));
 
-    /// <summary>"Krise i Hamar" names a place and asks for help too. Numbers are those of an address, also 113.</summary>
-    private static bool LooksLikeSentence(string typed) => typed.Count(char.IsWhiteSpace) > 1 && !typed.Any(char.IsAsciiDigit);
+    /// <summary>
+    /// "Krise i Hamar" names a place and asks for help too. Numbers are those of an address, also 113.
+    /// </summary>
+    private static bool LooksLikeSentence(string typed) =>
+        typed.Count(char.IsWhiteSpace) > 1 && !typed.Any(char.IsAsciiDigit);
 }

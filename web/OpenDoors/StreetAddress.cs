@@ -5,7 +5,9 @@ namespace NetworkBackend.Web.OpenDoors;
 /// <summary>Shortens an address for a row whose heading is the town.</summary>
 internal static partial class StreetAddress
 {
-    /// <summary>The address without its postcode and town. Another post town stays, because it names the district.</summary>
+    /// <summary>
+    /// The address without its postcode and town. Another post town stays, because it names the district.
+    /// </summary>
     public static string ShortenWithinTown(string? town, string address)
     {
         var ending = TrailingPostTownPattern().Match(address);

@@ -1,6 +1,5 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Centres;
 using NetworkBackend.Web.Front;
 using NetworkBackend.Web.Layout;
@@ -17,8 +16,9 @@ internal enum CopiedPageKind
 }
 
 /// <summary>
-/// Renders the pages with doors from a <see cref="OpeningHoursSnapshot"/>, without a call to a grain. They have no news, activities, pictures or descriptions, because
-/// any of those may have been withdrawn. Thread-safe.
+/// Renders the pages with centres' opening statuses from a <see cref="OpeningHoursSnapshot"/>, without a call to a
+/// grain. They have no news, activities, pictures or descriptions, because any of those may have been withdrawn.
+/// Thread-safe.
 /// </summary>
 internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
 {
@@ -36,7 +36,13 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
     /// <param name="path">The path, with the language prefix.</param>
     /// <param name="query">The parsed query string.</param>
     /// <param name="host">The public scheme and host.</param>
-    public Task<SitePage> RenderFromSnapshot(OpeningHoursSnapshot copy, string path, PageQuery query, string host, DateTimeOffset now)
+    public Task<SitePage> RenderFromSnapshot(
+        OpeningHoursSnapshot copy,
+        string path,
+        PageQuery query,
+        string host,
+        DateTimeOffset now
+    )
     {
         var (words, here) = Site.SplitLanguagePrefix(path);
         var known = copy.ContextWithNames;
@@ -72,7 +78,9 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
             ? copy.FindCentre(id)
             : null;
 
-    /// <summary>The help words cannot be asked, so everybody who may have typed one gets the help numbers first.</summary>
+    /// <summary>
+    /// The help words cannot be asked, so everybody who may have typed one gets the help numbers first.
+    /// </summary>
     private Task<SitePage> RenderCentreList(OpeningHoursSnapshot copy, SiteContext at, string? place)
     {
         var near = place is null ? null : copy.CentresNear(place, at.Now);
@@ -91,7 +99,11 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
         {
             return renderer.RenderSitePage<ClosedCentrePage>(
                 at,
-                new ShownClosedCentre(centre, OpenCentresOnPages.FirstOpenTelephone(copy.CentreStatusesAt(at.Now)), LatestNews: [])
+                new ShownClosedCentre(
+                    centre,
+                    OpenCentresOnPages.FirstOpenTelephone(copy.CentreStatusesAt(at.Now)),
+                    LatestNews: []
+                )
             );
         }
 

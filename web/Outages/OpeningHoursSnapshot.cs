@@ -1,7 +1,5 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
 using NetworkBackend.Web.Layout;
@@ -31,13 +29,17 @@ namespace NetworkBackend.Web.Outages;
 /// <param name="OpeningForecast">The doors.</param>
 /// <param name="LastChange">It includes all changes of them up to this one.</param>
 /// <param name="ConfirmedAt">When the database last said that nothing had changed.</param>
-internal sealed record OpeningHoursSnapshot(SiteContext ContextWithNames, DoorForecast OpeningForecast, long LastChange, DateTimeOffset ConfirmedAt)
+internal sealed record OpeningHoursSnapshot(
+    SiteContext ContextWithNames,
+    DoorForecast OpeningForecast,
+    long LastChange,
+    DateTimeOffset ConfirmedAt
+)
 {
     private const int DaysShown = 7;
 
-    private readonly FrozenDictionary<OrganisationId, CentreForecast> centres = OpeningForecast.Centres.ToFrozenDictionary(
-        it => it.Centre
-    );
+    private readonly FrozenDictionary<OrganisationId, CentreForecast> centres =
+        OpeningForecast.Centres.ToFrozenDictionary(it => it.Centre);
 
     /// <summary>True if it need not be read again, given the database's last change.</summary>
     public bool IsCurrent(long change, DateTimeOffset now) =>
@@ -46,21 +48,31 @@ internal sealed record OpeningHoursSnapshot(SiteContext ContextWithNames, DoorFo
         && now - OpeningForecast.Moments[0].From < DoorForecast.RenewedAfter;
 
     /// <summary>True if it no longer says what is open.</summary>
-    public bool IsStale(DateTimeOffset now) => now - ConfirmedAt >= DoorForecast.TrustedFor || now >= OpeningForecast.Until;
+    public bool IsStale(DateTimeOffset now) =>
+        now - ConfirmedAt >= DoorForecast.TrustedFor || now >= OpeningForecast.Until;
 
     /// <summary>The opening status of all centres, open ones first.</summary>
     public ImmutableArray<Door> CentreStatusesAt(DateTimeOffset now) =>
-        IsStale(now) ? OpeningForecast.InDoubt : OpeningForecast.Moments.LastOrDefault(it => it.From <= now, OpeningForecast.Moments[0]).Doors;
+        IsStale(now)
+            ? OpeningForecast.InDoubt
+            : OpeningForecast.Moments.LastOrDefault(it => it.From <= now, OpeningForecast.Moments[0]).Doors;
 
     /// <summary>The centres as seen from a place; null if the text is no place in Norway.</summary>
     public DoorsFromPlace? CentresNear(string place, DateTimeOffset now) =>
         PlaceLocator.FindSoughtPlace(place) is { } sought
-            ? sought.WithCentres(NearestCentres.SortByDistanceFrom(sought.Place, CentreStatusesAt(now).Select(it => (it, CoordinatesOf(centres[it.Centre])))))
+            ? sought.WithCentres(
+                NearestCentres.SortByDistanceFrom(
+                    sought.Place,
+                    CentreStatusesAt(now).Select(it => (it, CoordinatesOf(centres[it.Centre])))
+                )
+            )
             : null;
 
     /// <summary>A centre, also a closed one; null if it is unknown.</summary>
     public CentreView? FindCentre(OrganisationId id) =>
-        (centres.ContainsKey(id) ? ContextWithNames.Centres : ContextWithNames.ClosedCentres).FirstOrDefault(it => it.Id == id);
+        (centres.ContainsKey(id) ? ContextWithNames.Centres : ContextWithNames.ClosedCentres).FirstOrDefault(it =>
+            it.Id == id
+        );
 
     /// <summary>The opening status and the hours of a centre that is not closed for good.</summary>
     public CentreDoors StatusAndHoursOf(OrganisationId id, SiteContext at)

@@ -1,6 +1,9 @@
 namespace NetworkBackend.Web.Pages;
 
-/// <summary>The text of the easy-to-read page until the network has written its own, in Markdown. One thought in each sentence, and no hard words.</summary>
+/// <summary>
+/// The text of the easy-to-read page until the network has written its own, in Markdown. One thought in each sentence,
+/// and no hard words.
+/// </summary>
 internal static class EasyToReadText
 {
     public const string Title = "Lettlest";

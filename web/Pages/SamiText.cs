@@ -1,8 +1,9 @@
 namespace NetworkBackend.Web.Pages;
 
 /// <summary>
-/// The text of the page in Northern Sámi until the network has written its own, in Markdown. It is short on purpose: a few plain words that are right help more
-/// than a translation that is not. Mental Helse's name is the one that it uses itself.
+/// The text of the page in Northern Sámi until the network has written its own, in Markdown. It is short on purpose: a
+/// few plain words that are right help more than a translation that is not. Mental Helse's name is the one that it uses
+/// itself.
 /// </summary>
 internal static class SamiText
 {

@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
 using NetworkBackend.Files;
 using NetworkBackend.Html;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pages;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
@@ -64,7 +61,12 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
                 query.Language,
                 cancellation
             ),
-            ["sider", var text] when PageId.TryFrom(text, out var id) => RenderStaticPage(at, id, query.Language, cancellation),
+            ["sider", var text] when PageId.TryFrom(text, out var id) => RenderStaticPage(
+                at,
+                id,
+                query.Language,
+                cancellation
+            ),
             _ => null,
         };
 
@@ -133,7 +135,9 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
             new ShownStaticPage(
                 content.Title,
                 FixedLanguageOf(id) ?? text?.Language ?? words.Language,
-                HtmlSanitizer.RenderMarkdown(content.Text.Replace("](/", $"]({at.PublicOrigin}/", StringComparison.Ordinal)),
+                HtmlSanitizer.RenderMarkdown(
+                    content.Text.Replace("](/", $"]({at.PublicOrigin}/", StringComparison.Ordinal)
+                ),
                 [.. centres.OrderBy(it => it.Profile.Kind).ThenBy(it => it.Profile.Name, StringComparer.Ordinal)],
                 network,
                 written.Value?.Centre,

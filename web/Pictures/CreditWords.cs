@@ -3,7 +3,9 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Pictures;
 
-/// <summary>Names writers and photographers. A label that staff wrote themselves, such as "Tegning:" or "Av", is kept.</summary>
+/// <summary>
+/// Names writers and photographers. A label that staff wrote themselves, such as "Tegning:" or "Av", is kept.
+/// </summary>
 public static partial class CreditWords
 {
     public static string PhotoCreditOf(this SiteWords words, string credit) => AddLabelIfMissing(words["Foto", "Foto", "Photo"], credit);

@@ -5,7 +5,10 @@ using NetworkBackend.Web.Desk.Pictures;
 
 namespace NetworkBackend.Web.Pictures;
 
-/// <summary>The URLs of pictures. Public ones work only while something public shows the picture; those of the desk need a sign-in.</summary>
+/// <summary>
+/// The URLs of pictures. Public ones work only while something public shows the picture; those of the desk need a
+/// sign-in.
+/// </summary>
 public static class PictureUrls
 {
     /// <summary>The default width in pixels, for feeds and link previews.</summary>
@@ -19,9 +22,14 @@ public static class PictureUrls
     /// <summary>Returns the path of a picture in the default width.</summary>
     public static string PathOf(PictureId picture) => $"{Public}/{picture}-{Usual}.jpg";
 
-    /// <summary>Returns the path of the smallest size that is at least <paramref name="width"/> pixels wide, else of the largest.</summary>
+    /// <summary>
+    /// Returns the path of the smallest size that is at least <paramref name="width"/> pixels wide, else of the
+    /// largest.
+    /// </summary>
     /// <param name="width">The width in pixels.</param>
-    /// <param name="desk">The start page of an organisation's desk, for a URL below it; null for the public one.</param>
+    /// <param name="desk">
+    /// The start page of an organisation's desk, for a URL below it; null for the public one.
+    /// </param>
     public static string PathOf(ShownPicture picture, int width = Usual, string? desk = null) =>
         string.Create(
             CultureInfo.InvariantCulture,
@@ -32,6 +40,9 @@ public static class PictureUrls
     public static string SrcSetOf(ShownPicture picture, string? desk = null, int widest = int.MaxValue)
     {
         var widths = picture.Widths.Where((width, index) => index == 0 || width <= widest);
-        return string.Join(", ", widths.Select(it => FormattableString.Invariant($"{PathOf(picture, it, desk)} {it}w")));
+        return string.Join(
+            ", ",
+            widths.Select(it => FormattableString.Invariant($"{PathOf(picture, it, desk)} {it}w"))
+        );
     }
 }

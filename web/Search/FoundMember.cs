@@ -1,12 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Networks;
 
 namespace NetworkBackend.Web.Search;
 
-/// <summary>A member organisation that somebody searched for, with its newest items. Their texts need not name it.</summary>
+/// <summary>
+/// A member organisation that somebody searched for, with its newest items. Their texts need not name it.
+/// </summary>
 public sealed record FoundMember(OrganisationId Id, NewestPublicItems NewestItems)
 {
     /// <summary>A word that fits more names, such as "kommune", names nobody.</summary>
@@ -21,7 +21,9 @@ public sealed record FoundMember(OrganisationId Id, NewestPublicItems NewestItem
     {
         var beginning = $"{SiteLinks.Slugify(words)}-";
         var named = at
-            .MemberOrganisations.Where(it => $"{SiteLinks.Slugify(it.Name)}-".StartsWith(beginning, StringComparison.Ordinal))
+            .MemberOrganisations.Where(it =>
+                $"{SiteLinks.Slugify(it.Name)}-".StartsWith(beginning, StringComparison.Ordinal)
+            )
             .ToArray();
         List<FoundMember> found = [];
         foreach (var (id, _) in named.Length <= MaxResults ? named : [])

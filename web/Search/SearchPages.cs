@@ -1,12 +1,9 @@
-using NetworkBackend.Selections;
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Encodings.Web;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Search;
+using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
@@ -34,7 +31,10 @@ public sealed record ShownResults(
     /// <summary>The centres as seen from the place that the words name; null if they name none.</summary>
     public DoorsFromPlace? NearPlace { get; init; }
 
-    /// <summary>True if nothing was found. The visitor may need help all the same, so the numbers and an open centre stand below.</summary>
+    /// <summary>
+    /// True if nothing was found. The visitor may need help all the same, so the numbers and an open centre stand
+    /// below.
+    /// </summary>
     public bool HasNoResults { get; init; }
 
     /// <summary>The member organisations that the words name.</summary>
@@ -77,7 +77,8 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
             return (await renderer.RenderSitePage<SearchPage>(at, nothing)).ValidUntilStatusChanges(street.AsSpan());
         }
 
-        // Somebody who asks for a place wants to go there, and somebody in a crisis needs help: both stand before what the network has written.
+        // Somebody who asks for a place wants to go there, and somebody in a crisis needs help: both stand before what
+        // the network has written.
         var isFirst = query.AfterFound is null;
         var help = isFirst ? await grains.HelpWordQueries.Find(words, at.Words.Language, cancellation) : [];
         var near = isFirst ? await grains.DoorQueries.Near(words, at.Now, cancellation) : null;
@@ -104,14 +105,21 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
             HasNoResults = isLost,
             MatchingMembers = members,
         };
-        return (await renderer.RenderSitePage<SearchPage>(at, results)).ValidUntilStatusChanges([.. all, .. near?.Doors ?? []]);
+        return (await renderer.RenderSitePage<SearchPage>(at, results)).ValidUntilStatusChanges([
+            .. all,
+            .. near?.Doors ?? [],
+        ]);
     }
 
     private Task<ImmutableArray<Door>> LoadCentresToVisit(SiteContext at, CancellationToken cancellation) =>
         grains.DoorQueries.ToVisit([], DoorsShown, at.Now, cancellation);
 
     private static ImmutableArray<FoundHelp> HelpNumbersAsResults(string language) =>
-        [.. HelpNumbers.ForLanguage(language).Select(it => new FoundHelp(HelpKind.Telephone, it.DisplayNumber, it.LongLabel, ""))];
+        [
+            .. HelpNumbers
+                .ForLanguage(language)
+                .Select(it => new FoundHelp(HelpKind.Telephone, it.DisplayNumber, it.LongLabel, "")),
+        ];
 
     /// <summary>Removes the announcements of activities that are among the results themselves.</summary>
     private async Task<ImmutableArray<FoundThing>> RemoveDuplicateAnnouncements(
@@ -138,7 +146,10 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         );
     }
 
-    /// <summary>Suggests each word alone. A single word is shortened to a prefix, because misspellings are more frequent at the end of a word.</summary>
+    /// <summary>
+    /// Suggests each word alone. A single word is shortened to a prefix, because misspellings are more frequent at the
+    /// end of a word.
+    /// </summary>
     private async Task<ImmutableArray<string>> SuggestQueries(string words, CancellationToken cancellation)
     {
         string[] all =
@@ -175,5 +186,5 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         SearchCursor? after,
         int limit,
         CancellationToken cancellation
-    ) => grains.SearchQueries.FindAll(Caller.Public, new Selection() { Words = words }, after, limit, cancellation);
+    ) => grains.SearchQueries.FindAll(Caller.Public, new Selection { Words = words }, after, limit, cancellation);
 }

@@ -3,7 +3,9 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Selections;
 
-/// <summary>Items that say something about a list itself, for people who only see it on another website or in a feed reader.</summary>
+/// <summary>
+/// Items that say something about a list itself, for people who only see it on another website or in a feed reader.
+/// </summary>
 internal static class ListNotices
 {
     /// <summary>It has no date of publication, so that readers which go by dates do not announce it.</summary>
@@ -40,7 +42,9 @@ internal static class ListNotices
         };
     }
 
-    /// <summary>The successor may have closed too. The loop is bounded, in case two centres named each other at the same moment.</summary>
+    /// <summary>
+    /// The successor may have closed too. The loop is bounded, in case two centres named each other at the same moment.
+    /// </summary>
     private static (CentreView? Open, DateTimeOffset Since) FindOpenSuccessor(CentreView centre, SiteContext at)
     {
         var closing = centre.Closing!;

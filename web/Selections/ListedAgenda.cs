@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Feeds;
 using NetworkBackend.Offerings;
@@ -7,7 +6,9 @@ using NetworkBackend.Web.Offerings;
 
 namespace NetworkBackend.Web.Selections;
 
-/// <summary>A page of what is on next, for feeds and their preview: the dates, and then the offerings without times.</summary>
+/// <summary>
+/// A page of what is on next, for feeds and their preview: the dates, and then the offerings without times.
+/// </summary>
 /// <param name="NextCursor">The cursor of the next page; null on the last.</param>
 internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCursor? NextCursor)
 {
@@ -40,7 +41,9 @@ internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCurs
 
     private static ListedItem ToListedItem(OfferingView offering, SiteContext at)
     {
-        var text = Languages.Choose(offering.Facts.Texts, at.RequestedTextLanguage ?? at.Words.Language, it => it.Language)!;
+        var text = Languages.Choose(offering.Facts.Texts, at.RequestedTextLanguage ?? at.Words.Language, it =>
+            it.Language
+        )!;
         string?[] facts =
         [
             offering.DescribeLocation(at),

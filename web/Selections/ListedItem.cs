@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Components;
 using NetworkBackend.Agendas;
 using NetworkBackend.Consultations;
@@ -27,7 +26,8 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
     public ImmutableArray<string?> WrittenInText { get; init; } = [];
 
     /// <summary>The text as HTML for a page in a language.</summary>
-    public MarkupString TextWithLanguageMarks(SiteWords words) => LanguageMarks.MarkUserText(Text, words.AssumedLanguage, WrittenInText);
+    public MarkupString TextWithLanguageMarks(SiteWords words) =>
+        LanguageMarks.MarkUserText(Text, words.AssumedLanguage, WrittenInText);
 
     /// <summary>The title as HTML, with the language of that part.</summary>
     public MarkupString MarkedTitle => LanguageMarks.MarkUserText(Title, Written.Language, Written.Text);
@@ -99,7 +99,8 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
     {
         var text = Languages.Choose(entry.Texts, at.RequestedTextLanguage);
         var title = text?.Title ?? "";
-        var byline = $"{at.AbbreviateNames(entry.Centres)}, {NorwegianDates.FormatDate(entry.Published, at.Words, at.Now)}";
+        var byline =
+            $"{at.AbbreviateNames(entry.Centres)}, {NorwegianDates.FormatDate(entry.Published, at.Words, at.Now)}";
         return new($"updates/{entry.Update}", title, byline, at.Links.PathOf(entry.Update, title))
         {
             Written = (title, text?.Language ?? "nb"),

@@ -40,7 +40,9 @@ internal static class SelectionNames
                 .. selection
                     .Centres.Except(at.Centres.Concat(at.ClosedCentres).Select(it => it.Id))
                     .Select(it => new UnknownName("centre", it.Value)),
-                .. selection.Members.Where(it => !at.IsMemberOrganisation(it)).Select(it => new UnknownName("member", it.Value)),
+                .. selection
+                    .Members.Where(it => !at.IsMemberOrganisation(it))
+                    .Select(it => new UnknownName("member", it.Value)),
                 .. selection
                     .Networks.Except(at.Networks.Select(it => it.Id))
                     .Select(it => new UnknownName("network", it.Value)),
@@ -74,7 +76,10 @@ internal static class SelectionNames
                 : list;
         }
 
-        /// <summary>Names all but the centres and the period. The place is the one that was understood, so that a wrong guess shows.</summary>
+        /// <summary>
+        /// Names all but the centres and the period. The place is the one that was understood, so that a wrong guess
+        /// shows.
+        /// </summary>
         public IEnumerable<string> FilterLabelsOf(Selection selection, string language, string near) =>
             [
                 .. selection.Members.Select(at.NameOf),

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Net;
 using NetworkBackend.Feeds;
 using NetworkBackend.Places;
@@ -21,7 +20,9 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
     /// <summary>The name of the parameter that chooses the list.</summary>
     public const string ListParameter = "list";
 
-    /// <summary>The name of the input for tags with commas between them. A <c>tag</c> is never split: it can have a comma.</summary>
+    /// <summary>
+    /// The name of the input for tags with commas between them. A <c>tag</c> is never split: it can have a comma.
+    /// </summary>
     public const string TypedTagsParameter = "tags";
 
     public static ImmutableArray<PublicList> ShareableLists { get; } =
@@ -53,7 +54,9 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
         }
     }
 
-    /// <summary>Forms also send empty fields, and links from another list parameters that this one lacks. Both are left out.</summary>
+    /// <summary>
+    /// Forms also send empty fields, and links from another list parameters that this one lacks. Both are left out.
+    /// </summary>
     public static ShareChoice Of(PublicList list, ILookup<string, string> query) =>
         new(
             list,
@@ -68,7 +71,10 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
     public static ShareChoice Of(PublicList list, params (string Name, string? Value)[] parameters) =>
         Of(list, parameters.ToLookup(it => it.Name, it => it.Value ?? ""));
 
-    /// <summary>The same for another list, which has kinds of its own. A period that lies ahead does not suit a list of what has been.</summary>
+    /// <summary>
+    /// The same for another list, which has kinds of its own. A period that lies ahead does not suit a list of what has
+    /// been.
+    /// </summary>
     public ShareChoice ForList(PublicList other)
     {
         var keepsPeriod = IsListOfUpcoming(ChosenList) == IsListOfUpcoming(other);
@@ -76,33 +82,44 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
         return Of(other, SelectionReader.Split(string.Join('&', parts)));
     }
 
-    /// <summary>The same for a website's short list, from which a term's activities would push all other news.</summary>
+    /// <summary>
+    /// The same for a website's short list, from which a term's activities would push all other news.
+    /// </summary>
     public ShareChoice WithoutActivities() => WithParameter("withActivities", "false");
 
     /// <summary>The same near another place.</summary>
     public ShareChoice NearPlace(string place) => WithParameter("place", place);
 
-    /// <summary>The same with another value of a parameter, if the list takes it; with an empty one, without it.</summary>
+    /// <summary>
+    /// The same with another value of a parameter, if the list takes it; with an empty one, without it.
+    /// </summary>
     public ShareChoice WithParameter(string name, string value) =>
         Of(
             ChosenList,
-            SelectionReader.Split(string.Join('&', QueryPartsWithout(name).Append($"{name}={Uri.EscapeDataString(value)}")))
+            SelectionReader.Split(
+                string.Join('&', QueryPartsWithout(name).Append($"{name}={Uri.EscapeDataString(value)}"))
+            )
         );
 
-    /// <summary>The same for readers of an interface: in English for those who read English, unless it names a language.</summary>
+    /// <summary>
+    /// The same for readers of an interface: in English for those who read English, unless it names a language.
+    /// </summary>
     public ShareChoice ForInterfaceLanguage(SiteWords words) =>
         words.IsEnglish && Selection.Language is null && Reader.Errors.Count == 0
             ? Of(ChosenList, SelectionReader.Split(string.Join('&', Reader.Parts.Append("lang=en"))))
             : this;
 
     /// <summary>The path of the feed in a format.</summary>
-    public string FeedPath(string extension = "rss", params string[] more) => PathWithSelection($"/feeds/{ChosenList.Name}.{extension}", more);
+    public string FeedPath(string extension = "rss", params string[] more) =>
+        PathWithSelection($"/feeds/{ChosenList.Name}.{extension}", more);
 
     /// <summary>A path with the selection.</summary>
     public string PathWithSelection(string path, params string[] more) =>
         $"{path}?{string.Join('&', Reader.Parts.Concat(more))}".TrimEnd('?');
 
-    /// <summary>The HTML for other sites. Its link names no tag and no word, because it ends up in a visitor's history.</summary>
+    /// <summary>
+    /// The HTML for other sites. Its link names no tag and no word, because it ends up in a visitor's history.
+    /// </summary>
     public string EmbedHtml(SiteContext at)
     {
         var words = SiteWords.ForLanguage(Selection.Language ?? at.Words.Language);
@@ -115,17 +132,22 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
             _ => (links.Responses, words.Responses),
         };
         return $"""
-            <div data-feed="{WebUtility.HtmlEncode(at.PublicOrigin + WithoutActivities().FeedPath("rss", $"limit={Shown}"))}">
+            <div data-feed="{WebUtility.HtmlEncode(
+                at.PublicOrigin + WithoutActivities().FeedPath("rss", $"limit={Shown}")
+            )}">
               <a href="{WebUtility.HtmlEncode(at.PublicOrigin + page)}">{text}</a>
             </div>
             <script type="module" src="{at.PublicOrigin}/site/embed.js"></script>
             """;
     }
 
-    private static bool IsListOfUpcoming(PublicList list) => list == PublicList.Agenda || list == PublicList.Consultations;
+    private static bool IsListOfUpcoming(PublicList list) =>
+        list == PublicList.Agenda || list == PublicList.Consultations;
 
     private static IEnumerable<string> ParameterValues(ILookup<string, string> query, string name) =>
-        name == "tag" ? query[name].Concat(query[TypedTagsParameter].SelectMany(TagLineParser.SplitIntoTags)) : query[name];
+        name == "tag"
+            ? query[name].Concat(query[TypedTagsParameter].SelectMany(TagLineParser.SplitIntoTags))
+            : query[name];
 
     private IEnumerable<string> QueryPartsWithout(params string[] names) =>
         Reader.Parts.Where(it => !names.Contains(it.Split('=')[0]));

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
@@ -48,7 +46,9 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
     {
         var list = ShareChoice.ShareableLists.FirstOrDefault(it => typed[ShareChoice.ListParameter].Contains(it.Name))
             ?? ShareChoice.ShareableLists[0];
-        var choice = typed.Contains("lang") ? ShareChoice.Of(list, typed) : ShareChoice.Of(list, typed).ForInterfaceLanguage(at.Words);
+        var choice = typed.Contains("lang")
+            ? ShareChoice.Of(list, typed)
+            : ShareChoice.Of(list, typed).ForInterfaceLanguage(at.Words);
         ImmutableArray<string> errors =
         [
             .. choice.Reader.Errors.Keys.Select(it => at.Words.InvalidFieldMessage(it)),
@@ -81,7 +81,11 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
     )
     {
         var selection = choice.Selection;
-        var at = page with { Words = SiteWords.ForLanguage(selection.Language ?? "nb"), RequestedTextLanguage = selection.Language };
+        var at = page with
+        {
+            Words = SiteWords.ForLanguage(selection.Language ?? "nb"),
+            RequestedTextLanguage = selection.Language,
+        };
         if (choice.ChosenList.Feed is { } feed)
         {
             var news = await grains.FeedQueries.Select(feed, selection, before: null, ShareChoice.Shown, cancellation);

@@ -1,22 +1,25 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Security;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Feeds;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Sitemaps;
 
-/// <summary>Generates the sitemaps for search engines (sitemaps.org): an index, because one sitemap may have at most 50,000 URLs.</summary>
+/// <summary>
+/// Generates the sitemaps for search engines (sitemaps.org): an index, because one sitemap may have at most 50,000
+/// URLs.
+/// </summary>
 internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvider services) : ISiteSection
 {
     private const string MediaType = "application/xml; charset=utf-8";
     private const string Namespace = "http://www.sitemaps.org/schemas/sitemap/0.9";
 
-    /// <summary>The range of places in the feed of all updates that one sitemap covers. Some places are empty.</summary>
+    /// <summary>
+    /// The range of places in the feed of all updates that one sitemap covers. Some places are empty.
+    /// </summary>
     private const int PlacesInList = 10_000;
 
     private const int Batch = 500;
@@ -117,7 +120,9 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
         foreach (var (address, changed) in pages)
         {
             xml.Append("<url><loc>").Append(SecurityElement.Escape(at.PublicOrigin + address)).Append("</loc>");
-            xml.Append(changed is { } day ? $"<lastmod>{NorwegianDates.FormatRfc3339(day)}</lastmod></url>\n" : "</url>\n");
+            xml.Append(
+                changed is { } day ? $"<lastmod>{NorwegianDates.FormatRfc3339(day)}</lastmod></url>\n" : "</url>\n"
+            );
         }
 
         return new(xml.Append("</urlset>\n").ToString()) { MediaType = MediaType };

@@ -1,6 +1,5 @@
 using System.Globalization;
 using NetworkBackend.Feeds;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
@@ -8,7 +7,9 @@ using NetworkBackend.Web.Selections;
 
 namespace NetworkBackend.Web.Updates;
 
-/// <summary>Lists updates by tag, month or year, or by several things at once. Lists of earlier websites lead there.</summary>
+/// <summary>
+/// Lists updates by tag, month or year, or by several things at once. Lists of earlier websites lead there.
+/// </summary>
 internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) : ISingleton
 {
     private const int PageSize = 20;
@@ -34,7 +35,11 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
         );
     }
 
-    public async Task<Outcome<SitePage>> RenderFilteredList(SiteContext at, PageQuery query, CancellationToken cancellation)
+    public async Task<Outcome<SitePage>> RenderFilteredList(
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    )
     {
         var words = at.Words;
         var choice = ShareChoiceOf(query);
@@ -42,7 +47,12 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
         FeedPage found = new(Entries: [], Next: null, Version: null, Pinned: []);
         if (choice.Reader.Errors.Count == 0)
         {
-            FeedQuery wanted = new(choice.ChosenList.Feed!.Value, choice.Selection, new FeedCursor(Arrival: before), PageSize);
+            FeedQuery wanted = new(
+                choice.ChosenList.Feed!.Value,
+                choice.Selection,
+                new FeedCursor(Arrival: before),
+                PageSize
+            );
             found = await grains.FeedQueries.Read(wanted with { WithoutActivities = true }, cancellation);
         }
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
@@ -8,7 +6,6 @@ using NetworkBackend.Files;
 using NetworkBackend.Html;
 using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
@@ -49,7 +46,10 @@ public sealed record NewsListLink(string Label, string Url, bool IsCurrent);
 /// <param name="BodyHtml">The text, as sanitised HTML.</param>
 /// <param name="OriginalWebsite">The website where it was first published; null if it has no URL.</param>
 /// <param name="AnnouncedSource">The activity or consultation that it announces, if any.</param>
-/// <param name="CentresToVisit">Doors that a reader can go to: its centre's first, if open. None for a joint update, which names its centres once.</param>
+/// <param name="CentresToVisit">
+/// Centres that a reader can go to: the update's own centre first, if open. None for a joint update, which names its
+/// centres once.
+/// </param>
 public sealed record ShownUpdate(
     SyndicatedEntry Entry,
     SyndicatedText ShownTranslation,
@@ -104,8 +104,14 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
     public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         new[] { new SitemapEntry(at.Links.News) }.ToAsyncEnumerable();
 
-    /// <summary>Lists all updates, or only joint ones, those of one centre, on one topic, with one tag, or of a month or year.</summary>
-    private async Task<Outcome<SitePage>> RenderUpdateList(SiteContext at, PageQuery query, CancellationToken cancellation)
+    /// <summary>
+    /// Lists all updates, or only joint ones, those of one centre, on one topic, with one tag, or of a month or year.
+    /// </summary>
+    private async Task<Outcome<SitePage>> RenderUpdateList(
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    )
     {
         var feeds = new[] { query.Topic is not null, query.Centre is not null, query.IsJoint }.Count(it => it);
         if (query is not { Tag: null, Month: null, Year: null, Network: null, Member: null } || feeds > 1)
@@ -130,7 +136,10 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             return SiteRefusals.NoSuchPage;
         }
 
-        FeedQuery wanted = new(feed, Selection.All, new FeedCursor(query.Before), PageSize) { WithoutActivities = true };
+        FeedQuery wanted = new(feed, Selection.All, new FeedCursor(query.Before), PageSize)
+        {
+            WithoutActivities = true,
+        };
         var (shown, next, _, _) = await grains.FeedQueries.Read(wanted, cancellation);
         var older = next is null ? null : $"{at.Links.News}?{query.WithoutPosition}eldre={next.Place}";
         ImmutableArray<NewsListLink> choices =
@@ -158,7 +167,9 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         );
     }
 
-    /// <summary>Shows one update, in the requested language or else that of the interface, if it has such a text.</summary>
+    /// <summary>
+    /// Shows one update, in the requested language or else that of the interface, if it has such a text.
+    /// </summary>
     private async Task<Outcome<SitePage>> RenderUpdate(
         SiteContext at,
         UpdateId id,
@@ -211,7 +222,11 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
     }
 
     /// <summary>The grain decides what the public may learn about an update that has no page.</summary>
-    private async Task<Outcome<SitePage>> ExplainMissingUpdate(SiteContext at, UpdateId id, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> ExplainMissingUpdate(
+        SiteContext at,
+        UpdateId id,
+        CancellationToken cancellation
+    )
     {
         var update = await grains.Update(id).Get(Caller.Public, cancellation);
         if (!update.Succeeded)

@@ -1,8 +1,9 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Words;
 
-/// <summary>The site's texts that several concepts use. Each concept adds its own in its folder. What users write is never translated.</summary>
+/// <summary>
+/// The site's texts that several concepts use. Each concept adds its own in its folder. What users write is never
+/// translated.
+/// </summary>
 public sealed class SiteWords(string language) : InterfaceWords(language)
 {
     public static SiteWords Bokmal { get; } = new("nb");

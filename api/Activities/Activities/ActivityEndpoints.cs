@@ -3,15 +3,10 @@ using System.Text.Json.Nodes;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Selections;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Activities;
 
@@ -34,8 +29,12 @@ internal sealed class ActivityEndpoints : IEndpoints
         group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(ActivityOperations.GetActivity);
         group.MapPost("/{id}/again", CreateRepeatOfActivity).WithOperation(ActivityOperations.RepeatActivity);
         group.MapPatch("/{id}", Change).WithOperation(ActivityOperations.ChangeActivity);
-        group.MapPost("/{id}/organisers/{centre}/accept", AcceptInvitation).WithOperation(ActivityOperations.AcceptActivity);
-        group.MapPost("/{id}/organisers/{centre}/leave", DeclineOrLeave).WithOperation(ActivityOperations.LeaveActivity);
+        group
+            .MapPost("/{id}/organisers/{centre}/accept", AcceptInvitation)
+            .WithOperation(ActivityOperations.AcceptActivity);
+        group
+            .MapPost("/{id}/organisers/{centre}/leave", DeclineOrLeave)
+            .WithOperation(ActivityOperations.LeaveActivity);
         group.MapPost("/{id}/confirm", Confirm).WithOperation(ActivityOperations.ConfirmActivity);
         group.MapPost("/{id}/open", OpenForRegistration).WithOperation(ActivityOperations.OpenActivity);
         group.MapPost("/{id}/hold", MarkAsHeld).WithOperation(ActivityOperations.HoldActivity);
@@ -61,7 +60,9 @@ internal sealed class ActivityEndpoints : IEndpoints
     )
     {
         var plan = await grains.Activity(id).Again(write.Command.By, write.Body.ToActivityAgain(), cancellation);
-        return plan.Succeeded ? await CreateActivity(write, plan.Value, grains, cancellation) : plan.Refusal.ToProblem();
+        return plan.Succeeded
+            ? await CreateActivity(write, plan.Value, grains, cancellation)
+            : plan.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<ActivityResponse>> CreateActivity<TBody>(
@@ -102,7 +103,9 @@ internal sealed class ActivityEndpoints : IEndpoints
             http.RequestAborted
         );
         var inDoubt = await grains.AgendaQueries.InDoubt(found, http.RequestAborted);
-        return filter.Page.ToListResponse(found, ActivityListFilter.CursorKeyOf, it => ActivityResponse.From(it).WithDayWarnings(inDoubt));
+        return filter.Page.ToListResponse(found, ActivityListFilter.CursorKeyOf, it =>
+            ActivityResponse.From(it).WithDayWarnings(inDoubt)
+        );
     }
 
     private static async Task<ApiResult<ActivityResponse>> Get(
@@ -110,7 +113,12 @@ internal sealed class ActivityEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => await ToActivityResult(await grains.Activity(id).Get(caller.ScopedToActivities(), cancellation), grains, cancellation);
+    ) =>
+        await ToActivityResult(
+            await grains.Activity(id).Get(caller.ScopedToActivities(), cancellation),
+            grains,
+            cancellation
+        );
 
     private static Task<ApiResult<ActivityResponse>> Change(
         ActivityId id,
@@ -155,7 +163,10 @@ internal sealed class ActivityEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => RunCommandAtRevision(write, grains, (command, basedOn) => grains.Activity(id).Open(command, basedOn, cancellation));
+    ) =>
+        RunCommandAtRevision(write, grains, (command, basedOn) =>
+            grains.Activity(id).Open(command, basedOn, cancellation)
+        );
 
     private static Task<ApiResult<ActivityResponse>> MarkAsHeld(
         ActivityId id,
@@ -178,7 +189,10 @@ internal sealed class ActivityEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => RunCommandAtRevision(write, grains, (command, basedOn) => grains.Activity(id).Report(command, basedOn, cancellation));
+    ) =>
+        RunCommandAtRevision(write, grains, (command, basedOn) =>
+            grains.Activity(id).Report(command, basedOn, cancellation)
+        );
 
     private static async Task<ApiResult<ShapeResponse>> ChangeFormatOrSchedule(
         ActivityId id,
@@ -220,7 +234,10 @@ internal sealed class ActivityEndpoints : IEndpoints
         return shown.ToResult(it => it);
     }
 
-    /// <summary>Leaves out the number of seats taken. Registrations are no public changes, so copies would be outdated without notice.</summary>
+    /// <summary>
+    /// Leaves out the number of seats taken. Registrations are no public changes, so copies would be outdated without
+    /// notice.
+    /// </summary>
     private static JsonNode ToJsonWithoutSeatCounts(ActivityView view)
     {
         var activity = JsonSerializer.SerializeToNode(ActivityResponse.From(view), Json.Options)!;

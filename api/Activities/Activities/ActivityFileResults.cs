@@ -1,8 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Activities;
 

@@ -4,7 +4,6 @@ using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Offerings;
 using NetworkBackend.Selections;

@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Site;
 using NetworkBackend.Web.Layout;
 

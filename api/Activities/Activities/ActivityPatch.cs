@@ -1,17 +1,17 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Weekly;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Api.Activities;
 
-/// <summary>A change to an activity, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
+/// <summary>
+/// A change to an activity, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.
+/// </summary>
 [TextsOf<ActivityProfile>]
 internal sealed partial record ActivityPatch : IMergePatch
 {
@@ -61,14 +61,19 @@ internal sealed partial record ActivityPatch : IMergePatch
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Picture { get; init; }
 
-    /// <summary>The offering of which this is one date, with seats. To remove it, send <c>profile</c> without it.</summary>
+    /// <summary>
+    /// The offering of which this is one date, with seats. To remove it, send <c>profile</c> without it.
+    /// </summary>
     public OfferingId? Offering { get; init; }
 
     /// <summary>All that people are asked when they sign up. Those that you leave out are removed.</summary>
     [MaxLength(3), Distinct]
     public ImmutableArray<SignUpQuestion>? Questions { get; init; }
 
-    /// <summary>The complete new description: what it leaves out is removed. To change single fields, send them beside it instead.</summary>
+    /// <summary>
+    /// The complete new description: what it leaves out is removed. To change single fields, send them beside it
+    /// instead.
+    /// </summary>
     public ProfileRecord? Profile { get; init; }
 
     [TimeInNorway]
@@ -88,11 +93,17 @@ internal sealed partial record ActivityPatch : IMergePatch
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? Organisers { get; init; }
 
-    /// <summary>Member organisations to invite. One that accepts becomes a partner with the role <c>co-organiser</c>. Earlier invitations stay.</summary>
+    /// <summary>
+    /// Member organisations to invite. One that accepts becomes a partner with the role <c>co-organiser</c>. Earlier
+    /// invitations stay.
+    /// </summary>
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? InviteMembers { get; init; }
 
-    /// <summary>The new seats. After the confirmation this can only add seats. To reduce them, use <c>POST /v1/activities/{id}/shape</c>.</summary>
+    /// <summary>
+    /// The new seats. After the confirmation this can only add seats. To reduce them, use
+    /// <c>POST /v1/activities/{id}/shape</c>.
+    /// </summary>
     public PoolsChange? Pools { get; init; }
 
     public SeatRulesPatch? Rules { get; init; }
@@ -101,7 +112,9 @@ internal sealed partial record ActivityPatch : IMergePatch
     [StringLength(NewActivityLimits.Meeting)]
     public string? MeetingUrl { get; init; }
 
-    /// <summary>False if only people with its link or QR code may find it from now on. An update that announced it is withdrawn.</summary>
+    /// <summary>
+    /// False if only people with its link or QR code may find it from now on. An update that announced it is withdrawn.
+    /// </summary>
     public bool? Listed { get; init; }
 
     /// <summary>On how many days somebody has to be there for a certificate. 0 removes the limit.</summary>
@@ -112,26 +125,35 @@ internal sealed partial record ActivityPatch : IMergePatch
     [StringLength(NewActivityLimits.Welcome)]
     public string? Welcome { get; init; }
 
-    /// <summary>True to erase all earlier texts permanently, as a redaction does. Texts can then be corrected after it was held, too.</summary>
+    /// <summary>
+    /// True to erase all earlier texts permanently, as a redaction does. Texts can then be corrected after it was held,
+    /// too.
+    /// </summary>
     public bool? EraseEarlier { get; init; }
 
     /// <summary>Whether it is in a centre's house. In a change, omit it to keep it.</summary>
     public LocationRecord? Location { get; init; }
 
-    /// <summary>How people come. Only <c>walk-in</c> tells them to just come. In a change, omit it to keep it.</summary>
+    /// <summary>
+    /// How people come. Only <c>walk-in</c> tells them to just come. In a change, omit it to keep it.
+    /// </summary>
     public OfferingAccess? Access { get; init; }
 
     /// <summary>The last day for signing up. With an empty string, sign-up closes at the first start again.</summary>
     [DayOrEmpty]
     public string? SignUpUntil { get; init; }
 
-    /// <summary>True if <c>place</c> is the same place in a new spelling, so that participants are not told of it.</summary>
+    /// <summary>
+    /// True if <c>place</c> is the same place in a new spelling, so that participants are not told of it.
+    /// </summary>
     public bool? PlaceCorrection { get; init; }
 
     public ActivityChange ToChange() =>
         new(
             Profile?.ToProfile(),
-            Starts is null && Ends is null && Period is null ? null : RequestTimes.ParseActivityTime(Starts, Ends, Period),
+            Starts is null && Ends is null && Period is null
+                ? null
+                : RequestTimes.ParseActivityTime(Starts, Ends, Period),
             Programme is { } sessions ? [.. sessions.Select(it => it.ToSession())] : null,
             Organisers,
             Pools?.ToPlan(),
@@ -173,7 +195,10 @@ internal sealed record PoolChange
     [Range(1, 1_000_000)]
     public int? Capacity { get; init; }
 
-    /// <summary>All seats reserved for centres, as a part of the capacity. Those that you leave out are released. Without this field, all stay.</summary>
+    /// <summary>
+    /// All seats reserved for centres, as a part of the capacity. Those that you leave out are released. Without this
+    /// field, all stay.
+    /// </summary>
     [MaxLength(100)]
     public ImmutableArray<ShareRecord>? Shares { get; init; }
 
@@ -213,7 +238,10 @@ internal sealed record SeatRulesPatch : IMergePatch
     [Range(1, 100)]
     public int? LargestParty { get; init; }
 
-    /// <summary>How many hours a free seat is offered to the next on the waiting list before it goes to others. 0 gives the seat immediately.</summary>
+    /// <summary>
+    /// How many hours a free seat is offered to the next on the waiting list before it goes to others. 0 gives the seat
+    /// immediately.
+    /// </summary>
     [Range(0, 720)]
     public int? OfferHours { get; init; }
 

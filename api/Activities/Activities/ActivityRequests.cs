@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Agendas;
@@ -6,7 +5,6 @@ using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Calendars;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 
@@ -129,7 +127,10 @@ internal sealed record SeatRulesRecord
     [Range(1, 100)]
     public int LargestParty { get; init; } = SeatRules.Usual.LargestParty;
 
-    /// <summary>How many hours a free seat is offered to the next on the waiting list before it goes to others. 0 gives the seat immediately.</summary>
+    /// <summary>
+    /// How many hours a free seat is offered to the next on the waiting list before it goes to others. 0 gives the seat
+    /// immediately.
+    /// </summary>
     [Range(0, 720)]
     public int OfferHours { get; init; } = SeatRules.Usual.OfferHours;
 
@@ -178,7 +179,9 @@ internal partial record ProfileRecord
     [StringLength(ActivityProfileLimits.Summary, MinimumLength = 1)]
     public string? Summary { get; init; }
 
-    /// <summary>The series that the activity belongs to, for example a yearly conference. Letters a–z, digits and hyphens.</summary>
+    /// <summary>
+    /// The series that the activity belongs to, for example a yearly conference. Letters a–z, digits and hyphens.
+    /// </summary>
     [StringLength(ActivityProfileLimits.Series, MinimumLength = 1)]
     public string? Series { get; init; }
 
@@ -200,21 +203,30 @@ internal partial record ProfileRecord
     [MaxLength(200)]
     public ImmutableArray<PartnerRecord> Partners { get; init; } = [];
 
-    /// <summary>The id of a picture that belongs to one of the organisers. In a change, omit it to keep the picture; an empty string removes it.</summary>
+    /// <summary>
+    /// The id of a picture that belongs to one of the organisers. In a change, omit it to keep the picture; an empty
+    /// string removes it.
+    /// </summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Picture { get; init; }
 
-    /// <summary>The offering of which this is one date, with seats. Lists then show the activity instead of that date.</summary>
+    /// <summary>
+    /// The offering of which this is one date, with seats. Lists then show the activity instead of that date.
+    /// </summary>
     public OfferingId? Offering { get; init; }
 
-    /// <summary>What people are asked when they sign up. In a change, omit it to keep the questions; an empty list removes them.</summary>
+    /// <summary>
+    /// What people are asked when they sign up. In a change, omit it to keep the questions; an empty list removes them.
+    /// </summary>
     [MaxLength(3), Distinct]
     public ImmutableArray<SignUpQuestion>? Questions { get; init; }
 
     /// <summary>Whether it is in a centre's house. In a change, omit it to keep it.</summary>
     public LocationRecord? Location { get; init; }
 
-    /// <summary>How people come. Only <c>walk-in</c> tells them to just come. In a change, omit it to keep it.</summary>
+    /// <summary>
+    /// How people come. Only <c>walk-in</c> tells them to just come. In a change, omit it to keep it.
+    /// </summary>
     public OfferingAccess? Access { get; init; }
 
     public ActivityProfile ToProfile() =>
@@ -248,14 +260,19 @@ internal sealed record ActivityRequest : ProfileRecord
 
     public required ActivityFormat Format { get; init; }
 
-    /// <summary>The start, with an offset, or without one in Norwegian local time. Send <c>starts</c> and <c>ends</c>, or a <c>period</c>.</summary>
+    /// <summary>
+    /// The start, with an offset, or without one in Norwegian local time. Send <c>starts</c> and <c>ends</c>, or a
+    /// <c>period</c>.
+    /// </summary>
     [TimeInNorway]
     public string? Starts { get; init; }
 
     [TimeInNorway]
     public string? Ends { get; init; }
 
-    /// <summary>The period, if start and end are unknown: a year, a month, a day, or two days separated by a slash.</summary>
+    /// <summary>
+    /// The period, if start and end are unknown: a year, a month, a day, or two days separated by a slash.
+    /// </summary>
     [StringLength(21, MinimumLength = 4)]
     public string? Period { get; init; }
 
@@ -266,7 +283,9 @@ internal sealed record ActivityRequest : ProfileRecord
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId> Organisers { get; init; } = [];
 
-    /// <summary>Member organisations to invite. One that accepts becomes a partner with the role <c>co-organiser</c>.</summary>
+    /// <summary>
+    /// Member organisations to invite. One that accepts becomes a partner with the role <c>co-organiser</c>.
+    /// </summary>
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId> InviteMembers { get; init; } = [];
 
@@ -274,19 +293,26 @@ internal sealed record ActivityRequest : ProfileRecord
 
     public SeatRulesRecord? Rules { get; init; }
 
-    /// <summary>The absolute http or https URL of the online meeting. Visible to digital participants and organisers only.</summary>
+    /// <summary>
+    /// The absolute http or https URL of the online meeting. Visible to digital participants and organisers only.
+    /// </summary>
     [StringLength(NewActivityLimits.Meeting, MinimumLength = 1)]
     public string? MeetingUrl { get; init; }
 
-    /// <summary>False if only people with its link or QR code may find it. No list, feed, calendar, search or change has it, and no update announces it.
+    /// <summary>False if only people with its link or QR code may find it. No list, feed, calendar, search or change
+    /// has it, and no update announces it.
     /// </summary>
     public bool Listed { get; init; } = true;
 
-    /// <summary>On how many days of a longer activity somebody has to be there for a certificate. Omit it if one is enough.</summary>
+    /// <summary>
+    /// On how many days of a longer activity somebody has to be there for a certificate. Omit it if one is enough.
+    /// </summary>
     [Range(1, 366)]
     public int? CertificateAfter { get; init; }
 
-    /// <summary>Who meets people at the door, in one line. Its page and the reminder on the day before say it.</summary>
+    /// <summary>
+    /// Who meets people at the door, in one line. Its page and the reminder on the day before say it.
+    /// </summary>
     [StringLength(NewActivityLimits.Welcome, MinimumLength = 1)]
     public string? Welcome { get; init; }
 
@@ -317,7 +343,9 @@ internal sealed record ActivityRequest : ProfileRecord
 /// <summary>When and where the same activity takes place again.</summary>
 internal sealed record AgainRequest
 {
-    /// <summary>The start, with an offset, or without one in Norwegian local time. The programme moves with it.</summary>
+    /// <summary>
+    /// The start, with an offset, or without one in Norwegian local time. The programme moves with it.
+    /// </summary>
     [TimeInNorway]
     public required string Starts { get; init; }
 
@@ -328,15 +356,16 @@ internal sealed record AgainRequest
     /// <summary>The centre that proposes it. Omit it for your own.</summary>
     public OrganisationId? Owner { get; init; }
 
-    public ActivityAgain ToActivityAgain() => new(TimeInNorwayAttribute.ParseMoment(Starts), RequestTimes.ParseMoment(Ends), Owner);
+    public ActivityAgain ToActivityAgain() =>
+        new(TimeInNorwayAttribute.ParseMoment(Starts), RequestTimes.ParseMoment(Ends), Owner);
 }
 
 /// <summary>Options for the confirmation of an activity.</summary>
 internal sealed record Confirmation : IOptionalBody
 {
     /// <summary>
-    /// Publishes a joint update that announces the activity, and keeps it up to date. Set it to false for no announcement, now or later. Keys without the scope
-    /// <c>updates.publish</c> never announce.
+    /// Publishes a joint update that announces the activity, and keeps it up to date. Set it to false for no
+    /// announcement, now or later. Keys without the scope <c>updates.publish</c> never announce.
     /// </summary>
     public bool Announce { get; init; } = true;
 }
@@ -347,7 +376,9 @@ internal sealed record HoldRequest : IOptionalBody
     /// <summary>A head count, including people who had not registered. Send it again to correct it.</summary>
     public HeadCountRequest? Attended { get; init; }
 
-    /// <summary>True to open the usual evaluation, if there is none and enough people attended for answers to be anonymous.</summary>
+    /// <summary>
+    /// True to open the usual evaluation, if there is none and enough people attended for answers to be anonymous.
+    /// </summary>
     public bool AskParticipants { get; init; }
 }
 
@@ -404,7 +435,15 @@ internal sealed record ShapeRequest
     public ImmutableArray<DayMoveRecord> Days { get; init; } = [];
 
     public ShapeChange ToChange() =>
-        new(To, Physical?.ToPlan(), Digital?.ToPlan(), RequestTimes.ParseMoment(Starts), RequestTimes.ParseMoment(Ends), Unanswered, Reason)
+        new(
+            To,
+            Physical?.ToPlan(),
+            Digital?.ToPlan(),
+            RequestTimes.ParseMoment(Starts),
+            RequestTimes.ParseMoment(Ends),
+            Unanswered,
+            Reason
+        )
         {
             Place = Place,
             Location = Location?.ToLocation(),

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -6,11 +5,9 @@ using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Networks;
 using NetworkBackend.Api.Updates;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Pictures;
@@ -43,7 +40,9 @@ internal sealed record SessionResponse(
 /// <param name="Taken">The number of taken seats.</param>
 /// <param name="Offered">The number of seats reserved by open offers.</param>
 /// <param name="Waiting">The number of seats requested on the waiting list.</param>
-/// <param name="Attended">The number of people who attended: the head count, or the taken seats with recorded attendance if there are more.</param>
+/// <param name="Attended">
+/// The number of people who attended: the head count, or the taken seats with recorded attendance if there are more.
+/// </param>
 /// <param name="Shares">The seats reserved for centres, until they are released.</param>
 internal sealed record PoolResponse(
     int? Capacity,
@@ -111,7 +110,9 @@ internal sealed record PoolsResponse(
 /// <param name="MeetingUrl">The URL of the online meeting. Returned to organisers only.</param>
 /// <param name="Listed">False if only people with its link or QR code find it. Left out for all others.</param>
 /// <param name="Days">Its days in Norway, if it is on several.</param>
-/// <param name="CertificateAfter">On how many of them somebody has to be there for a certificate. Left out if one is enough.</param>
+/// <param name="CertificateAfter">
+/// On how many of them somebody has to be there for a certificate. Left out if one is enough.
+/// </param>
 /// <param name="Welcome">Who meets people at the door.</param>
 /// <param name="MovedFrom">The earlier start, if it was moved after it was published.</param>
 /// <param name="Location">Whether it is in a centre's house. Left out if nobody has said.</param>
@@ -162,7 +163,9 @@ internal sealed partial record ActivityResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    /// <summary>The ETag includes the number of seats, because registrations change the response but not the revision.</summary>
+    /// <summary>
+    /// The ETag includes the number of seats, because registrations change the response but not the revision.
+    /// </summary>
     public static ActivityResponse From(ActivityView activity) =>
         new ActivityResponse(
             Id: activity.Id,
@@ -225,7 +228,9 @@ internal sealed partial record ActivityResponse(
             ),
         }.WithTextsOf(activity.Profile);
 
-    /// <summary>The member organisations that own it or were invited. The public sees only those that organise it.</summary>
+    /// <summary>
+    /// The member organisations that own it or were invited. The public sees only those that organise it.
+    /// </summary>
     public ImmutableArray<ConsentResponse> Members { get; private init; }
 
     public OwnerKind OwnerKind { get; private init; }

@@ -3,15 +3,15 @@ using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Activities;
 
 /// <summary>The day on which somebody attended, of an activity over several.</summary>
 /// <param name="Day">The day in Norway; null for the current one.</param>
 /// <param name="Problem">The validation error; null if the request is valid.</param>
-internal sealed record AttendanceDay(DateOnly? Day, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record AttendanceDay(DateOnly? Day, Problem? Problem)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<AttendanceDay?> BindAsync(HttpContext http)
     {

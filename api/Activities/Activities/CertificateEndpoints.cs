@@ -1,7 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Activities;
 

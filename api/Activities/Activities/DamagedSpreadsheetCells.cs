@@ -1,10 +1,11 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Activities;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Activities;
 
-/// <summary>Finds details of participants that a spreadsheet program has damaged. They must not replace good ones.</summary>
+/// <summary>
+/// Finds details of participants that a spreadsheet program has damaged. They must not replace good ones.
+/// </summary>
 internal static partial class DamagedSpreadsheetCells
 {
     public static Problem RoundedNumber { get; } =
@@ -46,7 +47,8 @@ internal static partial class DamagedSpreadsheetCells
         return hasErrorValue ? DamagedCell : null;
     }
 
-    private static bool AnyCellMatches(Regex damage, params string?[] cells) => cells.OfType<string>().Any(damage.IsMatch);
+    private static bool AnyCellMatches(Regex damage, params string?[] cells) =>
+        cells.OfType<string>().Any(damage.IsMatch);
 
     [GeneratedRegex(@"^\s*\d([.,]\d+)?E\+\d+\s*\z", RegexOptions.IgnoreCase)]
     private static partial Regex ScientificNotationPattern();
@@ -54,7 +56,10 @@ internal static partial class DamagedSpreadsheetCells
     [GeneratedRegex(@"^\s*\d{5,}[.,]0{1,2}\s*\z")]
     private static partial Regex TrailingDecimalZerosPattern();
 
-    /// <summary>In English and Norwegian, such as #N/A, #I/T, #DIV/0!, #VERDI! and #NAVN?, and the signs of a column that is too narrow.</summary>
+    /// <summary>
+    /// In English and Norwegian, such as #N/A, #I/T, #DIV/0!, #VERDI! and #NAVN?, and the signs of a column that is too
+    /// narrow.
+    /// </summary>
     [GeneratedRegex(@"^\s*#(?:N/A|I/T|DIV/0!|(?:VALUE|VERDI|REF|NUM|NULL|ERROR)!|(?:NAME|NAVN)\?|##+)\s*\z")]
     private static partial Regex ErrorValuePattern();
 }

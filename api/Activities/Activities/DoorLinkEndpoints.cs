@@ -1,7 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Activities.Attendance;
@@ -17,7 +15,10 @@ using NetworkBackend.Web.Desk.Activities.Schedules;
 namespace NetworkBackend.Api.Activities;
 
 /// <summary>The link for volunteers at the door.</summary>
-/// <param name="Link">The path of the page that records attendance. Whoever has it sees the names of the participants, so give it to nobody else.</param>
+/// <param name="Link">
+/// The path of the page that records attendance. Whoever has it sees the names of the participants, so give it to
+/// nobody else.
+/// </param>
 /// <param name="Until">When it ends; null while the activity is postponed or cancelled.</param>
 internal sealed record DoorLinkResponse(string Link, DateTimeOffset? Until) : ISensitive
 {

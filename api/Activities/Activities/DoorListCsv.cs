@@ -1,11 +1,8 @@
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Evidence;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
@@ -62,7 +59,10 @@ internal static class DoorListCsv
             : [];
         var content = reader.IsExcel
             ? AttendanceSheet.ToCsv(all, days)
-            : CsvFile.ToBytes(columns, AttendanceSheet.ActiveRegistrations(all).Select(RegistrationResponse.From).Select(ToCsvRow));
+            : CsvFile.ToBytes(
+                columns,
+                AttendanceSheet.ActiveRegistrations(all).Select(RegistrationResponse.From).Select(ToCsvRow)
+            );
         return new FileResult(content, CsvFile.MediaType, $"{id}.csv", EntityTag.Of(content))
         {
             IsSensitive = true,

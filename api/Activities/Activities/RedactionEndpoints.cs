@@ -1,13 +1,15 @@
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.DeclaredTexts;
 
 namespace NetworkBackend.Api.Activities;
 
-/// <summary>Sent messages and all earlier descriptions, programmes and reasons are erased permanently. Correct the current ones first.</summary>
+/// <summary>
+/// Sent messages and all earlier descriptions, programmes and reasons are erased permanently. Correct the current ones
+/// first.
+/// </summary>
 internal sealed record RedactActivityRequest
 {
     /// <summary>The reason, for the audit log. It must not repeat the erased content.</summary>

@@ -1,14 +1,9 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Persons;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Api.Activities;
@@ -49,7 +44,13 @@ internal static class RegistrationEndpoints
             return problem;
         }
 
-        var outcome = await RegisterByAccountOrName(id, write.Command, write.Body.ToRegistration(), grains, cancellation);
+        var outcome = await RegisterByAccountOrName(
+            id,
+            write.Command,
+            write.Body.ToRegistration(),
+            grains,
+            cancellation
+        );
         if (outcome is { Succeeded: false, Value: { } there })
         {
             return outcome.Refusal.ToProblem().WithErrors([new("$.externalId", [$"belongs to {there.Id}"])]);
@@ -76,8 +77,8 @@ internal static class RegistrationEndpoints
             : grains.Activity(id).Enter(command, who, cancellation);
 
     /// <summary>
-    /// Registers the rows in order, because seats are given in the order of arrival. Each row is a command of its own, so a repeated request changes nothing
-    /// for those already registered.
+    /// Registers the rows in order, because seats are given in the order of arrival. Each row is a command of its own,
+    /// so a repeated request changes nothing for those already registered.
     /// </summary>
     private static async Task<ApiResult<RegistrationListResponse>> RegisterAll(
         ActivityId id,
@@ -174,7 +175,10 @@ internal static class RegistrationEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Activity(id).EraseEntry(write.Command, registration, cancellation)).ToResult(_ => NoContent.Instance);
+    ) =>
+        (await grains.Activity(id).EraseEntry(write.Command, registration, cancellation)).ToResult(_ =>
+            NoContent.Instance
+        );
 
     private static async Task<ApiResult<OriginsResponse>> CountByOrganisation(
         ActivityId id,
@@ -314,7 +318,9 @@ internal static class RegistrationEndpoints
     )
     {
         var outcome = on.Day is { } day
-            ? await grains.Activity(id).TakeBackAttendanceOn(on.AddDayToCommandId(write.Command), registration, day, cancellation)
+            ? await grains
+                .Activity(id)
+                .TakeBackAttendanceOn(on.AddDayToCommandId(write.Command), registration, day, cancellation)
             : await grains.Activity(id).TakeBackAttendance(write.Command, registration, cancellation);
         return outcome.ToResult(RegistrationResponse.From);
     }

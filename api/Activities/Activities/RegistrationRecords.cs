@@ -1,23 +1,21 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Persons;
 using NetworkBackend.Attention;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 using NetworkBackend.Web.Desk.SignUps;
 
 namespace NetworkBackend.Api.Activities;
 
-/// <summary>A new registration. People register themselves; organisers can also register a person with an account here, or anybody else by name.</summary>
+/// <summary>
+/// A new registration. People register themselves; organisers can also register a person with an account here, or
+/// anybody else by name.
+/// </summary>
 internal sealed record RegistrationRequest
 {
     public static Problem PersonOrNameRequired { get; } =
@@ -36,7 +34,8 @@ internal sealed record RegistrationRequest
     public int Party { get; init; } = 1;
 
     /// <summary>
-    /// The organisation that the participants come from, for statistics. Defaults to the API key's organisation, or to none if <c>name</c> is given.
+    /// The organisation that the participants come from, for statistics. Defaults to the API key's organisation, or to
+    /// none if <c>name</c> is given.
     /// </summary>
     public OrganisationId? Organisation { get; init; }
 
@@ -47,12 +46,16 @@ internal sealed record RegistrationRequest
     public PersonId? Person { get; init; }
 
     /// <summary>
-    /// The name of a participant without an API key, for organisers. It is erased after the number of days in the activity's rules (<c>retentionDays</c>).
+    /// The name of a participant without an API key, for organisers. It is erased after the number of days in the
+    /// activity's rules (<c>retentionDays</c>).
     /// </summary>
     [StringLength(RegistrantDetailsLimits.Name)]
     public string? Name { get; init; }
 
-    /// <summary>The participant's e-mail address. Empty for none. Forms such as <c>Kari &lt;kari@senteret.example&gt;</c> are accepted too.</summary>
+    /// <summary>
+    /// The participant's e-mail address. Empty for none. Forms such as <c>Kari &lt;kari@senteret.example&gt;</c> are
+    /// accepted too.
+    /// </summary>
     [StringLength(RegistrantDetailsLimits.Email)]
     public string? Email
     {
@@ -64,7 +67,9 @@ internal sealed record RegistrationRequest
     [StringLength(RegistrantDetailsLimits.Phone)]
     public string? Phone { get; init; }
 
-    /// <summary>A note for the organisers, for example that the participant uses a wheelchair. Empty for none.</summary>
+    /// <summary>
+    /// A note for the organisers, for example that the participant uses a wheelchair. Empty for none.
+    /// </summary>
     [StringLength(RegistrantDetailsLimits.Note)]
     public string? Note { get; init; }
 
@@ -80,22 +85,28 @@ internal sealed record RegistrationRequest
     public string? Transport { get; init; }
 
     /// <summary>
-    /// Your own id for the person, for example a member number: one that always means the same person, never a row number. Sending it again with the same name
-    /// corrects what you changed since, and returns 200. With somebody else's name it is refused (409). Partners have to send it.
+    /// Your own id for the person, for example a member number: one that always means the same person, never a row
+    /// number. Sending it again with the same name corrects what you changed since, and returns 200. With somebody
+    /// else's name it is refused (409). Partners have to send it.
     /// </summary>
     [StringLength(RegistrantDetailsLimits.ExternalId, MinimumLength = 1)]
     public string? ExternalId { get; init; }
 
     /// <summary>
-    /// True to register a participant with an <c>externalId</c> who cancelled before. Without it they stay cancelled. Send it once, not in a list that you send
-    /// again.
+    /// True to register a participant with an <c>externalId</c> who cancelled before. Without it they stay cancelled.
+    /// Send it once, not in a list that you send again.
     /// </summary>
     public bool Again { get; init; }
 
-    /// <summary>True for somebody else than a registered person with the same name and contact, after <c>registration.other_id</c>.</summary>
+    /// <summary>
+    /// True for somebody else than a registered person with the same name and contact, after
+    /// <c>registration.other_id</c>.
+    /// </summary>
     public bool Namesake { get; init; }
 
-    /// <summary>An address without what came along when it was pasted. One that would be refused then stays as it was sent.</summary>
+    /// <summary>
+    /// An address without what came along when it was pasted. One that would be refused then stays as it was sent.
+    /// </summary>
     public static string? CleanEmail(string? email)
     {
         var cleaned = email is null ? null : EmailAddress.Clean(email);
@@ -152,7 +163,9 @@ internal sealed record RegistrationRequest
             || (cell.ValueKind == JsonValueKind.String && string.IsNullOrWhiteSpace(cell.GetString()))
         );
 
-    private static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) ParseAndValidateRow(JsonElement sent)
+    private static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) ParseAndValidateRow(
+        JsonElement sent
+    )
     {
         if (BodyValidator.Validate(sent, typeof(RegistrationRequest)) is { } wrong)
         {
@@ -184,12 +197,17 @@ internal sealed record RegistrationRequest
 /// <summary>Several registrations, for example from a spreadsheet.</summary>
 internal sealed record RegistrationListRequest
 {
-    /// <summary>The registrations, processed in this order. One with an error is refused, and the others are registered.</summary>
+    /// <summary>
+    /// The registrations, processed in this order. One with an error is refused, and the others are registered.
+    /// </summary>
     [MinLength(1), MaxLength(100), ItemsLike(typeof(RegistrationRequest))]
     public required ImmutableArray<JsonElement> Registrations { get; init; }
 }
 
-/// <summary>A correction to a registration that an organiser entered by name. Omitted fields stay the same, and empty strings clear a field.</summary>
+/// <summary>
+/// A correction to a registration that an organiser entered by name. Omitted fields stay the same, and empty strings
+/// clear a field.
+/// </summary>
 internal sealed record RegistrationPatch : IMergePatch
 {
     [StringLength(RegistrantDetailsLimits.Name, MinimumLength = 1)]
@@ -216,7 +234,9 @@ internal sealed record RegistrationPatch : IMergePatch
     [StringLength(SignUpAnswersLimits.Transport)]
     public string? Transport { get; init; }
 
-    /// <summary>The number of people, including the registrant. If there are too few free seats, nothing is corrected.</summary>
+    /// <summary>
+    /// The number of people, including the registrant. If there are too few free seats, nothing is corrected.
+    /// </summary>
     [Range(1, 100)]
     public int? Party { get; init; }
 
@@ -241,13 +261,17 @@ internal sealed record ChoiceRequest
 /// <param name="ShareOf">The centre whose share of seats it uses.</param>
 /// <param name="Place">The position on the waiting list, starting at 1; null if it does not wait.</param>
 /// <param name="OfferExpires">When the offer of seats expires; null if there is none.</param>
-/// <param name="ChooseUntil">Until when the registrant has to choose again, after a format or schedule change; null if they need not.</param>
+/// <param name="ChooseUntil">
+/// Until when the registrant has to choose again, after a format or schedule change; null if they need not.
+/// </param>
 /// <param name="Cause">The cause of the last change of state.</param>
 /// <param name="Person">The registrant's id. Returned to organisers only, until it is erased.</param>
-/// <param name="Organisation">The organisation that the participants come from. Returned to organisers only, until it is erased.</param>
+/// <param name="Organisation">
+/// The organisation that the participants come from. Returned to organisers only, until it is erased.
+/// </param>
 /// <param name="Name">
-/// The participant's name. This and the following personal data are returned to organisers only, until they are erased. Partners, and keys without the scope
-/// <c>registrations.read</c>, get only what they sent.
+/// The participant's name. This and the following personal data are returned to organisers only, until they are erased.
+/// Partners, and keys without the scope <c>registrations.read</c>, get only what they sent.
 /// </param>
 /// <param name="Email">The participant's e-mail address.</param>
 /// <param name="Phone">The participant's telephone number.</param>
@@ -259,14 +283,18 @@ internal sealed record ChoiceRequest
 /// <param name="MeetingUrl">The URL of the online meeting. Returned for digital participants with a seat.</param>
 /// <param name="DetailsUntil">When the name and contact details are erased; null if they are.</param>
 /// <param name="SignedUpAgain">
-/// Later sign-ups that seem to be the same person's. Contact them before you cancel any. Returned to organisers only, the oldest first.
+/// Later sign-ups that seem to be the same person's. Contact them before you cancel any. Returned to organisers only,
+/// the oldest first.
 /// </param>
 /// <param name="PrivateLink">
-/// The path of a page where the participant sees the seat, answers, signs off and erases without a key. It shows no details, unless they registered with their
-/// own key. Only in the response to the request that made it: a registration, a changed address or number, or a replacement. Give it to nobody else.
+/// The path of a page where the participant sees the seat, answers, signs off and erases without a key. It shows no
+/// details, unless they registered with their own key. Only in the response to the request that made it: a
+/// registration, a changed address or number, or a replacement. Give it to nobody else.
 /// </param>
 /// <param name="Days">The days on which the participant was there, of an activity over several.</param>
-/// <param name="ActivityState">The state of the activity. A registration keeps its own <c>state</c> when that is cancelled or postponed.</param>
+/// <param name="ActivityState">
+/// The state of the activity. A registration keeps its own <c>state</c> when that is cancelled or postponed.
+/// </param>
 internal sealed record RegistrationResponse(
     RegistrationId Id,
     RegistrationState State,
@@ -353,7 +381,9 @@ internal sealed record RegistrationResponse(
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
     public override string ToString() => $"RegistrationResponse {{ Id = {Id} }}";
 
-    /// <summary>The ETag includes a digest of the personal data, because corrections do not change the activity's version.</summary>
+    /// <summary>
+    /// The ETag includes a digest of the personal data, because corrections do not change the activity's version.
+    /// </summary>
     private static string DigestOfPersonalDetails(RegistrantDetails details, ImmutableArray<RepeatedSignUp> repeats) =>
         Convert.ToHexStringLower(
             SHA256.HashData(
@@ -390,8 +420,12 @@ internal sealed record RegistrationResponse(
 /// <param name="Food">Allergies and diet.</param>
 /// <param name="Overnight">Whether the participant needs a bed.</param>
 /// <param name="Transport">What help the participant needs to get there.</param>
-/// <param name="LeftOver">Only for repeats from before release 0.6.0 that outlasted the first registration: who was named.</param>
-/// <param name="Registration">Its id, if it has seats of its own or waits. Null for a repeat in an organiser's list, which has neither.</param>
+/// <param name="LeftOver">
+/// Only for repeats from before release 0.6.0 that outlasted the first registration: who was named.
+/// </param>
+/// <param name="Registration">
+/// Its id, if it has seats of its own or waits. Null for a repeat in an organiser's list, which has neither.
+/// </param>
 internal sealed record SignedUpAgainResponse(
     int Party,
     string? Note,
@@ -434,10 +468,13 @@ internal sealed record RegistrationListResponse(ImmutableArray<RegistrationResul
 
 /// <summary>The result for one registration.</summary>
 /// <param name="Status">
-/// The HTTP status that a single request would have returned: 201 if it was registered, 200 if it was registered before, and an error status if it was refused.
+/// The HTTP status that a single request would have returned: 201 if it was registered, 200 if it was registered
+/// before, and an error status if it was refused.
 /// </param>
 /// <param name="ExternalId">The external id in the request.</param>
-/// <param name="Registration">The registration. If it was refused, the one that stands in the way; null if there is none.</param>
+/// <param name="Registration">
+/// The registration. If it was refused, the one that stands in the way; null if there is none.
+/// </param>
 /// <param name="Code">The problem code of the refusal; null if it succeeded.</param>
 /// <param name="Detail">A description of the refusal; null if it succeeded.</param>
 internal sealed record RegistrationResult(

@@ -2,19 +2,19 @@ using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 
 namespace NetworkBackend.Api.Agendas;
 
 /// <summary>The selection and page of the agenda.</summary>
 /// <param name="Selection">What is asked for; null if the request has a problem.</param>
-internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     private const int MostDays = 366;
     private const int UsualItems = 100;
@@ -31,7 +31,12 @@ internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page) : IBo
     public static ValueTask<AgendaFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new AgendaFilter(query.ReadAgendaSelection(http, MostDays), query.ReadPage(usual: UsualItems, largest: MostItems)));
+        return new(
+            new AgendaFilter(
+                query.ReadAgendaSelection(http, MostDays),
+                query.ReadPage(usual: UsualItems, largest: MostItems)
+            )
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -78,7 +83,10 @@ internal sealed class AgendaEndpoints : IEndpoints
     {
         var agendaSelection = filter.Selection!;
         var site = await contexts.LoadSiteContext(agendaSelection.Selection, http);
-        if (SelectionContexts.CheckNamedItemsExist(agendaSelection.Selection, site, ProblemForUnknownParameter) is { } problem)
+        if (
+            SelectionContexts.CheckNamedItemsExist(agendaSelection.Selection, site, ProblemForUnknownParameter) is
+            { } problem
+        )
         {
             return problem;
         }

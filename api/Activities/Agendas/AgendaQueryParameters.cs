@@ -1,6 +1,5 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
@@ -19,7 +18,9 @@ internal static class AgendaQueryParameters
         AgendaSelection.Latest.AddDays(1).ToDateTime(default)
     );
 
-    /// <summary>The selection with its days; by default a week from today. Null if they are more than so many, or none.</summary>
+    /// <summary>
+    /// The selection with its days; by default a week from today. Null if they are more than so many, or none.
+    /// </summary>
     public static AgendaSelection? ReadAgendaSelection(this QueryReader query, HttpContext http, int mostDays)
     {
         var selection = query.ReadSelection(SelectionRules.Dates);
@@ -70,6 +71,7 @@ internal static class AgendaQueryParameters
             page.Problem
             ?? (page.After is not null && page.OccurrenceCursor is null ? GatewayProblems.CursorInvalid : null);
 
-        public string? NextPageUrlOf(AgendaPage agenda) => agenda.Next is { } next ? page.NextPageUrl(next.Write()) : null;
+        public string? NextPageUrlOf(AgendaPage agenda) =>
+            agenda.Next is { } next ? page.NextPageUrl(next.Write()) : null;
     }
 }

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
@@ -12,7 +10,9 @@ namespace NetworkBackend.Api.Agendas;
 /// <summary>Where an occurrence takes place.</summary>
 /// <param name="Town">The town; null if it is only online or on the telephone, or not known.</param>
 /// <param name="Venue">The house or room; of an activity, its place as it was written.</param>
-/// <param name="Address">The street address; null if the venue has it, if it is unknown, or if people get it when they make contact.</param>
+/// <param name="Address">
+/// The street address; null if the venue has it, if it is unknown, or if people get it when they make contact.
+/// </param>
 /// <param name="Online">True if people can take part from wherever they are.</param>
 internal sealed record OccurrencePlaceRecord(string? Town, string? Venue, string? Address, bool Online);
 
@@ -25,7 +25,9 @@ internal sealed record OccurrencePlaceRecord(string? Town, string? Venue, string
 /// <param name="WholeDays">True if only the days are known. It then starts and ends at midnight in Norway.</param>
 /// <param name="State">Whether people can count on it.</param>
 /// <param name="Cause">Why they cannot; null if it is on.</param>
-/// <param name="Reason">What people read about its state or its changed time: the words of staff, or a standard sentence.</param>
+/// <param name="Reason">
+/// What people read about its state or its changed time: the words of staff, or a standard sentence.
+/// </param>
 /// <param name="Join">What somebody does to take part.</param>
 /// <param name="Centres">The centres behind it, its owner first.</param>
 /// <param name="Place">Where it takes place.</param>
@@ -72,7 +74,12 @@ internal sealed record OccurrenceResponse(
             occurrence.Way,
             occurrence.Centres.RemoveRange(occurrence.Members()),
             occurrence.Members(),
-            new OccurrencePlaceRecord(occurrence.Place.Town, occurrence.Place.Venue, occurrence.Place.Address, occurrence.Place.IsOnline),
+            new OccurrencePlaceRecord(
+                occurrence.Place.Town,
+                occurrence.Place.Venue,
+                occurrence.Place.Address,
+                occurrence.Place.IsOnline
+            ),
             at.PublicOrigin + entry.PagePath,
             occurrence.Offering?.Id,
             occurrence.Activity?.Id,
@@ -84,7 +91,9 @@ internal sealed record OccurrenceResponse(
 
 /// <summary>A page of the agenda.</summary>
 /// <param name="Place">The place; null without one.</param>
-/// <param name="Guessed">True if no place has the name that was asked for, but this one nearly has it: tell people.</param>
+/// <param name="Guessed">
+/// True if no place has the name that was asked for, but this one nearly has it: tell people.
+/// </param>
 /// <param name="Others">Other places that may be meant, to ask which.</param>
 /// <param name="Items">The occurrences that touch the days, earliest first.</param>
 /// <param name="Next">The URL of the next page; null on the last.</param>

@@ -1,7 +1,5 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 

@@ -1,10 +1,11 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Api.Agendas;
 
-/// <summary>Whether something is in a centre's house. What is in a house follows that centre's address and closings.</summary>
+/// <summary>
+/// Whether something is in a centre's house. What is in a house follows that centre's address and closings.
+/// </summary>
 internal sealed record LocationRecord
 {
     public required LocationKind Kind { get; init; }

@@ -1,13 +1,10 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Agendas;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
@@ -35,8 +32,8 @@ internal sealed record AgendaCalendarFilter(Selection Selection, Problem? Proble
 }
 
 /// <summary>
-/// A selection of the agenda as a calendar, with an entry for each occurrence. It is the only calendar with the real titles of groups,
-/// so pages for visitors never link to it.
+/// A selection of the agenda as a calendar, with an entry for each occurrence. It is the only calendar with the real
+/// titles of groups, so pages for visitors never link to it.
 /// </summary>
 internal static class AgendaCalendar
 {
@@ -95,7 +92,15 @@ internal static class AgendaCalendar
         }
 
         var horizon = (days.From > today ? days.From : today).AddDays(DaysAhead);
-        var near = await CalendarEndpoints.ReadOccurrences(grains, days with { Until = horizon }, MostEntries, cancellation);
+        var near = await CalendarEndpoints.ReadOccurrences(
+            grains,
+            days with
+            {
+                Until = horizon,
+            },
+            MostEntries,
+            cancellation
+        );
         var later = await CalendarEndpoints.ReadOccurrences(
             grains,
             days with
@@ -135,7 +140,9 @@ internal static class AgendaCalendar
             Title: day.Title,
             Language: day.TitleLanguage,
             Description: string.Join('\n', lines.OfType<string>()),
-            Place: place is { IsElsewhere: false, Address: { } address } ? $"{day.LocationText}, {address}" : day.LocationText,
+            Place: place is { IsElsewhere: false, Address: { } address }
+                ? $"{day.LocationText}, {address}"
+                : day.LocationText,
             Url: url,
             Kind: null
         )

@@ -1,14 +1,10 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Pictures;
@@ -16,7 +12,9 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Api.Calendars;
 
-/// <summary>Maps the endpoints of calendars. They are public, and return the same with and without an API key.</summary>
+/// <summary>
+/// Maps the endpoints of calendars. They are public, and return the same with and without an API key.
+/// </summary>
 internal sealed class CalendarEndpoints : IEndpoints
 {
     public static ApiChapter Chapter { get; } =
@@ -46,7 +44,13 @@ internal sealed class CalendarEndpoints : IEndpoints
         TimeProvider clock,
         CancellationToken cancellation
     ) =>
-        BuildCalendarFile(language, language.Words.Activities, "all", await ReadOccurrences(grains, SelectionSinceLastYear(clock), cancellation), clock);
+        BuildCalendarFile(
+            language,
+            language.Words.Activities,
+            "all",
+            await ReadOccurrences(grains, SelectionSinceLastYear(clock), cancellation),
+            clock
+        );
 
     private static async Task<FileResult> GetCentreCalendar(
         OrganisationId id,
@@ -63,7 +67,14 @@ internal sealed class CalendarEndpoints : IEndpoints
         }
 
         var title = $"{language.Words.Activities}: {centre.Value.Profile.Name}";
-        var occurrences = await ReadOccurrences(grains, SelectionSinceLastYear(clock) with { Centres = [id] }, cancellation);
+        var occurrences = await ReadOccurrences(
+            grains,
+            SelectionSinceLastYear(clock) with
+            {
+                Centres = [id],
+            },
+            cancellation
+        );
         return BuildCalendarFile(language, title, id.Value, occurrences, clock);
     }
 
@@ -101,7 +112,9 @@ internal sealed class CalendarEndpoints : IEndpoints
             : activity.Refusal.ToProblem();
     }
 
-    /// <summary>The file behind "Legg til i kalenderen". Families share calendars, so nothing in it says what the activity is.</summary>
+    /// <summary>
+    /// The file behind "Legg til i kalenderen". Families share calendars, so nothing in it says what the activity is.
+    /// </summary>
     private static async Task<FileResult> GetDiscreetAppointment(
         ActivityId id,
         CalendarLanguage language,
@@ -140,7 +153,9 @@ internal sealed class CalendarEndpoints : IEndpoints
         CancellationToken cancellation
     ) => ReadOccurrences(grains, selection, int.MaxValue, cancellation);
 
-    /// <summary>Reads occurrences page by page, so that single messages stay small. It stops when it has more than so many.</summary>
+    /// <summary>
+    /// Reads occurrences page by page, so that single messages stay small. It stops when it has more than so many.
+    /// </summary>
     public static async Task<ImmutableArray<Occurrence>> ReadOccurrences(
         IGrainFactory grains,
         AgendaSelection selection,

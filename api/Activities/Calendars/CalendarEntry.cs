@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.Words;
@@ -20,7 +19,9 @@ internal sealed record CalendarHead(string Name, string Source, string Language,
 /// <param name="Uid">The globally unique id. It never changes.</param>
 /// <param name="Sequence">Incremented by each change of time, place or status (RFC 5546, section 2.1.4).</param>
 /// <param name="Starts">The start.</param>
-/// <param name="Ends">The end. Omitted from the file if it is not after the start, which means that it is unknown.</param>
+/// <param name="Ends">
+/// The end. Omitted from the file if it is not after the start, which means that it is unknown.
+/// </param>
 /// <param name="Created">When the activity was created.</param>
 /// <param name="Modified">When the entry last changed.</param>
 /// <param name="Title">The title, as plain text of one line.</param>
@@ -60,13 +61,15 @@ internal sealed record CalendarEntry(
     public ImmutableArray<DateTimeOffset> Without { get; init; } = [];
 
     /// <summary>
-    /// A sequence number that grows with each change that the dates follow from. An offering's version also grows when somebody notes how many came, and
-    /// calendars would tell participants each time that their group has changed.
+    /// A sequence number that grows with each change that the dates follow from. An offering's version also grows when
+    /// somebody notes how many came, and calendars would tell participants each time that their group has changed.
     /// </summary>
     public static int SequenceNumberAt(DateTimeOffset modified) =>
         (int)Math.Clamp((modified - firstChange).TotalSeconds, 0, int.MaxValue);
 
-    /// <summary>A restore counts as a change of every entry, because calendars may have a later version that is lost.</summary>
+    /// <summary>
+    /// A restore counts as a change of every entry, because calendars may have a later version that is lost.
+    /// </summary>
     public CalendarEntry WithRestoreAsChange(DateTimeOffset restored)
     {
         // A sequence is a count of changes, the time of the last one, or their sum.
@@ -76,7 +79,10 @@ internal sealed record CalendarEntry(
         return this with { Modified = modified, Sequence = SequenceNumberAt(modified) + count };
     }
 
-    /// <summary>The same entry with the state that the agenda gives it. Few calendars show that an entry is tentative, so the title says it too.</summary>
+    /// <summary>
+    /// The same entry with the state that the agenda gives it. Few calendars show that an entry is tentative, so the
+    /// title says it too.
+    /// </summary>
     public CalendarEntry WithState(OccurrenceState state, SiteWords words) =>
         state switch
         {

@@ -4,9 +4,10 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Api.Calendars;
 
 /// <summary>
-/// Writes activities as an iCalendar file (RFC 5545, with the properties of RFC 7986). The same entries always give the same bytes. There is no
-/// <c>ATTENDEE</c>, because participation is private, and no <c>ORGANIZER</c>, because a subscribed entry is no invitation to answer. <c>METHOD</c> would need
-/// one. Ical.Net 5.2.4 is not used: it folds lines within an emoji, and of an hour that occurs twice it takes the second, so activities would be an hour early.
+/// Writes activities as an iCalendar file (RFC 5545, with the properties of RFC 7986). The same entries always give the
+/// same bytes. There is no <c>ATTENDEE</c>, because participation is private, and no <c>ORGANIZER</c>, because a
+/// subscribed entry is no invitation to answer. <c>METHOD</c> would need one. Ical.Net 5.2.4 is not used: it folds
+/// lines within an emoji, and of an hour that occurs twice it takes the second, so activities would be an hour early.
 /// </summary>
 internal static class CalendarFile
 {
@@ -99,9 +100,10 @@ internal static class CalendarFile
     }
 
     /// <summary>
-    /// iCalendar has no status for postponed events. Without a new date, the entry stays at its old time as cancelled. As tentative it would still block the
-    /// evening in people's calendars, and if it were left out, some clients would keep showing it as confirmed. With a new date, the same UID with a higher
-    /// SEQUENCE is treated as a move by all clients.
+    /// iCalendar has no status for postponed events. Without a new date, the entry stays at its old time as cancelled.
+    /// As tentative it would still block the evening in people's calendars, and if it were left out, some clients would
+    /// keep showing it as confirmed. With a new date, the same UID with a higher SEQUENCE is treated as a move by all
+    /// clients.
     /// </summary>
     private static string StatusOf(CalendarStatus status) =>
         status switch
@@ -121,7 +123,9 @@ internal static class CalendarFile
             _ => entry.Title,
         };
 
-    /// <summary>The duration in a single unit, because section 3.3.6 does not allow hours and seconds without minutes.</summary>
+    /// <summary>
+    /// The duration in a single unit, because section 3.3.6 does not allow hours and seconds without minutes.
+    /// </summary>
     private static string FormatDuration(TimeSpan time)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.FromSeconds(1));
@@ -140,7 +144,9 @@ internal static class CalendarFile
         return string.Create(invariant, $"PT{seconds}S");
     }
 
-    /// <summary>A URL in ASCII. Unlike texts, URLs are not escaped (section 3.3.13), so they must not contain line breaks.</summary>
+    /// <summary>
+    /// A URL in ASCII. Unlike texts, URLs are not escaped (section 3.3.13), so they must not contain line breaks.
+    /// </summary>
     private static string ToAsciiUrl(string address) =>
         new Uri(address, UriKind.Absolute) is { Scheme: "https" or "http" } uri
             ? new UriBuilder(uri) { Host = uri.IdnHost }

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Api.Calendars;

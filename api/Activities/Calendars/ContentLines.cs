@@ -4,7 +4,9 @@ using System.Text;
 
 namespace NetworkBackend.Api.Calendars;
 
-/// <summary>Writes the content lines of an iCalendar file (RFC 5545, section 3.1): UTF-8 with CRLF, long lines folded.</summary>
+/// <summary>
+/// Writes the content lines of an iCalendar file (RFC 5545, section 3.1): UTF-8 with CRLF, long lines folded.
+/// </summary>
 internal sealed class ContentLines
 {
     /// <summary>The maximum length of a line, without the CRLF.</summary>
@@ -29,13 +31,16 @@ internal sealed class ContentLines
 
     public byte[] ToUtf8Bytes() => written.WrittenSpan.ToArray();
 
-    /// <summary>True if the tag is valid in a parameter without quotation marks. An invalid one is omitted, to keep the line readable.</summary>
+    /// <summary>
+    /// True if the tag is valid in a parameter without quotation marks. An invalid one is omitted, to keep the line
+    /// readable.
+    /// </summary>
     private static bool IsValidLanguageTag(string language) =>
         language.Length > 0 && language.All(it => char.IsAsciiLetterOrDigit(it) || it == '-');
 
     /// <summary>
-    /// Escapes a text (section 3.3.11). The only control character allowed is the tab. Unicode's line separators are removed, because some clients take them
-    /// for line breaks.
+    /// Escapes a text (section 3.3.11). The only control character allowed is the tab. Unicode's line separators are
+    /// removed, because some clients take them for line breaks.
     /// </summary>
     private static string EscapeText(string text)
     {
@@ -81,8 +86,9 @@ internal sealed class ContentLines
     }
 
     /// <summary>
-    /// The length of the next piece that must not be split: a grapheme. One that is longer than a line is split into code points. Reads no further than one
-    /// line, so that a text of combining characters does not take quadratic time.
+    /// The length of the next piece that must not be split: a grapheme. One that is longer than a line is split into
+    /// code points. Reads no further than one line, so that a text of combining characters does not take quadratic
+    /// time.
     /// </summary>
     private static int GraphemeLengthAt(string line, int at)
     {

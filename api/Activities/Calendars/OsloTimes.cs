@@ -1,9 +1,11 @@
-using System.Collections.Immutable;
 using System.Globalization;
 
 namespace NetworkBackend.Api.Calendars;
 
-/// <summary>Writes times in calendar files. Uses local time in Norway where all clients interpret it as the same instant, and UTC otherwise.</summary>
+/// <summary>
+/// Writes times in calendar files. Uses local time in Norway where all clients interpret it as the same instant, and
+/// UTC otherwise.
+/// </summary>
 internal static class OsloTimes
 {
     public const string Zone = "Europe/Oslo";
@@ -47,9 +49,13 @@ internal static class OsloTimes
         }
     }
 
-    /// <summary>The format for the times of an entry: the same for start and end, because clients show one time zone for both.</summary>
+    /// <summary>
+    /// The format for the times of an entry: the same for start and end, because clients show one time zone for both.
+    /// </summary>
     public static TimeForm TimeFormatFor(DateTimeOffset starts, DateTimeOffset ends) =>
-        IsUnambiguousLocalTime(starts, zone) && IsUnambiguousLocalTime(ends, zone) ? new($";TZID={Zone}", FormatLocal) : new("", FormatUtc);
+        IsUnambiguousLocalTime(starts, zone) && IsUnambiguousLocalTime(ends, zone)
+            ? new($";TZID={Zone}", FormatLocal)
+            : new("", FormatUtc);
 
     /// <summary>The format for entries of whole days.</summary>
     public static TimeForm AllDayFormat { get; } =
@@ -60,9 +66,9 @@ internal static class OsloTimes
         instant.UtcDateTime.ToString("yyyyMMdd'T'HHmmss'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>
-    /// True if the local time means this instant to all clients, whether they use their own time zone data or the definition in the file. False for the hour
-    /// that occurs twice: the standard means the first (section 3.3.5), but many clients use the second. Also false for years in which the law has changed
-    /// since this was written.
+    /// True if the local time means this instant to all clients, whether they use their own time zone data or the
+    /// definition in the file. False for the hour that occurs twice: the standard means the first (section 3.3.5), but
+    /// many clients use the second. Also false for years in which the law has changed since this was written.
     /// </summary>
     internal static bool IsUnambiguousLocalTime(DateTimeOffset instant, TimeZoneInfo zone)
     {
@@ -77,7 +83,9 @@ internal static class OsloTimes
 
     /// <summary>The offset according to the definition in the file.</summary>
     private static TimeSpan OffsetByTimeZoneDefinition(DateTime utc) =>
-        TimeSpan.FromHours(DaylightSavingTransition(utc.Year, 3) <= utc && utc < DaylightSavingTransition(utc.Year, 10) ? 2 : 1);
+        TimeSpan.FromHours(
+            DaylightSavingTransition(utc.Year, 3) <= utc && utc < DaylightSavingTransition(utc.Year, 10) ? 2 : 1
+        );
 
     private static DateTime DaylightSavingTransition(int year, int month)
     {

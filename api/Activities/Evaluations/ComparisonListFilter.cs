@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Evaluations;
 using NetworkBackend.Selections;
@@ -48,7 +46,8 @@ internal sealed record ComparisonListFilter(ComparisonFilter Filter, Page Page, 
     }
 
     /// <summary>An activity's sort key, for cursors.</summary>
-    public static string CursorKeyOf(ComparedResult result) => TimeCursorKey.Format(result.Dated, result.Activity.Value);
+    public static string CursorKeyOf(ComparedResult result) =>
+        TimeCursorKey.Format(result.Dated, result.Activity.Value);
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {

@@ -1,11 +1,8 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
 using NetworkBackend.Evaluations;
 
 namespace NetworkBackend.Api.Evaluations;
@@ -126,7 +123,8 @@ internal sealed class EvaluationEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Evaluation(id).Results(caller.ScopedToActivities(), cancellation)).ToResult(ResultsResponse.From);
+    ) =>
+        (await grains.Evaluation(id).Results(caller.ScopedToActivities(), cancellation)).ToResult(ResultsResponse.From);
 
     private static async Task<ApiResult<ListResponse<ComparedResponse>>> CompareAcrossActivities(
         ComparisonListFilter filter,

@@ -1,13 +1,10 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Api.Evaluations;
@@ -54,11 +51,15 @@ internal sealed record EvaluationRequest
 /// <summary>Free-text answers are erased permanently. The counts stay.</summary>
 internal sealed record RedactEvaluationRequest
 {
-    /// <summary>The answer, exactly as the results have it. Omit it to erase all, also those that too few gave to be shown.</summary>
+    /// <summary>
+    /// The answer, exactly as the results have it. Omit it to erase all, also those that too few gave to be shown.
+    /// </summary>
     [StringLength(2 * EvaluationAnswerLimits.Text + 1, MinimumLength = 1)] // a gap can be longer than the word that it replaced
     public string? Text { get; init; }
 
-    /// <summary>Erases only these whole words or phrases of <c>text</c>, in upper or lower case. Each becomes <c>[…]</c>.</summary>
+    /// <summary>
+    /// Erases only these whole words or phrases of <c>text</c>, in upper or lower case. Each becomes <c>[…]</c>.
+    /// </summary>
     [MinLength(1), MaxLength(50), Each(1, 1000)]
     public ImmutableArray<string>? Words { get; init; }
 
@@ -181,7 +182,9 @@ internal sealed record EvaluationResponse(
         };
 }
 
-/// <summary>New codes for participants. They are returned only once, and again if the same request is repeated.</summary>
+/// <summary>
+/// New codes for participants. They are returned only once, and again if the same request is repeated.
+/// </summary>
 internal sealed record CodesResponse(ImmutableArray<string> Codes) : ISensitive;
 
 /// <summary>The results of one question.</summary>

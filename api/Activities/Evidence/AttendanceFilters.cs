@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Selections;
 
@@ -29,6 +28,10 @@ internal sealed record AttendanceParameters(AttendanceFilter Filter, Problem? Pr
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.DocumentSelectionAndEnableCache(rules, "start");
-        builder.TakesQueryParameter("year", "Only activities that began in this year, in the time zone Europe/Oslo.", typeof(int));
+        builder.TakesQueryParameter(
+            "year",
+            "Only activities that began in this year, in the time zone Europe/Oslo.",
+            typeof(int)
+        );
     }
 }

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Api.Evidence;
 
@@ -21,9 +19,13 @@ internal sealed record AttendanceResponse(ImmutableArray<AttendanceRecord> Items
 /// <param name="Joint">The number of these with several organisers. They count for each organiser.</param>
 /// <param name="TakenPhysical">The number of people registered to attend in person.</param>
 /// <param name="TakenDigital">The number of people registered to attend online.</param>
-/// <param name="AttendedPhysical">The number of people who attended in person: by head count or recorded attendance.</param>
+/// <param name="AttendedPhysical">
+/// The number of people who attended in person: by head count or recorded attendance.
+/// </param>
 /// <param name="AttendedDigital">The number of people who attended online.</param>
-/// <param name="Counted">The number of activities at which somebody was counted or checked in. Attendance covers only these.</param>
+/// <param name="Counted">
+/// The number of activities at which somebody was counted or checked in. Attendance covers only these.
+/// </param>
 internal sealed record AttendanceRecord(
     OrganisationId Centre,
     string Name,

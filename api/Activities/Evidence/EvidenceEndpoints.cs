@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
@@ -79,7 +76,10 @@ internal sealed class EvidenceEndpoints : IEndpoints
         }
 
         var content = reader.IsExcel
-            ? CsvFile.ToExcelBytes(headings, counts.Items.Select(it => ToCsvRow(it, SiteWords.Bokmal.DisplayName(it.Kind))))
+            ? CsvFile.ToExcelBytes(
+                headings,
+                counts.Items.Select(it => ToCsvRow(it, SiteWords.Bokmal.DisplayName(it.Kind)))
+            )
             : CsvFile.ToBytes(columns, counts.Items.Select(it => ToCsvRow(it, EnumNames.Of(it.Kind))));
         return new(
             content,
@@ -92,7 +92,10 @@ internal sealed class EvidenceEndpoints : IEndpoints
         };
     }
 
-    /// <summary>Refuses member organisations, which do not organise activities. An empty result would look as if nobody had attended.</summary>
+    /// <summary>
+    /// Refuses member organisations, which do not organise activities. An empty result would look as if nobody had
+    /// attended.
+    /// </summary>
     private static async Task<Problem?> CheckCentreExists(
         AttendanceResponse counts,
         AttendanceParameters parameters,

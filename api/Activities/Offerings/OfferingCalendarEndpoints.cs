@@ -3,17 +3,17 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Calendars;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Words;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Api.Offerings;
 
-/// <summary>Offerings as calendars. Families share calendars, so the title says only that it is a group, a course or a conversation.</summary>
+/// <summary>
+/// Offerings as calendars. Families share calendars, so the title says only that it is a group, a course or a
+/// conversation.
+/// </summary>
 internal sealed class OfferingCalendarEndpoints : IEndpoints
 {
     private const string MediaType = "text/calendar; charset=utf-8";
@@ -60,7 +60,11 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
             : centre.Refusal.ToProblem();
     }
 
-    private static FileResult BuildCalendarFile(CalendarLanguage language, string fileName, IEnumerable<OfferingCalendar> offerings)
+    private static FileResult BuildCalendarFile(
+        CalendarLanguage language,
+        string fileName,
+        IEnumerable<OfferingCalendar> offerings
+    )
     {
         var words = language.Words;
         CalendarHead head = new(words["Avtaler", "Avtalar", "Appointments"], language.Source, words.Language, refresh)
@@ -71,7 +75,10 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
     }
 
-    /// <summary>One entry for each time that returns, and one for each date that differs. Without its reason, which can name the group.</summary>
+    /// <summary>
+    /// One entry for each time that returns, and one for each date that differs. Without its reason, which can name the
+    /// group.
+    /// </summary>
     internal static IEnumerable<CalendarEntry> EntriesOf(OfferingCalendar calendar, SiteWords words)
     {
         foreach (var series in calendar.Series)

@@ -1,11 +1,9 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Feeds;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Offerings;
@@ -103,7 +101,9 @@ internal sealed record OfferingDateResponse(
 /// <param name="Place">The place; null without one.</param>
 /// <param name="Others">Other places that may be meant, to ask which.</param>
 /// <param name="Items">The dates, earliest first.</param>
-/// <param name="Guessed">True if no place has the name that was asked for, but this one nearly has it: tell people.</param>
+/// <param name="Guessed">
+/// True if no place has the name that was asked for, but this one nearly has it: tell people.
+/// </param>
 /// <param name="Next">The URL of the next page; null on the last.</param>
 internal sealed record OfferingDatesResponse(
     string? Place,

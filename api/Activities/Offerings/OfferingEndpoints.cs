@@ -2,16 +2,11 @@ using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Api.Weekly;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Offerings;
@@ -35,7 +30,9 @@ internal sealed class OfferingEndpoints : IEndpoints
         var group = routes.V1.MapGroup("/offerings").InChapter(Chapter);
         group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(OfferingOperations.ListOfferings);
         group.MapPost("", Create).WithOperation(OfferingOperations.CreateOffering);
-        group.MapMethods("/dates", Endpoints.ReadMethods, ListDates).WithOperation(OfferingOperations.ListOfferingDates);
+        group
+            .MapMethods("/dates", Endpoints.ReadMethods, ListDates)
+            .WithOperation(OfferingOperations.ListOfferingDates);
         group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(OfferingOperations.GetOffering);
         group.MapPut("/{id}", Replace).WithOperation(OfferingOperations.ChangeOffering);
         group.MapPatch("/{id}", Patch).WithOperation(OfferingOperations.PatchOffering);
@@ -46,7 +43,9 @@ internal sealed class OfferingEndpoints : IEndpoints
         group.MapPost("/{id}/check", ConfirmStillCorrect).WithOperation(OfferingOperations.CheckOffering);
         group.MapPost("/{id}/hosts/{centre}", AnswerAsHost).WithOperation(OfferingOperations.AnswerAsHost);
         group.MapPut("/{id}/dates/{date}", PutDate).WithOperation(OfferingOperations.PutOfferingDate);
-        group.MapDelete("/{id}/dates/{date}", RestoreDateToUsualSchedule).WithOperation(OfferingOperations.DeleteOfferingDate);
+        group
+            .MapDelete("/{id}/dates/{date}", RestoreDateToUsualSchedule)
+            .WithOperation(OfferingOperations.DeleteOfferingDate);
     }
 
     private static async Task<ApiResult<ListResponse<OfferingResponse>>> List(
@@ -69,7 +68,11 @@ internal sealed class OfferingEndpoints : IEndpoints
             filter.Page.Fetch,
             http.RequestAborted
         );
-        return filter.Page.ToListResponse(found, it => it.Id.Value, it => OfferingResponse.Of(filter.WithRequestedLanguageFirst(it)));
+        return filter.Page.ToListResponse(
+            found,
+            it => it.Id.Value,
+            it => OfferingResponse.Of(filter.WithRequestedLanguageFirst(it))
+        );
     }
 
     private static async Task<ApiResult<OfferingDatesResponse>> ListDates(
@@ -81,7 +84,10 @@ internal sealed class OfferingEndpoints : IEndpoints
     {
         var selection = filter.Selection!.Selection;
         var at = await contexts.LoadSiteContext(selection, http);
-        if (SelectionContexts.CheckNamedItemsExist(selection, at, name => name == "place" ? noSuchPlace : null) is { } problem)
+        if (
+            SelectionContexts.CheckNamedItemsExist(selection, at, name => name == "place" ? noSuchPlace : null) is
+            { } problem
+        )
         {
             return problem;
         }
@@ -106,7 +112,8 @@ internal sealed class OfferingEndpoints : IEndpoints
         var body = write.Body;
         if (body is { Audience: Audience.Public, ShownIn: null, Networks.IsEmpty: false })
         {
-            // Earlier releases ignored the field here, so a network that the centre is not in must not fail the request.
+            // Earlier releases ignored the field here, so a network that the centre is not in must not fail the
+            // request.
             var permitted = await grains.NetworkQueries.OpenTo(body.Owner, cancellation);
             body = body with { ShownIn = [.. body.Networks.Intersect(permitted)] };
         }
@@ -242,7 +249,9 @@ internal sealed class OfferingEndpoints : IEndpoints
 
         if (write.Body.Came is not { } people)
         {
-            var changed = await grains.Offering(id).ChangeDate(write.Command, write.Body.ToWeeklyException(day), cancellation);
+            var changed = await grains
+                .Offering(id)
+                .ChangeDate(write.Command, write.Body.ToWeeklyException(day), cancellation);
             return changed.ToResult(OfferingResponse.Of);
         }
 

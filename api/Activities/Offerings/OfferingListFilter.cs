@@ -2,7 +2,6 @@ using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Feeds;
 using NetworkBackend.Offerings;
@@ -11,7 +10,9 @@ using NetworkBackend.Selections;
 namespace NetworkBackend.Api.Offerings;
 
 /// <summary>The selection and page of a list of offerings.</summary>
-internal sealed record OfferingListFilter(Selection Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record OfferingListFilter(Selection Selection, Page Page)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     private static readonly SelectionRules rules = new(
         "centre",

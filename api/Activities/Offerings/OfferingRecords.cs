@@ -1,15 +1,12 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Updates;
 using NetworkBackend.Api.Weekly;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
@@ -45,7 +42,9 @@ internal abstract partial record OfferingFields : WeeklyRequest
 
     public required OfferingAccess Access { get; init; }
 
-    /// <summary>The town or municipality, for example Elverum. Omit it for what is online or on the telephone.</summary>
+    /// <summary>
+    /// The town or municipality, for example Elverum. Omit it for what is online or on the telephone.
+    /// </summary>
     [StringLength(OfferingPlaceLimits.Town, MinimumLength = 1)]
     public string? Town { get; init; }
 
@@ -53,7 +52,9 @@ internal abstract partial record OfferingFields : WeeklyRequest
     [StringLength(OfferingPlaceLimits.Venue, MinimumLength = 1)]
     public string? Venue { get; init; }
 
-    /// <summary>The street address. Omit it if people get it when they make contact, so that nobody is seen going in.</summary>
+    /// <summary>
+    /// The street address. Omit it if people get it when they make contact, so that nobody is seen going in.
+    /// </summary>
     [StringLength(OfferingPlaceLimits.Address, MinimumLength = 1)]
     public string? Address { get; init; }
 
@@ -78,15 +79,20 @@ internal abstract partial record OfferingFields : WeeklyRequest
     [MaxLength(50), Distinct]
     public ImmutableArray<NetworkId> Networks { get; init; } = [];
 
-    /// <summary>The networks of the centre on whose pages and in whose agendas it appears. Omit it to keep them.</summary>
+    /// <summary>
+    /// The networks of the centre on whose pages and in whose agendas it appears. Omit it to keep them.
+    /// </summary>
     [MaxLength(50), Distinct]
     public ImmutableArray<NetworkId>? ShownIn { get; init; }
 
-    /// <summary>The day on which somebody last checked all this. Omit it to keep the current one: a change is no check.</summary>
+    /// <summary>
+    /// The day on which somebody last checked all this. Omit it to keep the current one: a change is no check.
+    /// </summary>
     [Day]
     public string? Checked { get; init; }
 
-    public override IEnumerable<(string Field, string? Day)> FieldsWithDays() => base.FieldsWithDays().Append(("$.checked", Checked));
+    public override IEnumerable<(string Field, string? Day)> FieldsWithDays() =>
+        base.FieldsWithDays().Append(("$.checked", Checked));
 
     public OfferingFacts ToFacts() =>
         AddTextsTo(
@@ -108,7 +114,9 @@ internal abstract partial record OfferingFields : WeeklyRequest
         );
 }
 
-/// <summary>What a centre says about an offering. It takes all fields of a response, so that you can send one back.</summary>
+/// <summary>
+/// What a centre says about an offering. It takes all fields of a response, so that you can send one back.
+/// </summary>
 internal sealed record OfferingChange : OfferingFields
 {
     private const int MostYears = 100;
@@ -119,7 +127,9 @@ internal sealed record OfferingChange : OfferingFields
     /// <summary>Optional. If present, it must be the current one.</summary>
     public OrganisationId? Owner { get; init; }
 
-    /// <summary>Optional. If present, it must be the current one: <c>publish</c>, <c>pause</c> and <c>end</c> change it.</summary>
+    /// <summary>
+    /// Optional. If present, it must be the current one: <c>publish</c>, <c>pause</c> and <c>end</c> change it.
+    /// </summary>
     public OfferingState? State { get; init; }
 
     /// <summary>Ignored.</summary>
@@ -133,7 +143,9 @@ internal sealed record OfferingChange : OfferingFields
     [MaxLength(MostYears * 366)]
     public ImmutableArray<OfferingCountRecord> Came { get; init; } = [];
 
-    /// <summary>The field that asks for a change which this request cannot make, and what to do instead; null for none.</summary>
+    /// <summary>
+    /// The field that asks for a change which this request cannot make, and what to do instead; null for none.
+    /// </summary>
     public (string Field, string Error)? FindImmutableFieldError(OfferingView stored)
     {
         if (Id is { } id && id != stored.Id)
@@ -155,7 +167,9 @@ internal sealed record OfferingChange : OfferingFields
     }
 }
 
-/// <summary>A change to an offering, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
+/// <summary>
+/// A change to an offering, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.
+/// </summary>
 [PatchOf<OfferingFields>]
 internal sealed partial record OfferingPatch : IMergePatch
 {
@@ -195,12 +209,15 @@ internal sealed record OfferingDateChange
     [StringLength(WeeklyExceptionLimits.Reason, MinimumLength = 1)]
     public string? Reason { get; init; }
 
-    /// <summary>True if it goes on although its centre is closed on this day. Without <c>times</c>, it is then at its usual time.</summary>
+    /// <summary>
+    /// True if it goes on although its centre is closed on this day. Without <c>times</c>, it is then at its usual
+    /// time.
+    /// </summary>
     public bool DespiteClosing { get; init; }
 
     /// <summary>
-    /// How many people came. Without <c>times</c> and <c>reason</c>, the day stays as it is. Only the centre sees the number; everybody sees the sum of a
-    /// year that is over, from five people up.
+    /// How many people came. Without <c>times</c> and <c>reason</c>, the day stays as it is. Only the centre sees the
+    /// number; everybody sees the sum of a year that is over, from five people up.
     /// </summary>
     [Range(0, MostPeople)]
     public int? Came { get; init; }

@@ -2,12 +2,13 @@ using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Offerings;
 
 /// <summary>Whether an offering that the centre has already is refused.</summary>
-internal sealed record RefuseDuplicate(bool IsOn, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record RefuseDuplicate(bool IsOn, Problem? Problem)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<RefuseDuplicate?> BindAsync(HttpContext http)
     {

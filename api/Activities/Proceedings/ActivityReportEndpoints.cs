@@ -1,8 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Proceedings;
 
@@ -26,6 +24,7 @@ internal static class ActivityReportEndpoints
             Caller caller,
             IGrainFactory grains,
             CancellationToken cancellation
-        ) => (await grains.Proceedings(id).Report(caller.ScopedToActivities(), Format, cancellation)).ToResult(id.Value);
+        ) =>
+            (await grains.Proceedings(id).Report(caller.ScopedToActivities(), Format, cancellation)).ToResult(id.Value);
     }
 }

@@ -2,11 +2,8 @@ using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
 using NetworkBackend.Proceedings;
 
 namespace NetworkBackend.Api.Proceedings;
@@ -53,7 +50,9 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Proceedings(id).GroupWork(caller.ScopedToActivities(), cancellation)).ToResult(GroupWorkResponse.From);
+        (await grains.Proceedings(id).GroupWork(caller.ScopedToActivities(), cancellation)).ToResult(
+            GroupWorkResponse.From
+        );
 
     private static async Task<ApiResult<QuestionResponse>> GetQuestion(
         ActivityId id,
@@ -74,7 +73,8 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Write<QuestionRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => PutPart(write, id, PartId.OfQuestion(question), write.Body.ToText, QuestionResponse.From, grains, cancellation);
+    ) =>
+        PutPart(write, id, PartId.OfQuestion(question), write.Body.ToText, QuestionResponse.From, grains, cancellation);
 
     private static Task<ApiResult<ListResponse<PartVersionResponse>>> ListQuestionVersions(
         ActivityId id,
@@ -178,7 +178,10 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Proceedings(id).Minutes(caller.ScopedToActivities(), cancellation)).ToResult(MinutesResponse.From);
+    ) =>
+        (await grains.Proceedings(id).Minutes(caller.ScopedToActivities(), cancellation)).ToResult(
+            MinutesResponse.From
+        );
 
     private static Task<ApiResult<PartResponse>> PutMinutes(
         ActivityId id,
@@ -257,7 +260,11 @@ internal sealed class ProceedingsEndpoints : IEndpoints
             .Proceedings(id)
             .Versions(caller.ScopedToActivities(), part, after, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.ToListResponse(outcome.Value, it => it.Number.ToString(CultureInfo.InvariantCulture), PartVersionResponse.From)
+            ? page.ToListResponse(
+                outcome.Value,
+                it => it.Number.ToString(CultureInfo.InvariantCulture),
+                PartVersionResponse.From
+            )
             : outcome.Refusal.ToProblem();
     }
 

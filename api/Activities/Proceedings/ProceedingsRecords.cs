@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Proceedings;
 
@@ -58,7 +55,9 @@ internal sealed record MinutesRequest
     public PartText ToText() => new(Title, Text);
 }
 
-/// <summary>An earlier version to erase permanently, everywhere. The reason remains visible to readers of the text.</summary>
+/// <summary>
+/// An earlier version to erase permanently, everywhere. The reason remains visible to readers of the text.
+/// </summary>
 internal sealed record PartRedactRequest
 {
     /// <summary>The number of the version.</summary>
@@ -217,7 +216,9 @@ internal sealed record GroupWorkResponse(ImmutableArray<QuestionSummaryResponse>
 /// <param name="At">The time of the last edit.</param>
 /// <param name="Agreed">The number of participants who agree to this version. Their names are not disclosed.</param>
 /// <param name="Earlier">The number of participants who agreed to an earlier version only.</param>
-/// <param name="YouAgreed">Whether the caller agrees to this version. Omitted for callers who did not take part.</param>
+/// <param name="YouAgreed">
+/// Whether the caller agrees to this version. Omitted for callers who did not take part.
+/// </param>
 internal sealed record MinutesResponse(
     string Title,
     string Text,

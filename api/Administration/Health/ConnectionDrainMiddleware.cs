@@ -2,7 +2,9 @@ using Microsoft.AspNetCore.Connections.Features;
 
 namespace NetworkBackend.Api.Health;
 
-/// <summary>Closes connections while the process drains, so that clients open the next one to another instance.</summary>
+/// <summary>
+/// Closes connections while the process drains, so that clients open the next one to another instance.
+/// </summary>
 internal sealed class ConnectionDrainMiddleware(RequestDelegate next, Readiness readiness)
 {
     public Task InvokeAsync(HttpContext http)

@@ -1,7 +1,6 @@
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Documents;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Monitoring;
 
@@ -55,8 +54,8 @@ internal static class HealthEndpoints
     }
 
     /// <summary>
-    /// A gateway is ready when a silo responds, even without a database, or when it has a copy of the doors. Otherwise all gateways would be taken out of
-    /// service at once, although they can say where to go.
+    /// A gateway is ready when a silo responds, even without a database, or when it has a copy of the doors. Otherwise
+    /// all gateways would be taken out of service at once, although they can say where to go.
     /// </summary>
     private static Task<IResult> GetGatewayReadiness(
         IGrainFactory grains,
@@ -66,7 +65,10 @@ internal static class HealthEndpoints
         HttpContext http
     ) => ProbeReadiness(readiness, http, grains.Installation.Present, doors.CurrentCopy is null ? null : probe);
 
-    /// <summary>With a silo, a failed check is how monitoring learns that the database is away. So only those who ask for it are told "degraded".</summary>
+    /// <summary>
+    /// With a silo, a failed check is how monitoring learns that the database is away. So only those who ask for it are
+    /// told "degraded".
+    /// </summary>
     private static Task<IResult> GetSiloReadiness(
         IGrainFactory grains,
         Readiness readiness,
@@ -85,7 +87,9 @@ internal static class HealthEndpoints
     /// <param name="readiness">The state of the process.</param>
     /// <param name="http">The request.</param>
     /// <param name="ask">Calls the grain.</param>
-    /// <param name="probe">Says whether the site shows its copy of the doors; null if that does not count as ready.</param>
+    /// <param name="probe">
+    /// Says whether the site shows its copy of the doors; null if that does not count as ready.
+    /// </param>
     private static async Task<IResult> ProbeReadiness(
         Readiness readiness,
         HttpContext http,
@@ -128,5 +132,8 @@ internal static class HealthEndpoints
 }
 
 /// <summary>The state of an instance.</summary>
-/// <param name="Status"><c>live</c>; <c>ready</c>; <c>healthy</c>; or <c>degraded</c> while it reaches no data, and shows the doors from its copy.</param>
+/// <param name="Status">
+/// <c>live</c>; <c>ready</c>; <c>healthy</c>; or <c>degraded</c> while it reaches no data, and shows the doors from its
+/// copy.
+/// </param>
 internal sealed record HealthResponse(string Status);

@@ -1,5 +1,3 @@
-using NetworkBackend.Api.Http.Problems;
-
 namespace NetworkBackend.Api.Health;
 
 /// <summary>Refuses requests until the gateway has connected to its first silo.</summary>

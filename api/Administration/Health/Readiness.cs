@@ -1,6 +1,9 @@
 namespace NetworkBackend.Api.Health;
 
-/// <summary>Decides whether this process should receive requests: it has loaded its data, is not about to stop, and a grain responds.</summary>
+/// <summary>
+/// Decides whether this process should receive requests: it has loaded its data, is not about to stop, and a grain
+/// responds.
+/// </summary>
 internal sealed class Readiness(TimeProvider clock) : ISingleton
 {
     /// <summary>The time limit for a health check.</summary>
@@ -26,7 +29,9 @@ internal sealed class Readiness(TimeProvider clock) : ISingleton
         set => _isBeingFilled = value;
     }
 
-    /// <summary>Runs one check at a time, and caches the result for half a second, so that frequent health checks cost nothing.</summary>
+    /// <summary>
+    /// Runs one check at a time, and caches the result for half a second, so that frequent health checks cost nothing.
+    /// </summary>
     public Task RunCachedProbe(Func<CancellationToken, Task> ask)
     {
         lock (_gate)

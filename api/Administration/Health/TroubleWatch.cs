@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
 using System.Text.Json;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Silo.Telemetry;
 using NetworkBackend.Web.Desk.Operation;

@@ -2,7 +2,6 @@ using System.Net;
 using NetworkBackend.Api.Desk;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Browsers;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Operation;
 using Orleans.Dashboard;
@@ -12,7 +11,10 @@ namespace NetworkBackend.Api.Monitoring;
 /// <summary>Serves the allowed part of Orleans' dashboard to operators who are signed in at the desk.</summary>
 internal static class DashboardEndpoints
 {
-    /// <summary>Its script sets styles, and its style sheet contains pictures. The browser loads nothing from other hosts, and sends nothing there.</summary>
+    /// <summary>
+    /// Its script sets styles, and its style sheet contains pictures. The browser loads nothing from other hosts, and
+    /// sends nothing there.
+    /// </summary>
     private const string Policy =
         "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; "
         + "connect-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";

@@ -1,14 +1,16 @@
-using System.Collections.Immutable;
 using Orleans.Dashboard;
 
 namespace NetworkBackend.Api.Monitoring;
 
-/// <summary>The routes of Orleans' dashboard. The package maps them here, where no request arrives, and only those in <see cref="AllowedRoutes"/> leave.</summary>
+/// <summary>
+/// The routes of Orleans' dashboard. The package maps them here, where no request arrives, and only those in
+/// <see cref="AllowedRoutes"/> leave.
+/// </summary>
 internal sealed class DashboardRoutes(IServiceProvider services) : IEndpointRouteBuilder
 {
     /// <summary>
-    /// Files, and figures by silo, grain type and method. None has a grain's key or state, an argument, an exception's text or a line of the log. Read what a
-    /// route returns before you add it.
+    /// Files, and figures by silo, grain type and method. None has a grain's key or state, an argument, an exception's
+    /// text or a line of the log. Read what a route returns before you add it.
     /// </summary>
     public static ImmutableArray<string> AllowedRoutes { get; } =
     [

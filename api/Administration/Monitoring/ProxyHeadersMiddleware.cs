@@ -17,7 +17,9 @@ internal sealed partial class ProxyHeadersMiddleware(
     ILoggerFactory logs
 )
 {
-    /// <summary>Loopback, private (RFC 1918, RFC 4193), and the range that many clusters give to pods (RFC 6598).</summary>
+    /// <summary>
+    /// Loopback, private (RFC 1918, RFC 4193), and the range that many clusters give to pods (RFC 6598).
+    /// </summary>
     private static readonly System.Net.IPNetwork[] privateNetworks =
     [
         .. "127.0.0.0/8 ::1/128 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 fc00::/7 100.64.0.0/10"

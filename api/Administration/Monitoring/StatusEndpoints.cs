@@ -1,7 +1,4 @@
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk.Operation;
 
 namespace NetworkBackend.Api.Monitoring;
@@ -11,7 +8,11 @@ internal sealed class StatusEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } = new("Status", "The state of the installation, for operators.");
 
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/status").InChapter(Chapter).MapMethods("", Endpoints.ReadMethods, Get).WithOperation(StatusOperations.GetStatus);
+        routes
+            .V1.MapGroup("/status")
+            .InChapter(Chapter)
+            .MapMethods("", Endpoints.ReadMethods, Get)
+            .WithOperation(StatusOperations.GetStatus);
 
     private static async Task<ApiResult<StatusResponse>> Get(
         Caller caller,

@@ -1,12 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Web.Desk.Operation;
 
 namespace NetworkBackend.Api.Monitoring;
 
 /// <summary>A silo: a process that hosts grains.</summary>
-/// <param name="Address">Its IP address and its port for other silos. A single process has one too, but does not listen there.</param>
+/// <param name="Address">
+/// Its IP address and its port for other silos. A single process has one too, but does not listen there.
+/// </param>
 /// <param name="State">Its state.</param>
 /// <param name="Version">The release that it runs; null for releases before 0.5.0.</param>
 /// <param name="Started">When its process started; null for releases before 0.5.0.</param>
@@ -26,7 +26,9 @@ internal sealed record GrainCountResponse(string Type, int Activations);
 
 /// <summary>The database, as one silo sees it.</summary>
 /// <param name="Engine">The database system.</param>
-/// <param name="Available">False if it did not respond to a read within two seconds. The following fields are null then.</param>
+/// <param name="Available">
+/// False if it did not respond to a read within two seconds. The following fields are null then.
+/// </param>
 /// <param name="Version">The version of the database system.</param>
 /// <param name="Bytes">Its size on disk.</param>
 /// <param name="Milliseconds">How long a small query took.</param>
@@ -38,7 +40,9 @@ internal sealed record DatabaseResponse(
     double? Milliseconds
 );
 
-/// <summary>Messages between grains that are recorded, but not delivered yet. Each usually waits for a few milliseconds.</summary>
+/// <summary>
+/// Messages between grains that are recorded, but not delivered yet. Each usually waits for a few milliseconds.
+/// </summary>
 /// <param name="Messages">Their number.</param>
 /// <param name="Oldest">When the oldest was recorded; null if there is none.</param>
 internal sealed record OutboxResponse(long Messages, DateTimeOffset? Oldest);
@@ -61,13 +65,18 @@ internal sealed record BackupResponse(
     long ShortfallBytes
 );
 
-/// <summary>The disk, as one silo sees it. A server with a full disk stays ready, because it can still be read.</summary>
+/// <summary>
+/// The disk, as one silo sees it. A server with a full disk stays ready, because it can still be read.
+/// </summary>
 /// <param name="State">Whether there is room to write. It is also low while the backups lack room.</param>
 /// <param name="FreeBytes">The free space on the disk with the data folder; null if it is unknown.</param>
 internal sealed record DiskResponse(DiskState State, long? FreeBytes);
 
 /// <summary>The clock of one silo.</summary>
-/// <param name="Doubted">True if it has jumped more than 30 days ahead. Deadlines and deletion by age then wait for the operator, or for a day.</param>
+/// <param name="Doubted">
+/// True if it has jumped more than 30 days ahead. Deadlines and deletion by age then wait for the operator, or for a
+/// day.
+/// </param>
 /// <param name="LastTrusted">The last time that the installation has trusted.</param>
 internal sealed record ClockResponse(bool Doubted, DateTimeOffset LastTrusted);
 
@@ -83,13 +92,17 @@ internal sealed record ErasureBacklogResponse(long Waiting, DateTimeOffset? Olde
 internal sealed record TroubleResponse(TroubleKind Kind, bool Urgent);
 
 /// <summary>The state of the installation.</summary>
-/// <param name="Silos">The silos, by address. One that is dead stays for a day, or until another starts at its address.</param>
+/// <param name="Silos">
+/// The silos, by address. One that is dead stays for a day, or until another starts at its address.
+/// </param>
 /// <param name="Grains">The grains in memory, the most frequent type first.</param>
 /// <param name="Database">The database.</param>
 /// <param name="Outbox">The outbox; null if the database is not available.</param>
 /// <param name="Mail">The sending of e-mail.</param>
 /// <param name="Backup">The backups; null if the database is not available.</param>
-/// <param name="Erasures">Erasures that wait for the night; null on SQLite, and if the database is not available.</param>
+/// <param name="Erasures">
+/// Erasures that wait for the night; null on SQLite, and if the database is not available.
+/// </param>
 /// <param name="Disk">The disk.</param>
 /// <param name="Clock">The clock; null if the database is not available.</param>
 /// <param name="Troubles">What needs the operator's attention; empty if all is well.</param>
@@ -138,7 +151,10 @@ internal sealed record StatusResponse(
                 : null,
             Disk: new(disk, status.Disk.Free),
             Clock: status.Clock is { } clock ? new(clock.IsDoubted, clock.LastTrusted) : null,
-            Troubles: [.. proxyFaults.AddToTroubles(status.Troubles).Select(it => new TroubleResponse(it, it.IsUrgent()))]
+            Troubles:
+            [
+                .. proxyFaults.AddToTroubles(status.Troubles).Select(it => new TroubleResponse(it, it.IsUrgent())),
+            ]
         );
     }
 }

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Api.Http.Auth;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using static NetworkBackend.Api.Consultations.ConsultationOperations;
 

@@ -3,10 +3,8 @@ using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Calendars;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
@@ -25,7 +23,12 @@ internal sealed record ConsultationCalendarFilter(Selection Selection, Problem? 
     public static ValueTask<ConsultationCalendarFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new ConsultationCalendarFilter(query.ReadSelection(SelectionRules.Consultations), query.ProblemWithAllErrors));
+        return new(
+            new ConsultationCalendarFilter(
+                query.ReadSelection(SelectionRules.Consultations),
+                query.ProblemWithAllErrors
+            )
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
@@ -80,7 +83,8 @@ internal sealed class ConsultationCalendar : IEndpoints
         var item = ListedItem.Of(open, at);
         if (consultation.Deadline != profile.HeldAt)
         {
-            // A deadline fills its day, because nobody sees an entry at 23:59. Noon is in the next day also when clocks change.
+            // A deadline fills its day, because nobody sees an entry at 23:59. Noon is in the next day also when clocks
+            // change.
             var (day, hour) = WrittenDeadline.Of(NorwegianDates.ToLocal(consultation.Deadline));
             var midnight = NorwegianDates.StartOfDay(day.ToDateTime(TimeOnly.MinValue));
             var clock = hour is { } due ? $" {at.Words.AtClock} {NorwegianDates.FormatTime(due, at.Words)}" : "";

@@ -1,13 +1,9 @@
 using System.Globalization;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Api.Consultations;
 
@@ -75,7 +71,11 @@ internal sealed class ConsultationEndpoints : IEndpoints
         if (filter is not { Url: null, Reference: null })
         {
             var same = await grains.ConsultationQueries.Same(filter.Url, filter.Reference, cancellation);
-            return filter.Page.ToListResponse(filter.FilterAndPage(same), ConsultationListFilter.CursorKeyOf, ConsultationResponse.From);
+            return filter.Page.ToListResponse(
+                filter.FilterAndPage(same),
+                ConsultationListFilter.CursorKeyOf,
+                ConsultationResponse.From
+            );
         }
 
         var selected = await grains.ConsultationQueries.Select(
@@ -94,7 +94,10 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Consultation(id).Get(caller.ScopedToResponses(), cancellation)).ToResult(ConsultationResponse.From);
+    ) =>
+        (await grains.Consultation(id).Get(caller.ScopedToResponses(), cancellation)).ToResult(
+            ConsultationResponse.From
+        );
 
     private static async Task<ApiResult<ConsultationResponse>> Change(
         ConsultationId id,
@@ -167,7 +170,10 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Consultation(id).Response(caller, cancellation)).ToResult(JointResponseResponse.ConverterFor(caller));
+    ) =>
+        (await grains.Consultation(id).Response(caller, cancellation)).ToResult(
+            JointResponseResponse.ConverterFor(caller)
+        );
 
     private static async Task<ApiResult<SectionResponse>> GetSection(
         ConsultationId id,
@@ -280,7 +286,11 @@ internal sealed class ConsultationEndpoints : IEndpoints
     {
         var consultation = grains.Consultation(id);
         var outcome = review.IsOn
-            ? await consultation.Advance(write.Command, new ReviewedStep(LockingStep.Freeze, Confirmed: []), cancellation)
+            ? await consultation.Advance(
+                write.Command,
+                new ReviewedStep(LockingStep.Freeze, Confirmed: []),
+                cancellation
+            )
             : await consultation.Freeze(write.Command, cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
@@ -295,7 +305,11 @@ internal sealed class ConsultationEndpoints : IEndpoints
     {
         var consultation = grains.Consultation(id);
         var outcome = review.IsOn
-            ? await consultation.Advance(write.Command, new ReviewedStep(LockingStep.BeginSigning, Confirmed: []), cancellation)
+            ? await consultation.Advance(
+                write.Command,
+                new ReviewedStep(LockingStep.BeginSigning, Confirmed: []),
+                cancellation
+            )
             : await consultation.BeginSigning(write.Command, cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Consultations;
 using NetworkBackend.Selections;
@@ -38,7 +36,11 @@ internal sealed record ConsultationListFilter(
         var reference = query.ReadText("reference", LongestReference);
         var page = query.ReadPage();
         return new(
-            new ConsultationListFilter(state, selection, page, ParseCursor(page.After)) { Url = url, Reference = reference }
+            new ConsultationListFilter(state, selection, page, ParseCursor(page.After))
+            {
+                Url = url,
+                Reference = reference,
+            }
         );
     }
 
@@ -48,7 +50,10 @@ internal sealed record ConsultationListFilter(
     /// <summary>Only consultations with this reference of the issuer.</summary>
     public string? Reference { get; init; }
 
-    /// <summary>The page of consultations that were found by <see cref="Url"/> or <see cref="Reference"/>: a few, sorted like the list.</summary>
+    /// <summary>
+    /// The page of consultations that were found by <see cref="Url"/> or <see cref="Reference"/>: a few, sorted like
+    /// the list.
+    /// </summary>
     public ImmutableArray<ConsultationView> FilterAndPage(ImmutableArray<ConsultationView> found) =>
         [.. found.Where(it => Matches(it) && FollowsCursor(it)).Take(Page.Fetch)];
 

@@ -1,13 +1,10 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.DerivedRecords;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Api.Consultations;
@@ -32,7 +29,10 @@ internal sealed record DocumentRecord
         new() { Title = document.Title, Url = document.Url };
 }
 
-/// <summary>The schedule of a joint response, in days before the deadline. Each step ends at the deadline's local time in Norway.</summary>
+/// <summary>
+/// The schedule of a joint response, in days before the deadline. Each step ends at the deadline's local time in
+/// Norway.
+/// </summary>
 internal sealed record PlanRuleRecord
 {
     /// <summary>The number of days before the deadline when the text freezes.</summary>
@@ -47,7 +47,9 @@ internal sealed record PlanRuleRecord
     [Range(0, 1000)]
     public required int SignOffStopDays { get; init; }
 
-    /// <summary>The numbers of days before the end of the sign-off when participants without a verdict are reminded.</summary>
+    /// <summary>
+    /// The numbers of days before the end of the sign-off when participants without a verdict are reminded.
+    /// </summary>
     [MaxLength(20), Distinct]
     public ImmutableArray<int> ReminderDays { get; init; } = [];
 
@@ -85,7 +87,9 @@ internal sealed partial record ConsultationRequest
     [StringLength(ConsultationProfileLimits.Reference, MinimumLength = 1)]
     public string? Reference { get; init; }
 
-    /// <summary>The deadline, with an offset, or without one in Norwegian local time. A response at this time is still accepted.</summary>
+    /// <summary>
+    /// The deadline, with an offset, or without one in Norwegian local time. A response at this time is still accepted.
+    /// </summary>
     [TimeInNorway]
     public required string Deadline { get; init; }
 
@@ -96,7 +100,9 @@ internal sealed partial record ConsultationRequest
     [MaxLength(ConsultationProfileLimits.QuestionsItems), Each(1, ConsultationProfileLimits.Questions)]
     public ImmutableArray<string> Questions { get; init; } = [];
 
-    /// <summary>The schedule of the joint response. By default, its steps end 21, 10 and 3 days before the deadline.</summary>
+    /// <summary>
+    /// The schedule of the joint response. By default, its steps end 21, 10 and 3 days before the deadline.
+    /// </summary>
     public PlanRuleRecord? Plan { get; init; }
 
     /// <summary>What the parties write. It is fixed at creation.</summary>
@@ -144,7 +150,9 @@ internal sealed partial record ConsultationRequest
     }
 }
 
-/// <summary>A change to a consultation, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
+/// <summary>
+/// A change to a consultation, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.
+/// </summary>
 [TextsOf<ConsultationProfile>]
 internal sealed partial record ConsultationPatch : IMergePatch
 {
@@ -228,8 +236,8 @@ internal sealed record PlanResponse(
 internal sealed record ForecastResponse(int? Signed, int Needed, int Answered, int Centres, int DaysLeft);
 
 /// <summary>
-/// A consultation. The state of its response is returned to participants, and to everybody once it is submitted. <c>declined</c> names the centres that do not
-/// want to answer, for staff of organisations.
+/// A consultation. The state of its response is returned to participants, and to everybody once it is submitted.
+/// <c>declined</c> names the centres that do not want to answer, for staff of organisations.
 /// </summary>
 [TextsOf<ConsultationProfile>]
 internal sealed partial record ConsultationResponse(
@@ -273,7 +281,10 @@ internal sealed partial record ConsultationResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    /// <summary>The ETag differs for participants, who see more. It includes the number of days left, which changes without a new version.</summary>
+    /// <summary>
+    /// The ETag differs for participants, who see more. It includes the number of days left, which changes without a
+    /// new version.
+    /// </summary>
     public static ConsultationResponse From(ConsultationView consultation) =>
         new ConsultationResponse(
             Id: consultation.Id,

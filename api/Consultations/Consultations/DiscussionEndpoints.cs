@@ -2,15 +2,10 @@ using System.Globalization;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Consultations;
 
@@ -125,7 +120,10 @@ internal static class DiscussionEndpoints
             await grains.Consultation(id).RenewAmendment(write.Command, number, write.Body.BasedOn, cancellation)
         );
 
-    private static ApiResult<AmendmentShownResponse> ToCreatedResult(ConsultationId id, Outcome<AmendmentShown> proposed)
+    private static ApiResult<AmendmentShownResponse> ToCreatedResult(
+        ConsultationId id,
+        Outcome<AmendmentShown> proposed
+    )
     {
         var answer = proposed.ToResult(AmendmentShownResponse.From);
         return answer with
@@ -154,7 +152,11 @@ internal static class DiscussionEndpoints
             .Consultation(id)
             .Amendments(caller, filter.State, after, filter.Page.Fetch, cancellation);
         return outcome.Succeeded
-            ? filter.Page.ToListResponse(outcome.Value, it => it.Id.ToString(CultureInfo.InvariantCulture), AmendmentResponse.Of)
+            ? filter.Page.ToListResponse(
+                outcome.Value,
+                it => it.Id.ToString(CultureInfo.InvariantCulture),
+                AmendmentResponse.Of
+            )
             : outcome.Refusal.ToProblem();
     }
 
@@ -222,7 +224,11 @@ internal static class DiscussionEndpoints
 
         var outcome = await grains.Consultation(id).Comments(caller, number, after, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.ToListResponse(outcome.Value, it => it.Id.ToString(CultureInfo.InvariantCulture), CommentResponse.From)
+            ? page.ToListResponse(
+                outcome.Value,
+                it => it.Id.ToString(CultureInfo.InvariantCulture),
+                CommentResponse.From
+            )
             : outcome.Refusal.ToProblem();
     }
 

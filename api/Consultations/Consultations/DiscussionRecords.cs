@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Api.Consultations;
@@ -34,7 +31,10 @@ internal sealed record AmendmentRequest
 /// <summary>An amendment to propose again.</summary>
 internal sealed record RenewAmendmentRequest
 {
-    /// <summary>The section's version that you have read. Where the amendment collides with it, the amendment's words replace it.</summary>
+    /// <summary>
+    /// The section's version that you have read. Where the amendment collides with it, the amendment's words replace
+    /// it.
+    /// </summary>
     [Range(1, 1_000_000)]
     public required int BasedOn { get; init; }
 }
@@ -58,7 +58,8 @@ internal sealed record RunResponse(RunKind Kind, string Text)
 }
 
 /// <summary>
-/// The differences between two versions of a section, word by word. Kept and removed passages form the first version, kept and added ones the second.
+/// The differences between two versions of a section, word by word. Kept and removed passages form the first version,
+/// kept and added ones the second.
 /// </summary>
 internal sealed record DifferenceResponse(int From, int To, ImmutableArray<RunResponse> Runs);
 
@@ -120,7 +121,9 @@ internal sealed record AmendmentResponse(
 /// <summary>An amendment with its effect on the text.</summary>
 /// <param name="Amendment">The amendment.</param>
 /// <param name="Runs">The changes to the version that it is based on, word by word.</param>
-/// <param name="Collision">For an open amendment: the conflicting edit in the current version; null if it can be accepted.</param>
+/// <param name="Collision">
+/// For an open amendment: the conflicting edit in the current version; null if it can be accepted.
+/// </param>
 internal sealed record AmendmentShownResponse(
     AmendmentResponse Amendment,
     ImmutableArray<RunResponse> Runs,

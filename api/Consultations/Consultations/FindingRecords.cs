@@ -2,9 +2,7 @@ using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.PersonalData;
 
 namespace NetworkBackend.Api.Consultations;
@@ -57,7 +55,9 @@ internal sealed record FindingResponse(
 }
 
 /// <summary>The filter and page of a list of findings.</summary>
-internal sealed record FindingListFilter(bool? Confirmed, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record FindingListFilter(bool? Confirmed, Page Page)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
 

@@ -1,14 +1,9 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 using NetworkBackend.Webhooks;
@@ -75,7 +70,9 @@ internal sealed class NoticeEndpoints : IEndpoints
         }
 
         var outcome = await grains.CentreQueries.Notices(caller, id, after, page.Fetch, cancellation);
-        return outcome.Succeeded ? page.ToListResponse(outcome.Value, CursorKeyOf, NoticeResponse.From) : outcome.Refusal.ToProblem();
+        return outcome.Succeeded
+            ? page.ToListResponse(outcome.Value, CursorKeyOf, NoticeResponse.From)
+            : outcome.Refusal.ToProblem();
     }
 
     private static string CursorKeyOf(CentreNotice notice) =>

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Api.Consultations;
 
@@ -31,7 +27,9 @@ internal sealed class PartyEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/consultations").InChapter(ConsultationEndpoints.Chapter);
         group.MapPut("/{id}/response/centres/{centre}", Add).WithOperation(ConsultationOperations.AddParty);
-        group.MapDelete("/{id}/response/centres/{centre}", LeaveResponse).WithOperation(ConsultationOperations.LeaveResponse);
+        group
+            .MapDelete("/{id}/response/centres/{centre}", LeaveResponse)
+            .WithOperation(ConsultationOperations.LeaveResponse);
         group.MapPut("/{id}/response/lead", HandOverLead).WithOperation(ConsultationOperations.HandOverResponse);
         group.MapPut("/{id}/response/speakers", ChooseSpeakers).WithOperation(ConsultationOperations.ChooseSpeakers);
     }

@@ -1,14 +1,10 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Proceedings;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Persons;
 
@@ -50,22 +46,28 @@ internal sealed record SectionRequest
     }
 
     /// <summary>
-    /// The text in Markdown, up to 200,000 bytes as UTF-8. It is normalised to Unicode NFC and line feeds, without trailing white space. Omit it to copy the
-    /// text of the source.
+    /// The text in Markdown, up to 200,000 bytes as UTF-8. It is normalised to Unicode NFC and line feeds, without
+    /// trailing white space. Omit it to copy the text of the source.
     /// </summary>
     [StringLength(SectionTextLimits.Text)]
     public string? Text { get; init; }
 
-    /// <summary>The source of the text: an activity's minutes, or a part of its group work. It stays with the section when the text is edited.</summary>
+    /// <summary>
+    /// The source of the text: an activity's minutes, or a part of its group work. It stays with the section when the
+    /// text is edited.
+    /// </summary>
     public SourceRequest? Source { get; init; }
 
-    /// <summary>The organisations whose staff may edit the section, besides the lead's. Omit it to keep them; by default all participants may.</summary>
+    /// <summary>
+    /// The organisations whose staff may edit the section, besides the lead's. Omit it to keep them; by default all
+    /// participants may.
+    /// </summary>
     [MinLength(1), MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? Contributors { get; init; }
 
     /// <summary>
-    /// True if you saw another text in the version that you replace, and chose yours. The staff of the organisation that wrote it get the task
-    /// <c>response.text_replaced</c>.
+    /// True if you saw another text in the version that you replace, and chose yours. The staff of the organisation
+    /// that wrote it get the task <c>response.text_replaced</c>.
     /// </summary>
     public bool Replaces { get; init; }
 
@@ -94,7 +96,9 @@ internal sealed record ResponseRequest
     /// <summary>The signatures that are needed. By default, one is enough.</summary>
     public QuorumRecord Quorum { get; init; } = new() { AtLeast = 1, IfMissed = IfMissed.SubmitForSigners };
 
-    /// <summary>True to hide the verdicts of others until all participants have answered or the sign-off has ended.</summary>
+    /// <summary>
+    /// True to hide the verdicts of others until all participants have answered or the sign-off has ended.
+    /// </summary>
     public bool HidesVerdicts { get; init; }
 
     [MaxLength(200)]
@@ -194,18 +198,24 @@ internal sealed record VerdictRequest
     [StringLength(GivenVerdictLimits.Text)]
     public string? Text { get; init; }
 
-    /// <summary>The sections that were read, with their hashes. A signature needs all sections that it covers.</summary>
+    /// <summary>
+    /// The sections that were read, with their hashes. A signature needs all sections that it covers.
+    /// </summary>
     [MaxLength(200)]
     public ImmutableArray<ReadSectionRequest> Read { get; init; } = [];
 
     /// <summary>The time of a past verdict, for imports by operators. Omit it otherwise.</summary>
     public DateTimeOffset? At { get; init; }
 
-    /// <summary>The title that was read, such as an op-ed's headline. The verdict is refused if it has changed.</summary>
+    /// <summary>
+    /// The title that was read, such as an op-ed's headline. The verdict is refused if it has changed.
+    /// </summary>
     [StringLength(ConsultationProfileLimits.Title)]
     public string? Title { get; init; }
 
-    /// <summary>The issuer that was read, such as an op-ed's newspaper. The verdict is refused if it has changed.</summary>
+    /// <summary>
+    /// The issuer that was read, such as an op-ed's newspaper. The verdict is refused if it has changed.
+    /// </summary>
     [StringLength(ConsultationProfileLimits.Issuer)]
     public string? Issuer { get; init; }
 
@@ -292,7 +302,9 @@ internal sealed record SectionVersionResponse(
 /// <param name="At">The time of the verdict.</param>
 /// <param name="Except">The numbers of the sections that it does not sign.</param>
 /// <param name="Text">The reasons, in Markdown.</param>
-/// <param name="LapsedSections">The signed sections that have changed since. While there are any, the signature does not count.</param>
+/// <param name="LapsedSections">
+/// The signed sections that have changed since. While there are any, the signature does not count.
+/// </param>
 internal sealed record VerdictResponse(
     OrganisationId Centre,
     bool Answered,
@@ -326,7 +338,9 @@ internal sealed record VerdictResponse(
 /// <param name="Sections">The sections in the order of the text, without their texts.</param>
 /// <param name="Verdicts">The verdict of each participant.</param>
 /// <param name="OpenFindings">The number of possible personal data that nobody has confirmed yet.</param>
-/// <param name="ForSignersOnly">True if the quorum was missed, and the response is submitted for its signatories only.</param>
+/// <param name="ForSignersOnly">
+/// True if the quorum was missed, and the response is submitted for its signatories only.
+/// </param>
 /// <param name="Reason">The reason why it was last reopened or abandoned.</param>
 /// <param name="DeletedSections">The deleted sections, whose versions stay.</param>
 /// <param name="SignOffOver">True if the sign-off has ended, so that no centre can give or change its verdict.</param>
@@ -358,7 +372,9 @@ internal sealed record JointResponseResponse(
     /// </summary>
     public ImmutableArray<string> AllowedOperations { get; init; }
 
-    /// <summary>True if no date ends the work, and the lead finishes it. The desk begins every text in this way.</summary>
+    /// <summary>
+    /// True if no date ends the work, and the lead finishes it. The desk begins every text in this way.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }
 

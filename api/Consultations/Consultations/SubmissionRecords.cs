@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
 
@@ -39,14 +36,18 @@ internal sealed record SubmissionRequest
     /// <summary>Whom the issuer can ask. Is in the file, which becomes public.</summary>
     public ResponseContactRecord? Contact { get; init; }
 
-    /// <summary>True if the file has yet to be sent to the issuer. The lead has a task until it says that it was <c>sent</c>.</summary>
+    /// <summary>
+    /// True if the file has yet to be sent to the issuer. The lead has a task until it says that it was <c>sent</c>.
+    /// </summary>
     public bool? Unsent { get; init; }
 
     public NewSubmission ToSubmission() =>
         new(Format, Channel, Receipt, Reference, PublishedUrl, At, Contact?.ToContact()) { IsUnsent = Unsent is true };
 }
 
-/// <summary>A contact person. Telephone number and e-mail address are those in the centre's profile by default.</summary>
+/// <summary>
+/// A contact person. Telephone number and e-mail address are those in the centre's profile by default.
+/// </summary>
 internal sealed record ResponseContactRecord
 {
     [StringLength(ResponseContactLimits.Name, MinimumLength = 1)]
@@ -138,7 +139,9 @@ internal sealed record SignatoryResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ForEarlierDraft { get; init; }
 
-    /// <summary>The reservation or the reasons that the letter prints, in Markdown. Omitted once they are erased.</summary>
+    /// <summary>
+    /// The reservation or the reasons that the letter prints, in Markdown. Omitted once they are erased.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Text { get; init; }
 
@@ -171,7 +174,9 @@ internal sealed record SignedSectionResponse(int Number, string Title, string Ha
 /// <param name="Reference">The issuer's reference for the response.</param>
 /// <param name="PublishedUrl">The URL where the issuer publishes it.</param>
 /// <param name="Sections">The sections, with the hashes that were signed.</param>
-/// <param name="Signatories">All organisations that it names, also those that did not sign. See <c>supporters</c>.</param>
+/// <param name="Signatories">
+/// All organisations that it names, also those that did not sign. See <c>supporters</c>.
+/// </param>
 /// <param name="Update">The joint update that announces it.</param>
 /// <param name="Outcome">The outcome of each request; empty until it is recorded.</param>
 internal sealed record SubmissionResponse(
@@ -197,12 +202,14 @@ internal sealed record SubmissionResponse(
     public ImmutableArray<OrganisationId> Dissenters { get; init; }
 
     /// <summary>
-    /// Those who did not sign, and gave no reasons. With <c>leadFinishes</c>, the verdict <c>abstain</c> is a no, which the
-    /// letter prints as "does not sign". Otherwise they abstained, or had no comment.
+    /// Those who did not sign, and gave no reasons. With <c>leadFinishes</c>, the verdict <c>abstain</c> is a no, which
+    /// the letter prints as "does not sign". Otherwise they abstained, or had no comment.
     /// </summary>
     public ImmutableArray<OrganisationId> Abstainers { get; init; }
 
-    /// <summary>True if its lead finished the text, without a plan. The parties were then asked for a yes or a no.</summary>
+    /// <summary>
+    /// True if its lead finished the text, without a plan. The parties were then asked for a yes or a no.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }
 
@@ -243,8 +250,10 @@ internal sealed record SubmissionResponse(
             Tag = SubmissionTag.Of(submission),
         };
 
-    private static ImmutableArray<OrganisationId> SignatoriesWithVerdict(SubmissionView submission, params Verdict[] verdicts) =>
-        [.. submission.Signatories.Where(it => verdicts.Contains(it.Verdict)).Select(it => it.Centre)];
+    private static ImmutableArray<OrganisationId> SignatoriesWithVerdict(
+        SubmissionView submission,
+        params Verdict[] verdicts
+    ) => [.. submission.Signatories.Where(it => verdicts.Contains(it.Verdict)).Select(it => it.Centre)];
 }
 
 /// <summary>Returns a response as a file.</summary>

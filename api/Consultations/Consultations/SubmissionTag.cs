@@ -4,7 +4,9 @@ using NetworkBackend.Consultations;
 
 namespace NetworkBackend.Api.Consultations;
 
-/// <summary>The ETag of a submission. That of a fixed file has the file's hash, because a new file is no new revision.</summary>
+/// <summary>
+/// The ETag of a submission. That of a fixed file has the file's hash, because a new file is no new revision.
+/// </summary>
 internal static partial class SubmissionTag
 {
     public static EntityTag Of(SubmissionView submission) =>

@@ -1,14 +1,10 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
@@ -17,9 +13,12 @@ using NetworkBackend.Web.Selections;
 namespace NetworkBackend.Api.Consultations;
 
 /// <summary>The selection and page of the submitted responses, in any format.</summary>
-internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record ResponseListFilter(Selection Selection, Page Page)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
-    public ResponseCursor? Before => TimeCursorKey.Parse<ConsultationId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
+    public ResponseCursor? Before =>
+        TimeCursorKey.Parse<ConsultationId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
 
     public Problem? Problem =>
         Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);

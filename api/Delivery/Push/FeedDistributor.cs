@@ -4,8 +4,8 @@ using NetworkBackend.Push;
 namespace NetworkBackend.Api.Push;
 
 /// <summary>
-/// Renders the feed documents with subscribers, and passes them to the hub's grains for distribution. Only one gateway at a time does this. While a document is
-/// being distributed, it is rendered again only if its feed has changed.
+/// Renders the feed documents with subscribers, and passes them to the hub's grains for distribution. Only one gateway
+/// at a time does this. While a document is being distributed, it is rendered again only if its feed has changed.
 /// </summary>
 internal sealed partial class FeedDistributor(
     Topics topics,
@@ -26,7 +26,8 @@ internal sealed partial class FeedDistributor(
         {
             await DistributeDueTopics(stoppingToken);
 
-            // Polls until the process stops: nothing signals that a feed with subscribers has changed, or that a delivery is due again.
+            // Polls until the process stops: nothing signals that a feed with subscribers has changed, or that a
+            // delivery is due again.
             await Task.Delay(pause, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -86,7 +87,10 @@ internal sealed partial class FeedDistributor(
         else
         {
             var bytes = System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsImmutableArray(made.Body);
-            _ = SendToTopicGrain(due.Address, new TopicContent(due.Version, Topics.HubUrlOf(due.Address), made.MediaType, bytes));
+            _ = SendToTopicGrain(
+                due.Address,
+                new TopicContent(due.Version, Topics.HubUrlOf(due.Address), made.MediaType, bytes)
+            );
         }
     }
 

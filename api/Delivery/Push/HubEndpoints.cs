@@ -1,4 +1,3 @@
-using NetworkBackend.Push;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
@@ -6,15 +5,17 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Net.Http.Headers;
 using NetworkBackend.Api.Feeds.Syndication;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Documents;
-using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Push;
 using NetworkBackend.Sources;
 
 namespace NetworkBackend.Api.Push;
 
-/// <summary>Maps the endpoints of the hub for our feeds, and the callbacks for hubs of other sites (W3C WebSub, https://www.w3.org/TR/websub/).</summary>
+/// <summary>
+/// Maps the endpoints of the hub for our feeds, and the callbacks for hubs of other sites (W3C WebSub,
+/// https://www.w3.org/TR/websub/).
+/// </summary>
 internal sealed class HubEndpoints : IEndpoints
 {
     public static ApiChapter Chapter { get; } =
@@ -50,7 +51,10 @@ internal sealed class HubEndpoints : IEndpoints
             RetryAfterSeconds = 3600,
         };
 
-    /// <summary>Hubs may add parameters of their own to the requests that this server asked for, so unknown ones are accepted there.</summary>
+    /// <summary>
+    /// Hubs may add parameters of their own to the requests that this server asked for, so unknown ones are accepted
+    /// there.
+    /// </summary>
     public static void Map(ApiRoutes routes)
     {
         routes
@@ -107,15 +111,22 @@ internal sealed class HubEndpoints : IEndpoints
             return SubscriptionNotRequested;
         }
 
-        var wasRequested = await grains.Source(id).AnswerHub(new HubQuestion(token, mode, topic, lease), http.RequestAborted);
+        var wasRequested = await grains
+            .Source(id)
+            .AnswerHub(new HubQuestion(token, mode, topic, lease), http.RequestAborted);
         return wasRequested ? Results.Text(challenge, "text/plain", Encoding.UTF8) : SubscriptionNotRequested;
     }
 
     /// <summary>
-    /// Receives a delivery from a hub. It is processed after the response (WebSub, section 7). An invalid signature is ignored, with a successful response
-    /// (section 7.1).
+    /// Receives a delivery from a hub. It is processed after the response (WebSub, section 7). An invalid signature is
+    /// ignored, with a successful response (section 7.1).
     /// </summary>
-    private static async Task<IResult> ReceiveDelivery(string source, string token, HttpContext http, IGrainFactory grains)
+    private static async Task<IResult> ReceiveDelivery(
+        string source,
+        string token,
+        HttpContext http,
+        IGrainFactory grains
+    )
     {
         // The body of an unknown subscription is not read.
         if (!SourceId.TryFrom(source, out var id) || !await grains.Source(id).Awaits(token, http.RequestAborted))
@@ -135,7 +146,12 @@ internal sealed class HubEndpoints : IEndpoints
             http.Request.Headers.Remove(HeaderNames.ContentEncoding);
         }
 
-        var (bytes, problem) = await BodyReader.ReadBytes(http.Request, _ => true, SubscriptionNotRequested, LargestDelivery);
+        var (bytes, problem) = await BodyReader.ReadBytes(
+            http.Request,
+            _ => true,
+            SubscriptionNotRequested,
+            LargestDelivery
+        );
         if (problem is not null)
         {
             return problem;
@@ -171,7 +187,14 @@ internal sealed class HubEndpoints : IEndpoints
         var isAccepted = await grains
             .Topic(topic.Address)
             .Ask(
-                new SubscriptionRequest(topic.Address, topic.Feed, form.Callback, form.Subscribes, form.Lease, form.Secret),
+                new SubscriptionRequest(
+                    topic.Address,
+                    topic.Feed,
+                    form.Callback,
+                    form.Subscribes,
+                    form.Lease,
+                    form.Secret
+                ),
                 http.RequestAborted
             );
         return isAccepted ? Results.StatusCode(StatusCodes.Status202Accepted) : TooManySubscriptions;

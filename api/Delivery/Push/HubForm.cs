@@ -3,17 +3,19 @@ using System.Text;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.Api.Http.Bodies;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Push;
 
-/// <summary>A request to the hub, as a form (WebSub, section 5.1). Unknown fields are ignored, as the standard requires.</summary>
+/// <summary>
+/// A request to the hub, as a form (WebSub, section 5.1). Unknown fields are ignored, as the standard requires.
+/// </summary>
 /// <param name="Topic">The URL of the feed document.</param>
 /// <param name="Callback">The subscriber's callback URL.</param>
 /// <param name="Subscribes">True to subscribe, false to unsubscribe.</param>
 /// <param name="Lease">The requested duration; null for the default.</param>
 /// <param name="Secret">The secret for signatures; null for none.</param>
-internal sealed record HubForm(string Topic, string Callback, bool Subscribes, TimeSpan? Lease, string? Secret) : IBoundParameter
+internal sealed record HubForm(string Topic, string Callback, bool Subscribes, TimeSpan? Lease, string? Secret)
+    : IBoundParameter
 {
     public const string MediaType = "application/x-www-form-urlencoded";
     private const int LongestAddress = 2000;

@@ -19,7 +19,9 @@ internal sealed record HubRequest
     [JsonPropertyName("hub.callback"), StringLength(2000)]
     public required string Callback { get; init; }
 
-    /// <summary>The duration of the subscription in seconds. Values outside of 300 to 2592000 are adjusted. Default: ten days.</summary>
+    /// <summary>
+    /// The duration of the subscription in seconds. Values outside of 300 to 2592000 are adjusted. Default: ten days.
+    /// </summary>
     [JsonPropertyName("hub.lease_seconds"), Range(1, int.MaxValue)]
     public int? LeaseSeconds { get; init; }
 

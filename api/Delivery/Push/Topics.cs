@@ -1,10 +1,7 @@
 using Microsoft.AspNetCore.WebUtilities;
 using NetworkBackend.Api.Feeds.Syndication;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.Push;
 using NetworkBackend.Selections;

@@ -1,12 +1,8 @@
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Selections;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
 using NetworkBackend.Webhooks;
 
@@ -30,8 +26,12 @@ internal sealed class WebhookEndpoints : IEndpoints
         group.MapDelete("/{webhook}", Remove).WithOperation(WebhookOperations.RemoveWebhook);
         group.MapPost("/{webhook}/rotate", RotateSecret).WithOperation(WebhookOperations.RotateWebhookSecret);
         group.MapPost("/{webhook}/test", SendTestDelivery).WithOperation(WebhookOperations.TestWebhook);
-        group.MapMethods("/{webhook}/deliveries", Endpoints.ReadMethods, ListDeliveries).WithOperation(WebhookOperations.ListDeliveries);
-        group.MapPost("/{webhook}/deliveries/{delivery}/replay", ReplayDelivery).WithOperation(WebhookOperations.ReplayDelivery);
+        group
+            .MapMethods("/{webhook}/deliveries", Endpoints.ReadMethods, ListDeliveries)
+            .WithOperation(WebhookOperations.ListDeliveries);
+        group
+            .MapPost("/{webhook}/deliveries/{delivery}/replay", ReplayDelivery)
+            .WithOperation(WebhookOperations.ReplayDelivery);
         group.MapPost("/{webhook}/replay", ReplayChangesSince).WithOperation(WebhookOperations.ReplayDeliveries);
     }
 
@@ -129,7 +129,8 @@ internal sealed class WebhookEndpoints : IEndpoints
         );
 
     /// <summary>
-    /// Releases the request slot while waiting for the webhook's server, so that the call does not count towards the limit of concurrent requests.
+    /// Releases the request slot while waiting for the webhook's server, so that the call does not count towards the
+    /// limit of concurrent requests.
     /// </summary>
     private static async Task<ApiResult<DeliveryResponse>> SendTestDelivery(
         WebhookId webhook,
@@ -182,7 +183,9 @@ internal sealed class WebhookEndpoints : IEndpoints
         return outcome.ToResult(WebhookResponse.From);
     }
 
-    /// <summary>Refuses a selection that its feed would refuse for a misspelt name. The webhook would otherwise stay silent.</summary>
+    /// <summary>
+    /// Refuses a selection that its feed would refuse for a misspelt name. The webhook would otherwise stay silent.
+    /// </summary>
     private static async Task<Problem?> CheckSelectionNames(
         string? address,
         SelectionContexts contexts,
@@ -205,7 +208,9 @@ internal sealed class WebhookEndpoints : IEndpoints
         return SelectionContexts.CheckNamedItemsExist(selection, at, _ => invalid);
     }
 
-    /// <summary>A repeated request whose secret is no longer valid returns a problem, instead of a secret that cannot be used.</summary>
+    /// <summary>
+    /// A repeated request whose secret is no longer valid returns a problem, instead of a secret that cannot be used.
+    /// </summary>
     private static ApiResult<WebhookResponse> ToResultWithSecret(Outcome<WebhookView> outcome) =>
         outcome is { Replayed: true, Value.Secret: null } ? SecretGone : outcome.ToResult(WebhookResponse.From);
 

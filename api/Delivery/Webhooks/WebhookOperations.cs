@@ -1,6 +1,5 @@
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Limits;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Webhooks;
 

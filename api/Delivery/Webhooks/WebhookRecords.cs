@@ -1,18 +1,14 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Reflection;
 using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Changes;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Members;
 using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Api.Webhooks;
@@ -24,17 +20,22 @@ internal sealed record WebhookRequest
     [StringLength(WebhookDraftLimits.Address, MinimumLength = 1)]
     public required string Url { get; init; }
 
-    /// <summary>The types of changes to deliver. Omit it, or send an empty list, for all, including future types.</summary>
+    /// <summary>
+    /// The types of changes to deliver. Omit it, or send an empty list, for all, including future types.
+    /// </summary>
     [MaxLength(100), Distinct]
     public ImmutableArray<ChangeType> Types { get; init; } = [];
 
     /// <summary>
-    /// The address of a public list, such as <c>/feeds/joint.rss?topic=hope</c>. Only changes of its items are then delivered, and those of registrations.
+    /// The address of a public list, such as <c>/feeds/joint.rss?topic=hope</c>. Only changes of its items are then
+    /// delivered, and those of registrations.
     /// </summary>
     [StringLength(WebhookDraftLimits.Selection)]
     public string? Selection { get; init; }
 
-    /// <summary>The organisation that owns the webhook. Defaults to the API key's organisation; an operator's webhook has none.</summary>
+    /// <summary>
+    /// The organisation that owns the webhook. Defaults to the API key's organisation; an operator's webhook has none.
+    /// </summary>
     public OrganisationId? Organisation { get; init; }
 }
 
@@ -45,7 +46,10 @@ internal sealed record WebhookPatch : IMergePatch
     [StringLength(WebhookDraftLimits.Address, MinimumLength = 1)]
     public string? Url { get; init; }
 
-    /// <summary>All types of changes to deliver. Those that you leave out are no longer delivered, but an empty list means all types.</summary>
+    /// <summary>
+    /// All types of changes to deliver. Those that you leave out are no longer delivered, but an empty list means all
+    /// types.
+    /// </summary>
     [MaxLength(100), Distinct]
     public ImmutableArray<ChangeType>? Types { get; init; }
 
@@ -63,7 +67,9 @@ internal sealed record WebhookPatch : IMergePatch
 /// <summary>Options for the rotation of a webhook's secret.</summary>
 internal sealed record SecretRotation : IOptionalBody
 {
-    /// <summary>For how many hours deliveries are signed with both secrets. Default 24; 0 uses only the new one.</summary>
+    /// <summary>
+    /// For how many hours deliveries are signed with both secrets. Default 24; 0 uses only the new one.
+    /// </summary>
     [Range(0, 720)]
     public int? OverlapHours { get; init; }
 }
@@ -71,15 +77,18 @@ internal sealed record SecretRotation : IOptionalBody
 /// <summary>The position from which changes are delivered again.</summary>
 internal sealed record ReplayRequest
 {
-    /// <summary>The <c>seq</c> of the last change, as in <c>/v1/changes</c>, that is not delivered again. 0 for all changes.</summary>
+    /// <summary>
+    /// The <c>seq</c> of the last change, as in <c>/v1/changes</c>, that is not delivered again. 0 for all changes.
+    /// </summary>
     [Range(0d, 9_007_199_254_740_991d)] // the largest integer that JavaScript numbers can represent
     public required long Since { get; init; }
 }
 
 /// <summary>
-/// A webhook. The field <c>secret</c> is returned only by the request that created it. For a webhook that was disabled automatically, <c>reason</c> is
-/// <c>gone</c> (its server answered 410) or <c>failing</c> (ten attempts in a row failed, over three days). After the registration, <c>sameUrl</c> lists the
-/// organisation's other webhooks with the same URL, which receive the same changes. <c>pausedUntil</c> is set while nothing is sent, because the server does
+/// A webhook. The field <c>secret</c> is returned only by the request that created it. For a webhook that was disabled
+/// automatically, <c>reason</c> is <c>gone</c> (its server answered 410) or <c>failing</c> (ten attempts in a row
+/// failed, over three days). After the registration, <c>sameUrl</c> lists the organisation's other webhooks with the
+/// same URL, which receive the same changes. <c>pausedUntil</c> is set while nothing is sent, because the server does
 /// not respond or asked for it. A successful test ends the pause.
 /// </summary>
 internal sealed record WebhookResponse(
@@ -127,9 +136,10 @@ internal sealed record WebhookResponse(
 }
 
 /// <summary>
-/// A delivery to a webhook. <c>seq</c> is 0 for a test. <c>error</c> is <c>timeout</c>, <c>unreachable</c>, <c>inside</c> (the host has no public address),
-/// <c>offline</c> (this server calls nobody), <c>redirect</c>, <c>status</c>, or <c>overtaken</c> (the resource was deleted, and the webhook has received
-/// that). <c>next</c> is when it is sent next, after a pause of the webhook and earlier deliveries of the same resource.
+/// A delivery to a webhook. <c>seq</c> is 0 for a test. <c>error</c> is <c>timeout</c>, <c>unreachable</c>,
+/// <c>inside</c> (the host has no public address), <c>offline</c> (this server calls nobody), <c>redirect</c>,
+/// <c>status</c>, or <c>overtaken</c> (the resource was deleted, and the webhook has received that). <c>next</c> is
+/// when it is sent next, after a pause of the webhook and earlier deliveries of the same resource.
 /// </summary>
 internal sealed record DeliveryResponse(
     string Id,

@@ -7,7 +7,8 @@ using NetworkBackend.Api.Http.Documents;
 namespace NetworkBackend.Api.Webhooks;
 
 /// <summary>
-/// The event in a webhook request about a change (CloudEvents 1.0.2). <c>grains/Delivery/Webhooks/WebhookMessage.cs</c> writes it, and a test compares the two.
+/// The event in a webhook request about a change (CloudEvents 1.0.2). <c>grains/Delivery/Webhooks/WebhookMessage.cs</c>
+/// writes it, and a test compares the two.
 /// </summary>
 /// <param name="Specversion">The version of CloudEvents.</param>
 /// <param name="Id">The same for every attempt, and equal to <c>webhook-id</c>.</param>
@@ -30,12 +31,16 @@ internal sealed record ChangeEvent(
     ChangeResponse Data
 );
 
-/// <summary>The event in a webhook request about a registration. Only webhooks of the activity's organisers get it.</summary>
+/// <summary>
+/// The event in a webhook request about a registration. Only webhooks of the activity's organisers get it.
+/// </summary>
 /// <param name="Specversion">The version of CloudEvents.</param>
 /// <param name="Id">The same for every attempt, and equal to <c>webhook-id</c>.</param>
 /// <param name="Source">The URL of the list of changes.</param>
 /// <param name="Type">The type of the event, between <c>no.recoveryknutepunkt.</c> and <c>.v1</c>.</param>
-/// <param name="Subject"><c>registration/</c>, and the ids of activity and registration with a slash between them.</param>
+/// <param name="Subject">
+/// <c>registration/</c>, and the ids of activity and registration with a slash between them.
+/// </param>
 /// <param name="Time">The time of the event.</param>
 /// <param name="Timestamp">The same time, as Standard Webhooks names it.</param>
 /// <param name="Datacontenttype">The media type of <c>data</c>.</param>

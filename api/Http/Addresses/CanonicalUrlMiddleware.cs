@@ -2,13 +2,13 @@ using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Net.Http.Headers;
 using NetworkBackend.Api.Http.Auth;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Addresses;
 
 /// <summary>
-/// Accepts only one URL for each resource. Routing would also accept a trailing slash, and caches, limits and the audit log would see two resources. People and
-/// other sites add one to the URLs of pages, so these are redirected, after a look at earlier sites.
+/// Accepts only one URL for each resource. Routing would also accept a trailing slash, and caches, limits and the audit
+/// log would see two resources. People and other sites add one to the URLs of pages, so these are redirected, after a
+/// look at earlier sites.
 /// </summary>
 internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
 {
@@ -49,15 +49,20 @@ internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
     private static readonly System.Buffers.SearchValues<char> Strange = System.Buffers.SearchValues.Create("%\\\0");
 }
 
-/// <summary>Marks a request for a page whose URL ends with a slash. The path of the request has none any more.</summary>
+/// <summary>
+/// Marks a request for a page whose URL ends with a slash. The path of the request has none any more.
+/// </summary>
 /// <param name="Without">The URL without the slash, to redirect to.</param>
 internal sealed record TrailingSlash(string Without);
 
-/// <summary>Accepts paths only in the case of their route. Ids are left to their own validation, which explains the error.</summary>
+/// <summary>
+/// Accepts paths only in the case of their route. Ids are left to their own validation, which explains the error.
+/// </summary>
 internal sealed class PathCaseMiddleware(RequestDelegate next)
 {
     public Task InvokeAsync(HttpContext http) =>
-        http.GetEndpoint() is RouteEndpoint endpoint && !MatchesRouteCase(endpoint.RoutePattern, http.Request.Path.Value!)
+        http.GetEndpoint() is RouteEndpoint endpoint
+        && !MatchesRouteCase(endpoint.RoutePattern, http.Request.Path.Value!)
             ? GatewayProblems.RouteNotFound.ExecuteAsync(http)
             : next(http);
 
@@ -117,8 +122,8 @@ internal sealed class ContentNegotiationMiddleware(RequestDelegate next)
         };
 
     /// <summary>
-    /// True for endpoints that return a file. Its path names the format, and clients request feeds, calendars and figures with many media types
-    /// (<c>text/xml</c>), so <c>Accept</c> is ignored, as RFC 9110 (12.5.1) allows.
+    /// True for endpoints that return a file. Its path names the format, and clients request feeds, calendars and
+    /// figures with many media types (<c>text/xml</c>), so <c>Accept</c> is ignored, as RFC 9110 (12.5.1) allows.
     /// </summary>
     private static bool IsFileEndpoint(HttpContext http) =>
         http.GetEndpoint()!

@@ -2,12 +2,17 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace NetworkBackend.Api.Http.Addresses;
 
-/// <summary>A path that ends in an id from another system. That is often a URL, so it can have any encoded character.</summary>
+/// <summary>
+/// A path that ends in an id from another system. That is often a URL, so it can have any encoded character.
+/// </summary>
 internal static class ExternalIdPath
 {
-    public static bool EndsInExternalId(string path) => path.Split('/') is ["", "v1", "external-updates", not "", not ""];
+    public static bool EndsInExternalId(string path) =>
+        path.Split('/') is ["", "v1", "external-updates", not "", not ""];
 
-    /// <summary>The route value will not do: it has <c>%2F</c> both for a slash and for those three characters.</summary>
+    /// <summary>
+    /// The route value will not do: it has <c>%2F</c> both for a slash and for those three characters.
+    /// </summary>
     public static string ExternalIdInRawPath(HttpContext http)
     {
         var target = http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;

@@ -1,8 +1,9 @@
-using NetworkBackend.Api.Http.Problems;
-
 namespace NetworkBackend.Api.Http.Addresses;
 
-/// <summary>Validates the <c>Host</c> header, because absolute URLs in responses begin with it. Kestrel only checks its characters.</summary>
+/// <summary>
+/// Validates the <c>Host</c> header, because absolute URLs in responses begin with it. Kestrel only checks its
+/// characters.
+/// </summary>
 internal sealed class HostHeaderMiddleware(RequestDelegate next)
 {
     private string? usual;

@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace NetworkBackend.Api.Http.Addresses;
 
 /// <summary>
-/// Query parameters that social networks, newsletters, search engines and advertisers add to links. They are ignored on reads, and never appear in
-/// responses.
+/// Query parameters that social networks, newsletters, search engines and advertisers add to links. They are ignored on
+/// reads, and never appear in responses.
 /// </summary>
 internal static class TrackingParameters
 {

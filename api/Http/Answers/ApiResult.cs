@@ -7,8 +7,6 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Positions;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Http.Answers;
 
@@ -22,7 +20,9 @@ internal interface IHasEntityTag
 /// <summary>A response record that must not be cached.</summary>
 internal interface ISensitive;
 
-/// <summary>The result of an endpoint, a representation or a problem, with the headers that all responses need.</summary>
+/// <summary>
+/// The result of an endpoint, a representation or a problem, with the headers that all responses need.
+/// </summary>
 /// <typeparam name="T">The response record.</typeparam>
 internal sealed record ApiResult<T> : IResult, IPreparableResult, IEndpointMetadataProvider
     where T : class
@@ -72,7 +72,10 @@ internal sealed record ApiResult<T> : IResult, IPreparableResult, IEndpointMetad
 
     private static async Task SendReadResponse(HttpContext http, T value)
     {
-        var response = PrepareJsonResponse(value, value is IHasEntityTag tagged ? await TagWithRestoreTime(http, tagged) : null);
+        var response = PrepareJsonResponse(
+            value,
+            value is IHasEntityTag tagged ? await TagWithRestoreTime(http, tagged) : null
+        );
         http.Response.Headers.Link = response.Links;
         await (value is ISensitive ? response.Representation.Serve(http, "no-store") : response.ExecuteAsync(http));
     }
@@ -101,7 +104,8 @@ internal sealed record ApiResult<T> : IResult, IPreparableResult, IEndpointMetad
             response.Headers.ETag = (await TagWithRestoreTime(http, tagged)).Value;
             if (operation?.Precondition == PreconditionRule.MatchOrCreate)
             {
-                // The server may normalise a body, so the ETag belongs to the representation in this response and not to the request (RFC 9110, 9.3.4 and 8.7).
+                // The server may normalise a body, so the ETag belongs to the representation in this response and not
+                // to the request (RFC 9110, 9.3.4 and 8.7).
                 response.Headers.ContentLocation = http.Request.Path.ToUriComponent();
             }
         }
@@ -124,7 +128,9 @@ internal static class ApiResults
 {
     /// <summary>Converts the outcome of a grain call to a response.</summary>
     /// <param name="view">Converts the grain's view to the response record.</param>
-    /// <param name="variant">The variant of the representation that the caller may see, for the <c>ETag</c> of a 412.</param>
+    /// <param name="variant">
+    /// The variant of the representation that the caller may see, for the <c>ETag</c> of a 412.
+    /// </param>
     public static ApiResult<TResponse> ToResult<TView, TResponse>(
         this Outcome<TView> outcome,
         Func<TView, TResponse> view,

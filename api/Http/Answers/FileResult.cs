@@ -2,7 +2,6 @@ using Microsoft.Net.Http.Headers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Answers;
 

@@ -23,7 +23,9 @@ internal sealed record PreparedResponse(Representation Representation) : IResult
     /// <summary>The <c>Content-Disposition</c> header.</summary>
     public string? Disposition { get; init; }
 
-    /// <summary>True if it changes only when a text in it is redacted. Other caches may keep it for five minutes.</summary>
+    /// <summary>
+    /// True if it changes only when a text in it is redacted. Other caches may keep it for five minutes.
+    /// </summary>
     public bool IsArchive { get; init; }
 
     /// <summary>
@@ -35,7 +37,9 @@ internal sealed record PreparedResponse(Representation Representation) : IResult
     /// <summary>The feed of news that it shows. Options limit how many feeds are cached, and for how long.</summary>
     public string? Feed { get; init; }
 
-    /// <summary>Its tokens of the rate limit, also from the cache. A lower price would show what others have asked for.</summary>
+    /// <summary>
+    /// Its tokens of the rate limit, also from the cache. A lower price would show what others have asked for.
+    /// </summary>
     public int Cost { get; init; } = 1;
 
     /// <summary>A page of the site, or a document for other programs.</summary>

@@ -5,7 +5,10 @@ using NetworkBackend.Api.Http.Limits;
 
 namespace NetworkBackend.Api.Http.Answers;
 
-/// <summary>Cached bytes of a response. Each content coding is compressed once, at its first request, and has its own <c>ETag</c>.</summary>
+/// <summary>
+/// Cached bytes of a response. Each content coding is compressed once, at its first request, and has its own
+/// <c>ETag</c>.
+/// </summary>
 /// <remarks>Thread-safe: concurrent compressions give the same bytes.</remarks>
 internal sealed class Representation(
     byte[] body,
@@ -70,9 +73,11 @@ internal sealed class Representation(
     }
 
     /// <summary>
-    /// Compares <c>If-Modified-Since</c>, which counts only without an <c>ETag</c> (RFC 9110, 13.1.3), in any of the three date formats (5.6.7).
+    /// Compares <c>If-Modified-Since</c>, which counts only without an <c>ETag</c> (RFC 9110, 13.1.3), in any of the
+    /// three date formats (5.6.7).
     /// </summary>
-    private bool IsNotModifiedSince(StringValues ifModifiedSince) => LastModified?.MatchesIfModifiedSince(ifModifiedSince) == true;
+    private bool IsNotModifiedSince(StringValues ifModifiedSince) =>
+        LastModified?.MatchesIfModifiedSince(ifModifiedSince) == true;
 
     private EncodedVariant VariantFor(ContentCoding coding)
     {

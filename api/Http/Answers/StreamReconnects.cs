@@ -5,18 +5,23 @@ using System.Security.Cryptography;
 namespace NetworkBackend.Api.Http.Answers;
 
 /// <summary>
-/// Makes browsers reconnect to event streams. <c>EventSource</c> stops permanently at any status other than 200 (WHATWG HTML, 9.2.2), also at a temporary
-/// error. So a temporary error is sent as a stream that ends immediately, after which the browser reconnects.
+/// Makes browsers reconnect to event streams. <c>EventSource</c> stops permanently at any status other than 200 (WHATWG
+/// HTML, 9.2.2), also at a temporary error. So a temporary error is sent as a stream that ends immediately, after which
+/// the browser reconnects.
 /// </summary>
 internal static class StreamReconnects
 {
     private const int Soonest = 2000;
     private const int Latest = 10_000;
 
-    /// <summary>The reconnection delay, with jitter, so that clients do not all return in the same second after a restart.</summary>
+    /// <summary>
+    /// The reconnection delay, with jitter, so that clients do not all return in the same second after a restart.
+    /// </summary>
     public static int RandomDelayMilliseconds() => RandomNumberGenerator.GetInt32(Soonest, Latest);
 
-    /// <summary>True for a temporary error of a request from <c>EventSource</c>, which accepts only event streams.</summary>
+    /// <summary>
+    /// True for a temporary error of a request from <c>EventSource</c>, which accepts only event streams.
+    /// </summary>
     public static bool ShouldReconnect(HttpRequest request, int status) =>
         status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable
         && HttpMethods.IsGet(request.Method)
@@ -32,7 +37,10 @@ internal static class StreamReconnects
         response.Headers.CacheControl = "no-store";
         response.Headers["X-Accel-Buffering"] = "no";
         return response.WriteAsync(
-            string.Create(CultureInfo.InvariantCulture, $"retry: {(afterSeconds * 1000) + RandomDelayMilliseconds()}\n\n"),
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"retry: {(afterSeconds * 1000) + RandomDelayMilliseconds()}\n\n"
+            ),
             http.RequestAborted
         );
     }

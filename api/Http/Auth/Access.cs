@@ -1,8 +1,8 @@
-using NetworkBackend.Callers;
-
 namespace NetworkBackend.Api.Http.Auth;
 
-/// <summary>The lowest roles that an operation needs. Whether it is possible in the current state is decided later.</summary>
+/// <summary>
+/// The lowest roles that an operation needs. Whether it is possible in the current state is decided later.
+/// </summary>
 /// <param name="Own">The role within the organisation; none for everybody.</param>
 /// <param name="Other">The role for everybody else.</param>
 /// <param name="Whose">The organisation, in words.</param>

@@ -1,11 +1,11 @@
 using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Api.Http.Limits;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Auth;
 
 /// <summary>
-/// Admits requests: checks capacity, credential, rate limit and permission. What a role allows for a certain resource is decided by its grain.
+/// Admits requests: checks capacity, credential, rate limit and permission. What a role allows for a certain resource
+/// is decided by its grain.
 /// </summary>
 internal sealed class AdmissionMiddleware(
     RequestDelegate next,
@@ -15,7 +15,9 @@ internal sealed class AdmissionMiddleware(
 )
 {
     public Task InvokeAsync(HttpContext http) =>
-        http.GetEndpoint()?.Metadata.GetMetadata<ExemptFromLimits>() is not null ? next(http) : AdmitOrRejectRequest(http);
+        http.GetEndpoint()?.Metadata.GetMetadata<ExemptFromLimits>() is not null
+            ? next(http)
+            : AdmitOrRejectRequest(http);
 
     private async Task AdmitOrRejectRequest(HttpContext http)
     {
@@ -37,14 +39,16 @@ internal sealed class AdmissionMiddleware(
         }
     }
 
-    /// <summary>Applies the rate limit by IP address to requests without a credential, before they take up capacity.</summary>
+    /// <summary>
+    /// Applies the rate limit by IP address to requests without a credential, before they take up capacity.
+    /// </summary>
     private Problem? CheckAnonymousRateLimit(HttpContext http) =>
         http.Request.Headers.Authorization.Count == 0 ? ChargeRateLimit(http) : null;
 
     /// <summary>
-    /// After too many failed authentications from an IP address, unknown credentials are rejected without a lookup, so that guesses activate no grains and
-    /// cause no queries. Credentials that were valid before still work, because many clients may share the address. Concurrent requests can slightly exceed the
-    /// limit.
+    /// After too many failed authentications from an IP address, unknown credentials are rejected without a lookup, so
+    /// that guesses activate no grains and cause no queries. Credentials that were valid before still work, because
+    /// many clients may share the address. Concurrent requests can slightly exceed the limit.
     /// </summary>
     private Problem? CheckFailedAuthenticationLimit(HttpContext http) =>
         http.Request.Headers.Authorization is { Count: > 0 } presented
@@ -54,7 +58,9 @@ internal sealed class AdmissionMiddleware(
             : null;
 
     private Problem? CountFailedAuthentication(HttpContext http) =>
-        limits.TakeTokens(http, RateLimitKind.Rejection) is > 0 and var seconds ? GatewayProblems.TooManyRequests(seconds) : null;
+        limits.TakeTokens(http, RateLimitKind.Rejection) is > 0 and var seconds
+            ? GatewayProblems.TooManyRequests(seconds)
+            : null;
 
     private async ValueTask<Problem?> AuthenticateAndChargeRateLimit(HttpContext http)
     {
@@ -77,8 +83,12 @@ internal sealed class AdmissionMiddleware(
             return ChargeRateLimit(http);
         }
 
-        // Only failed authentications count here, so clients with a valid credential are not slowed down by others at the same IP address.
-        var overLimit = problem!.Status == StatusCodes.Status401Unauthorized ? CountFailedAuthentication(http) : ChargeRateLimit(http);
+        // Only failed authentications count here, so clients with a valid credential are not slowed down by others at
+        // the same IP address.
+        var overLimit =
+            problem!.Status == StatusCodes.Status401Unauthorized
+                ? CountFailedAuthentication(http)
+                : ChargeRateLimit(http);
         if (overLimit is not null)
         {
             return overLimit;

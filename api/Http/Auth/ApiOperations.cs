@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Http.Auth;
 
@@ -14,7 +12,10 @@ internal sealed class ApiOperations(IEnumerable<Operation> all)
     /// <summary>The permissions of all operations.</summary>
     public IReadOnlyList<string> Permissions { get; } = DistinctPermissionsOf(all);
 
-    /// <summary>The permissions that a credential of this role can be limited to: those of all operations that its holder may call.</summary>
+    /// <summary>
+    /// The permissions that a credential of this role can be limited to: those of all operations that its holder may
+    /// call.
+    /// </summary>
     public IReadOnlyList<string> GrantablePermissionsFor(Role role) => permissions.GetOrAdd(
         role, holder => DistinctPermissionsOf(All.Where(it => it.Access.Allows(holder, isOwn: true) || (it.Access.Oneself && holder > Role.None))));
 

@@ -1,5 +1,3 @@
-using NetworkBackend.Callers;
-
 namespace NetworkBackend.Api.Http.Auth;
 
 /// <summary>The authenticated caller of a request. One instance for each request.</summary>

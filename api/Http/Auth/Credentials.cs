@@ -1,9 +1,6 @@
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.Api.Http.Auth.Tokens;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Api.Http.Auth;
 

@@ -1,5 +1,4 @@
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Http.Auth;
 
@@ -18,13 +17,21 @@ internal sealed record Operation(
     /// <summary>The required roles.</summary>
     public Access Access { get; init; } = Access.Everybody;
 
-    /// <summary>The permission that a key with scopes needs to see more than the public does; null if there is no more to see.</summary>
+    /// <summary>
+    /// The permission that a key with scopes needs to see more than the public does; null if there is no more to see.
+    /// </summary>
     public string? PermissionForMore { get; init; }
 
-    /// <summary>The rate limit tokens that it costs. One for data in memory, otherwise in proportion to the processor time (tests/bench/README.md).</summary>
+    /// <summary>
+    /// The rate limit tokens that it costs. One for data in memory, otherwise in proportion to the processor time
+    /// (tests/bench/README.md).
+    /// </summary>
     public int Cost { get; init; } = 1;
 
-    /// <summary>True for a feed. Its newest page is in memory and costs one token; older pages and filtered requests cost <see cref="Cost"/>.</summary>
+    /// <summary>
+    /// True for a feed. Its newest page is in memory and costs one token; older pages and filtered requests cost
+    /// <see cref="Cost"/>.
+    /// </summary>
     public bool HasNewestInMemory { get; init; }
 
     /// <summary>Whether it needs <c>If-Match</c>.</summary>
@@ -51,7 +58,9 @@ internal sealed record Operation(
     /// <summary>True for large files, of which clients can request a part (RFC 9110, 14).</summary>
     public bool HasRanges { get; init; }
 
-    /// <summary>True for documents with a WebSub subscription. Their responses name the topic and the hub (WebSub, 4).</summary>
+    /// <summary>
+    /// True for documents with a WebSub subscription. Their responses name the topic and the hub (WebSub, 4).
+    /// </summary>
     public bool IsSubscribable { get; init; }
 
     /// <summary>True for a write that needs no key, because something else in the request authorises it.</summary>

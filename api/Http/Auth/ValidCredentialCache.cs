@@ -5,7 +5,10 @@ using System.Text;
 
 namespace NetworkBackend.Api.Http.Auth;
 
-/// <summary>Remembers credentials that were valid at their last lookup, as hashes. The size is limited, and the least recently used ones are dropped.</summary>
+/// <summary>
+/// Remembers credentials that were valid at their last lookup, as hashes. The size is limited, and the least recently
+/// used ones are dropped.
+/// </summary>
 internal sealed class ValidCredentialCache(int generation = 10_000)
 {
     private readonly Lock rotating = new();

@@ -52,8 +52,14 @@ internal static class AnnotationRules
     private static string? FindStringError(JsonElement value, Type type, object attribute) =>
         attribute switch
         {
-            StringLengthAttribute length => FindLengthError(value.GetString()!, length.MinimumLength, length.MaximumLength),
-            RegularExpressionAttribute pattern when !MatchesPattern(value.GetString()!, pattern) => ErrorMessageOf(pattern),
+            StringLengthAttribute length => FindLengthError(
+                value.GetString()!,
+                length.MinimumLength,
+                length.MaximumLength
+            ),
+            RegularExpressionAttribute pattern when !MatchesPattern(value.GetString()!, pattern) => ErrorMessageOf(
+                pattern
+            ),
             OneOfAttribute words when !words.IsValid(value.GetString()) => words.FormatErrorMessage(type.Name),
             _ => null,
         };

@@ -12,7 +12,10 @@ internal sealed class EachAttribute(int shortest, int longest) : Attribute
     public int MaximumLength => longest;
 }
 
-/// <summary>A list whose items are validated one by one when they are used, so that one with an error does not refuse the others.</summary>
+/// <summary>
+/// A list whose items are validated one by one when they are used, so that one with an error does not refuse the
+/// others.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class ItemsLikeAttribute(Type type) : Attribute
 {
@@ -47,14 +50,19 @@ internal sealed class TimeInNorwayAttribute()
         "must be a time, e.g. 2026-05-17T12:00:00+02:00, or 2026-05-17T12:00 in Norwegian time";
 }
 
-/// <summary>A request record for a merge patch (RFC 7396). Missing fields stay unchanged, and null is not allowed.</summary>
+/// <summary>
+/// A request record for a merge patch (RFC 7396). Missing fields stay unchanged, and null is not allowed.
+/// </summary>
 internal interface IMergePatch;
 
 /// <summary>A list without duplicates.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class DistinctAttribute : Attribute;
 
-/// <summary>The allowed values of a type that is a string in JSON. OpenAPI has one component for them, so that generated clients have one type.</summary>
+/// <summary>
+/// The allowed values of a type that is a string in JSON. OpenAPI has one component for them, so that generated clients
+/// have one type.
+/// </summary>
 [AttributeUsage(AttributeTargets.Struct)]
 internal abstract class VocabularyAttribute(string description, IEnumerable<string> words) : Attribute
 {

@@ -4,12 +4,14 @@ using NetworkBackend.Api.Http.Limits;
 namespace NetworkBackend.Api.Http.Bodies;
 
 /// <summary>
-/// Reads from a request's body. Kestrel logs an error if a read throws and the connection stays open. So a cancelled read is completed, and a broken
-/// connection is aborted.
+/// Reads from a request's body. Kestrel logs an error if a read throws and the connection stays open. So a cancelled
+/// read is completed, and a broken connection is aborted.
 /// </summary>
 internal static class BodyPipe
 {
-    /// <summary>Returns what has arrived, or waits for it. The caller advances <see cref="HttpRequest.BodyReader"/>.</summary>
+    /// <summary>
+    /// Returns what has arrived, or waits for it. The caller advances <see cref="HttpRequest.BodyReader"/>.
+    /// </summary>
     /// <exception cref="OperationCanceledException">The wait or the request was cancelled.</exception>
     /// <exception cref="BadHttpRequestException">The body is invalid, or the connection is broken.</exception>
     public static async ValueTask<ReadResult> Read(HttpContext http, CancellationToken cancellation)
@@ -21,7 +23,8 @@ internal static class BodyPipe
                 return read;
             }
 
-            // Releases the slot before waiting: waiting sends "100 Continue", after which the client may send another request.
+            // Releases the slot before waiting: waiting sends "100 Continue", after which the client may send another
+            // request.
             http.Features.Get<RequestSlot>()?.Release();
             return await WaitForData(http, cancellation);
         }

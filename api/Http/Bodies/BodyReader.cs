@@ -4,7 +4,6 @@ using System.Text.Json;
 using System.Text.Unicode;
 using Microsoft.Net.Http.Headers;
 using NetworkBackend.Api.Http.Limits;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Bodies;
 
@@ -115,7 +114,9 @@ internal static class BodyReader
         }
     }
 
-    /// <summary>Reads the whole body. Only received bytes count towards the memory limit, not the announced length.</summary>
+    /// <summary>
+    /// Reads the whole body. Only received bytes count towards the memory limit, not the announced length.
+    /// </summary>
     private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadAllWithinLimits(
         HttpContext http,
         BodyMemoryShare share,
@@ -150,7 +151,10 @@ internal static class BodyReader
         return share.TryGrowTo(received) ? null : GatewayProblems.Overloaded;
     }
 
-    /// <summary>Windows programs begin a file with a byte order mark, which nobody sees. RFC 8259, section 8.1, allows to ignore it.</summary>
+    /// <summary>
+    /// Windows programs begin a file with a byte order mark, which nobody sees. RFC 8259, section 8.1, allows to ignore
+    /// it.
+    /// </summary>
     private static byte[] WithoutByteOrderMark(byte[] bytes) =>
         bytes.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? bytes[Encoding.UTF8.Preamble.Length..] : bytes;
 

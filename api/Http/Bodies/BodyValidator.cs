@@ -1,23 +1,26 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Bodies;
 
 /// <summary>
-/// Validates JSON against a request record and its annotations, and reports all errors by JSON path. A deserialiser would stop at the first one. Valid JSON can
-/// always be deserialised.
+/// Validates JSON against a request record and its annotations, and reports all errors by JSON path. A deserialiser
+/// would stop at the first one. Valid JSON can always be deserialised.
 /// </summary>
 internal sealed class BodyValidator
 {
-    /// <summary>How many paths with errors are reported. With that many, a value without an error may still be wrong.</summary>
+    /// <summary>
+    /// How many paths with errors are reported. With that many, a value without an error may still be wrong.
+    /// </summary>
     public const int MaxErrors = 50;
 
-    /// <summary>Cached, because reading attributes compiles their property setters each time, which costs more than the rest of a request.</summary>
+    /// <summary>
+    /// Cached, because reading attributes compiles their property setters each time, which costs more than the rest of
+    /// a request.
+    /// </summary>
     private static readonly ConcurrentDictionary<ICustomAttributeProvider, object[]> AttributesOf = new();
 
     private readonly SortedDictionary<string, ImmutableArray<string>> errors = new(StringComparer.Ordinal);
@@ -161,7 +164,10 @@ internal sealed class BodyValidator
                 var index = 0;
                 foreach (var item in value.EnumerateArray())
                 {
-                    if (AnnotationRules.FindLengthError(item.GetString()!, each.MinimumLength, each.MaximumLength) is { } wrong)
+                    if (
+                        AnnotationRules.FindLengthError(item.GetString()!, each.MinimumLength, each.MaximumLength) is
+                        { } wrong
+                    )
                     {
                         Add($"{path}[{index}]", wrong);
                     }
@@ -180,8 +186,10 @@ internal sealed class BodyValidator
     private static IEnumerable<(string Path, string Text)> StringValuesWithPaths(JsonElement json, string path) =>
         json.ValueKind switch
         {
-            JsonValueKind.Object => json.EnumerateObject().SelectMany(it => StringValuesWithPaths(it.Value, $"{path}.{it.Name}")),
-            JsonValueKind.Array => json.EnumerateArray().SelectMany((item, index) => StringValuesWithPaths(item, $"{path}[{index}]")),
+            JsonValueKind.Object => json.EnumerateObject()
+                .SelectMany(it => StringValuesWithPaths(it.Value, $"{path}.{it.Name}")),
+            JsonValueKind.Array => json.EnumerateArray()
+                .SelectMany((item, index) => StringValuesWithPaths(item, $"{path}[{index}]")),
             JsonValueKind.String => [(path, json.GetString()!)],
             _ => [],
         };

@@ -3,7 +3,10 @@ using System.Text.Json;
 
 namespace NetworkBackend.Api.Http.Bodies;
 
-/// <summary>Writes JSON in a canonical form, so that equal values give equal bytes: fields sorted by name, no white space, uniform escapes.</summary>
+/// <summary>
+/// Writes JSON in a canonical form, so that equal values give equal bytes: fields sorted by name, no white space,
+/// uniform escapes.
+/// </summary>
 internal static class CanonicalJson
 {
     public static ReadOnlySpan<byte> Serialise(JsonElement element)

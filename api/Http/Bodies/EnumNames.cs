@@ -14,7 +14,10 @@ internal static class EnumNames
     public static IReadOnlyList<string> AllOf(Type type) =>
         [.. Enum.GetNames(type).Select(JsonNamingPolicy.KebabCaseLower.ConvertName).Where(IsShownInApi)];
 
-    /// <summary>False for the names of values that say that there is nothing, or nothing any more. The API then has null, or a refusal.</summary>
+    /// <summary>
+    /// False for the names of values that say that there is nothing, or nothing any more. The API then has null, or a
+    /// refusal.
+    /// </summary>
     public static bool IsShownInApi(string name) => name is not ("none" or "unknown" or "deleted");
 
     /// <summary>The value for a name.</summary>

@@ -1,13 +1,12 @@
 using System.Buffers;
 using Microsoft.AspNetCore.Http.Features;
 using NetworkBackend.Api.Http.Limits;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Bodies;
 
 /// <summary>
-/// A large request body that is read piece by piece, so that it is never whole in memory. Each megabyte has the time that other bodies have as a whole. While
-/// the client sends, the request takes none of the server's capacity.
+/// A large request body that is read piece by piece, so that it is never whole in memory. Each megabyte has the time
+/// that other bodies have as a whole. While the client sends, the request takes none of the server's capacity.
 /// </summary>
 internal sealed class StreamedBody : Stream
 {
@@ -51,7 +50,9 @@ internal sealed class StreamedBody : Stream
         set => throw new NotSupportedException();
     }
 
-    /// <exception cref="OperationCanceledException">The client sends too slowly, or there is not enough memory; see <see cref="Problem"/>.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// The client sends too slowly, or there is not enough memory; see <see cref="Problem"/>.
+    /// </exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         if (!share.TryGrowTo(buffer.Length))
@@ -90,7 +91,9 @@ internal sealed class StreamedBody : Stream
 
     /// <summary>Takes capacity for the rest of the request; a problem if there is none.</summary>
     public async ValueTask<Problem?> ReacquireRequestSlot() =>
-        http.Features.Get<RequestSlot>() is { } place && !await place.TryReacquire() ? GatewayProblems.Overloaded : null;
+        http.Features.Get<RequestSlot>() is { } place && !await place.TryReacquire()
+            ? GatewayProblems.Overloaded
+            : null;
 
     public override void Flush() { }
 

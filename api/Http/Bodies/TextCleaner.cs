@@ -5,13 +5,18 @@ using NetworkBackend.Html.Reading;
 
 namespace NetworkBackend.Api.Http.Bodies;
 
-/// <summary>Cleans text that people type or paste into forms: special blanks, line breaks and invisible characters.</summary>
+/// <summary>
+/// Cleans text that people type or paste into forms: special blanks, line breaks and invisible characters.
+/// </summary>
 internal static class TextCleaner
 {
     /// <summary>A title, with the dashes and quotation marks that older programs write as control characters.</summary>
     public static string CleanTitle(string text) => PastedControlCharacters.Replace(text);
 
-    /// <summary>A name in one line with single blanks and composed letters. Joiners inside of a word stay, because some scripts need them.</summary>
+    /// <summary>
+    /// A name in one line with single blanks and composed letters. Joiners inside of a word stay, because some scripts
+    /// need them.
+    /// </summary>
     public static string CleanName(string text)
     {
         StringBuilder name = new(text.Length);

@@ -49,7 +49,8 @@ internal static class ValueValidator
             }
         }
 
-        // What an endpoint validates itself, such as the rows of a list, is read before that for the request's fingerprint.
+        // What an endpoint validates itself, such as the rows of a list, is read before that for the request's
+        // fingerprint.
         if (wanted == typeof(JsonElement) && !IsValidUnicode(value))
         {
             return NotUnicode;
@@ -84,7 +85,9 @@ internal static class ValueValidator
     private static bool IsValidUnicode(JsonElement value) =>
         value.ValueKind switch
         {
-            JsonValueKind.Object => value.EnumerateObject().All(it => TryGetName(it, out _) && IsValidUnicode(it.Value)),
+            JsonValueKind.Object => value
+                .EnumerateObject()
+                .All(it => TryGetName(it, out _) && IsValidUnicode(it.Value)),
             JsonValueKind.Array => value.EnumerateArray().All(IsValidUnicode),
             JsonValueKind.String => TryGetText(value, out _),
             _ => true,

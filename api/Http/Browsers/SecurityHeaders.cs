@@ -3,8 +3,9 @@ using Microsoft.Extensions.Primitives;
 namespace NetworkBackend.Api.Http.Browsers;
 
 /// <summary>
-/// Security headers for browsers: no content sniffing, no scripts or other resources, and public data may be read by any site. Every response has them, so that
-/// shared caches never store one without, and new endpoints are strict by default.
+/// Security headers for browsers: no content sniffing, no scripts or other resources, and public data may be read by
+/// any site. Every response has them, so that shared caches never store one without, and new endpoints are strict by
+/// default.
 /// </summary>
 internal static class SecurityHeaders
 {
@@ -54,14 +55,23 @@ internal static class SecurityHeaders
         }
     }
 
-    /// <summary>Headers for a page of the documentation: own styles only, no scripts or frames, and forms only to this server.</summary>
+    /// <summary>
+    /// Headers for a page of the documentation: own styles only, no scripts or frames, and forms only to this server.
+    /// </summary>
     public static void WriteForDocsPage(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = OwnStyle;
 
-    /// <summary>Headers for a page of the site: own styles and pictures, no scripts, and forms only to this server.</summary>
+    /// <summary>
+    /// Headers for a page of the site: own styles and pictures, no scripts, and forms only to this server.
+    /// </summary>
     public static void WriteForSite(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = Site;
 
-    /// <summary>Headers for a page of the desk: never cached or framed, not readable by other sites, and its forms send their origin.</summary>
-    /// <param name="isPrivateLink">True if the path has a secret code, which not even this site's next page receives.</param>
+    /// <summary>
+    /// Headers for a page of the desk: never cached or framed, not readable by other sites, and its forms send their
+    /// origin.
+    /// </summary>
+    /// <param name="isPrivateLink">
+    /// True if the path has a secret code, which not even this site's next page receives.
+    /// </param>
     public static void WriteForDesk(HttpContext http, bool isPrivateLink)
     {
         var headers = http.Response.Headers;
@@ -73,10 +83,14 @@ internal static class SecurityHeaders
         headers.Remove("Access-Control-Expose-Headers");
     }
 
-    /// <summary>Headers for a document with other people's text: inline styles only, no scripts, in a sandbox.</summary>
+    /// <summary>
+    /// Headers for a document with other people's text: inline styles only, no scripts, in a sandbox.
+    /// </summary>
     public static void WriteForDocument(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = Styles;
 
-    /// <summary>True for a CORS preflight request. Reads are allowed; for writes the response lacks the permission.</summary>
+    /// <summary>
+    /// True for a CORS preflight request. Reads are allowed; for writes the response lacks the permission.
+    /// </summary>
     public static bool IsPreflight(HttpRequest request) =>
         HttpMethods.IsOptions(request.Method)
         && request.Headers.Origin.Count > 0

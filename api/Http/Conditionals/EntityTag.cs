@@ -6,8 +6,8 @@ using Microsoft.Net.Http.Headers;
 namespace NetworkBackend.Api.Http.Conditionals;
 
 /// <summary>
-/// A strong entity tag in quotes: a version, a variant if callers see different representations, and the content coding,
-/// e.g. <c>"7"</c>, <c>"7-full"</c>, <c>"7-full-br"</c>. Without a version it is a digest of the bytes.
+/// A strong entity tag in quotes: a version, a variant if callers see different representations, and the content
+/// coding, e.g. <c>"7"</c>, <c>"7-full"</c>, <c>"7-full-br"</c>. Without a version it is a digest of the bytes.
 /// </summary>
 /// <param name="Value">The value of the header, with quotes.</param>
 internal readonly record struct EntityTag(string Value)
@@ -35,7 +35,8 @@ internal readonly record struct EntityTag(string Value)
     public EntityTag WithContentCoding(string? coding) => coding is null ? this : new($"{Value[..^1]}-{coding}\"");
 
     /// <summary>
-    /// The tag in <c>If-None-Match</c> that stands for this representation in any coding (weak comparison, RFC 9110, 13.1.2); null if there is none.
+    /// The tag in <c>If-None-Match</c> that stands for this representation in any coding (weak comparison, RFC 9110,
+    /// 13.1.2); null if there is none.
     /// </summary>
     public string? FindMatchIn(StringValues ifNoneMatch)
     {
@@ -62,8 +63,8 @@ internal readonly record struct EntityTag(string Value)
     }
 
     /// <summary>
-    /// The version in <c>If-Match</c> (RFC 9110, 13.1.1); -1 if no version can match; null if it is not a list of tags. Versions only rise, so of several tags
-    /// only the highest can be current.
+    /// The version in <c>If-Match</c> (RFC 9110, 13.1.1); -1 if no version can match; null if it is not a list of tags.
+    /// Versions only rise, so of several tags only the highest can be current.
     /// </summary>
     public static long? HighestVersionIn(StringValues ifMatch) =>
         EntityTagHeaderValue.TryParseStrictList(ifMatch, out var tags)
@@ -72,9 +73,12 @@ internal readonly record struct EntityTag(string Value)
             ? tags.Max(it => ParseVersion(it.ToString()) ?? -1)
             : null;
 
-    /// <summary>The version in a tag of this server; -1 for any other valid tag, which matches nothing; null for an invalid one.</summary>
+    /// <summary>
+    /// The version in a tag of this server; -1 for any other valid tag, which matches nothing; null for an invalid one.
+    /// </summary>
     /// <remarks>
-    /// RFC 9110 lets no weak tag match. But proxies weaken the tags of what they compress, and the version in one is still exact.
+    /// RFC 9110 lets no weak tag match. But proxies weaken the tags of what they compress, and the version in one is
+    /// still exact.
     /// </remarks>
     public static long? ParseVersion(string text)
     {

@@ -1,5 +1,3 @@
-using NetworkBackend.Api.Http.Problems;
-
 namespace NetworkBackend.Api.Http.Conditionals;
 
 /// <summary>Whether a write needs a precondition.</summary>
@@ -43,7 +41,11 @@ internal readonly record struct Precondition(long? Expected, bool MustExist, Pro
                 Problem: null
             ),
             (1, 0) when match[0]?.Trim() == "*" => new(Expected: null, MustExist: true, Problem: null),
-            (> 0, 0) when EntityTag.HighestVersionIn(match) is { } version => new(version, MustExist: false, Problem: null),
+            (> 0, 0) when EntityTag.HighestVersionIn(match) is { } version => new(
+                version,
+                MustExist: false,
+                Problem: null
+            ),
             _ => new(Expected: null, MustExist: false, GatewayProblems.PreconditionInvalid),
         };
     }

@@ -1,6 +1,8 @@
 namespace NetworkBackend.Api.Http.Conditionals;
 
-/// <summary>When the database was last restored. Versions repeat after that, so whatever clients compare has to include it.</summary>
+/// <summary>
+/// When the database was last restored. Versions repeat after that, so whatever clients compare has to include it.
+/// </summary>
 /// <remarks>
 /// A restore also causes the version numbers of resources to be reused, so the same version could stand for different
 /// content. After a restore, an <c>ETag</c> that contains a version therefore also ends with the time of the restore.
@@ -8,7 +10,9 @@ namespace NetworkBackend.Api.Http.Conditionals;
 /// alone.
 /// </remarks>
 /// <param name="grains">Asks a silo.</param>
-/// <param name="ownSilo">The silo of this process, which no restore leaves running; null in a gateway without one.</param>
+/// <param name="ownSilo">
+/// The silo of this process, which no restore leaves running; null in a gateway without one.
+/// </param>
 internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILocalSiloDetails? ownSilo = null)
     : ISingleton
 {
@@ -40,7 +44,9 @@ internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILoc
         return known?.Time;
     }
 
-    /// <summary>A version's tag that differs from all before the restore. <c>If-Match</c> reads the same version from it.</summary>
+    /// <summary>
+    /// A version's tag that differs from all before the restore. <c>If-Match</c> reads the same version from it.
+    /// </summary>
     public async ValueTask<EntityTag> AddToEntityTag(EntityTag tag, CancellationToken cancellation) =>
         await Get(cancellation) is { } restored ? new($"{tag.Value[..^1]}-r{restored.ToUnixTimeSeconds()}\"") : tag;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Documents;
 
@@ -80,7 +79,9 @@ internal static class ApiDocumentTransformer
         DescribeRoundTrips(document);
     }
 
-    /// <summary>The schemas of requests have only what can be written, so that generated clients offer nothing else.</summary>
+    /// <summary>
+    /// The schemas of requests have only what can be written, so that generated clients offer nothing else.
+    /// </summary>
     private static void DescribeRoundTrips(OpenApiDocument document)
     {
         foreach (
@@ -95,7 +96,9 @@ internal static class ApiDocumentTransformer
         }
     }
 
-    /// <summary>A JSON Feed is no string. It gets no type, so that generated clients still return every format as a stream.</summary>
+    /// <summary>
+    /// A JSON Feed is no string. It gets no type, so that generated clients still return every format as a stream.
+    /// </summary>
     private static void DescribeJsonFeeds(OpenApiDocument document)
     {
         var feeds =

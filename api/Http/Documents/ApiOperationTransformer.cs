@@ -7,12 +7,12 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Api.Http.Documents;
 
-/// <summary>Describes what the framework cannot detect of an operation: its name, required role, parameters and responses.</summary>
+/// <summary>
+/// Describes what the framework cannot detect of an operation: its name, required role, parameters and responses.
+/// </summary>
 internal static class ApiOperationTransformer
 {
     /// <summary>The limit for all request headers together, in bytes.</summary>
@@ -88,7 +88,9 @@ internal static class ApiOperationTransformer
 
         foreach (var content in operation.RequestBody?.Content?.Values ?? [])
         {
-            content.Example = context.ApplicationServices.GetRequiredService<Examples>().RequestExampleFor(described.Name);
+            content.Example = context
+                .ApplicationServices.GetRequiredService<Examples>()
+                .RequestExampleFor(described.Name);
         }
 
         ResponseDocumentation.DescribeResponses(operation, context, described);
@@ -118,7 +120,11 @@ internal static class ApiOperationTransformer
     private static OpenApiSecurityRequirement CreateSecurityRequirement(OpenApiDocument? document) =>
         new() { [new OpenApiSecuritySchemeReference(ApiDocumentTransformer.Scheme, document)] = [] };
 
-    private static void DescribeIdParameters(IList<IOpenApiParameter> parameters, MethodInfo handler, ReferenceTexts texts)
+    private static void DescribeIdParameters(
+        IList<IOpenApiParameter> parameters,
+        MethodInfo handler,
+        ReferenceTexts texts
+    )
     {
         foreach (
             var parameter in parameters
@@ -211,16 +217,32 @@ internal static class ApiOperationTransformer
         CreateHeaderParameter(
             "Acting-For",
             "The organisation for which the person acts. Required for tokens of people with several organisations.",
-            new OpenApiSchema() { Type = JsonSchemaType.String, Pattern = IdFormats.Of(typeof(OrganisationId))!.Pattern }
+            new OpenApiSchema()
+            {
+                Type = JsonSchemaType.String,
+                Pattern = IdFormats.Of(typeof(OrganisationId))!.Pattern,
+            }
         );
 
     private static IEnumerable<OpenApiParameter> HeadersForReads(Operation described) =>
         [
             .. described.IsProtocol
                 ? Array.Empty<OpenApiParameter>()
-                : [CreateHeaderParameter("If-None-Match", "The ETag of your copy. Returns 304 if it is still current.")],
+                :
+                [
+                    CreateHeaderParameter(
+                        "If-None-Match",
+                        "The ETag of your copy. Returns 304 if it is still current."
+                    ),
+                ],
             .. described.HasRanges
-                ? [CreateHeaderParameter("Range", "The part to return, such as `bytes=1048576-` to continue a download.")]
+                ?
+                [
+                    CreateHeaderParameter(
+                        "Range",
+                        "The part to return, such as `bytes=1048576-` to continue a download."
+                    ),
+                ]
                 : Array.Empty<OpenApiParameter>(),
             CreateHeaderParameter(
                 "If-Position",
@@ -254,7 +276,10 @@ internal static class ApiOperationTransformer
                 "If-Match",
                 "The ETag of the version that you change. Required unless you send If-None-Match."
             ),
-            _ => CreateHeaderParameter("If-Match", "Optional. If the ETag is not current, the request fails and changes nothing."),
+            _ => CreateHeaderParameter(
+                "If-Match",
+                "Optional. If the ETag is not current, the request fails and changes nothing."
+            ),
         };
         match.Required = described.Precondition == PreconditionRule.Match;
         yield return match;
@@ -263,12 +288,16 @@ internal static class ApiOperationTransformer
             yield return CreateHeaderParameter(
                 "If-None-Match",
                 "Send * to create the resource.",
-                new OpenApiSchema() { Type = JsonSchemaType.String, Enum = [JsonValue.Create("*")] }
+                new OpenApiSchema { Type = JsonSchemaType.String, Enum = [JsonValue.Create("*")] }
             );
         }
     }
 
-    private static OpenApiParameter CreateHeaderParameter(string name, string description, OpenApiSchema? schema = null) =>
+    private static OpenApiParameter CreateHeaderParameter(
+        string name,
+        string description,
+        OpenApiSchema? schema = null
+    ) =>
         new()
         {
             Name = name,

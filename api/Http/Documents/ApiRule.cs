@@ -2,7 +2,9 @@ using NetworkBackend.Api.Http.Auth;
 
 namespace NetworkBackend.Api.Http.Documents;
 
-/// <summary>What a caller has to know beyond an operation's fields. Found by type, and shown in the operation's description.</summary>
+/// <summary>
+/// What a caller has to know beyond an operation's fields. Found by type, and shown in the operation's description.
+/// </summary>
 /// <remarks>
 /// An operation's rules are in the API reference, so that the manual can keep to the main tasks. Instructions for staff
 /// are in the desk's "Help", where they appear in the reader's language with the real labels of the buttons.

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -10,7 +9,9 @@ using NetworkBackend.Api.Http.Bodies;
 
 namespace NetworkBackend.Api.Http.Documents;
 
-/// <summary>Corrects the generated schemas: ids are strings, null fields may be omitted, and own annotations become limits.</summary>
+/// <summary>
+/// Corrects the generated schemas: ids are strings, null fields may be omitted, and own annotations become limits.
+/// </summary>
 internal static class ApiSchemaTransformer
 {
     /// <summary>The framework's mark of a nullable property, for which it writes "null or this record".</summary>
@@ -19,12 +20,14 @@ internal static class ApiSchemaTransformer
     /// <summary>The framework's metadata key for the name of a schema among the components.</summary>
     private const string NameInTheDocument = "x-schema-id";
 
-    /// <summary>The framework's metadata key for what a field says in addition to the schema that it refers to.</summary>
+    /// <summary>
+    /// The framework's metadata key for what a field says in addition to the schema that it refers to.
+    /// </summary>
     private const string DescriptionOfReference = "x-ref-description";
 
     /// <summary>
-    /// The component name of a type; null for ids and files, which are inlined: generated clients turn a nullable reference into an empty record, and a
-    /// referenced file into JSON.
+    /// The component name of a type; null for ids and files, which are inlined: generated clients turn a nullable
+    /// reference into an empty record, and a referenced file into JSON.
     /// </summary>
     public static string? ComponentNameOf(JsonTypeInfo type) =>
         type.Type != typeof(Stream) && IdFormats.Of(Nullable.GetUnderlyingType(type.Type) ?? type.Type) is null
@@ -41,7 +44,11 @@ internal static class ApiSchemaTransformer
         if (ElementTypeOf(type) is not { } element)
         {
             SetJsonType(schema, type, type != context.JsonTypeInfo.Type);
-            RelaxAndAnnotateObject(schema, context.JsonTypeInfo, context.ApplicationServices.GetRequiredService<Examples>());
+            RelaxAndAnnotateObject(
+                schema,
+                context.JsonTypeInfo,
+                context.ApplicationServices.GetRequiredService<Examples>()
+            );
         }
         else if (schema.Type?.HasFlag(JsonSchemaType.Array) == true)
         {
@@ -119,7 +126,9 @@ internal static class ApiSchemaTransformer
         }
     }
 
-    /// <summary>Records with a constructor are responses: they may gain fields, and null fields may be omitted.</summary>
+    /// <summary>
+    /// Records with a constructor are responses: they may gain fields, and null fields may be omitted.
+    /// </summary>
     private static void RelaxAndAnnotateObject(OpenApiSchema schema, JsonTypeInfo type, Examples examples)
     {
         if (type.Properties.Any(property => property.AssociatedParameter is not null))
@@ -137,7 +146,9 @@ internal static class ApiSchemaTransformer
         AnnotateMembers(schema, type);
     }
 
-    /// <summary>Annotates the properties itself, because the framework skips them for the elements of a nullable list.</summary>
+    /// <summary>
+    /// Annotates the properties itself, because the framework skips them for the elements of a nullable list.
+    /// </summary>
     private static void AnnotateMembers(OpenApiSchema schema, JsonTypeInfo typeInfo)
     {
         foreach (var property in typeInfo.Properties)

@@ -8,8 +8,8 @@ using System.Xml.Linq;
 namespace NetworkBackend.Api.Http.Documents;
 
 /// <summary>
-/// What comments in the code say about records and their fields, for the reference. The compiler writes them to a file beside the assembly. The framework's own
-/// generator fails if two assemblies have a type with the same name.
+/// What comments in the code say about records and their fields, for the reference. The compiler writes them to a file
+/// beside the assembly. The framework's own generator fails if two assemblies have a type with the same name.
 /// </summary>
 internal static partial class CodeComments
 {
@@ -36,7 +36,10 @@ internal static partial class CodeComments
             from member in XDocument.Load(file).Descendants("member")
             let name = member.Attribute("name")!.Value
             where name[0] is 'T' or 'P' && member.Element("summary") is not null
-            select KeyValuePair.Create(name, WhitespacePattern().Replace(ToMarkdown(member.Element("summary")!), " ").Trim());
+            select KeyValuePair.Create(
+                name,
+                WhitespacePattern().Replace(ToMarkdown(member.Element("summary")!), " ").Trim()
+            );
         return summaries.ToFrozenDictionary();
     }
 

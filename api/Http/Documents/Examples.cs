@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Documents;
 
@@ -18,8 +17,8 @@ internal interface IExamples
 }
 
 /// <summary>
-/// All examples for the OpenAPI document. Those of requests and responses are in <c>examples.json</c>, which a test writes while it carries out every operation
-/// (<c>tests/integration/Gateway/Walking/TheExamples.cs</c>).
+/// All examples for the OpenAPI document. Those of requests and responses are in <c>examples.json</c>, which a test
+/// writes while it carries out every operation (<c>tests/integration/Gateway/Walking/TheExamples.cs</c>).
 /// </summary>
 internal sealed class Examples(IEnumerable<IExamples> concepts)
 {

@@ -19,7 +19,7 @@ internal static class OpenApiResponseHeaders
             ),
             ["Idempotency-Replayed"] = CreateHeader(
                 "Present if this is the stored response to an earlier identical request.",
-                new OpenApiSchema() { Type = JsonSchemaType.String, Enum = [JsonValue.Create("true")] }
+                new OpenApiSchema { Type = JsonSchemaType.String, Enum = [JsonValue.Create("true")] }
             ),
             ["Link"] = CreateHeader(
                 "The next page, with rel=\"next\"; absent on the last page. For feeds also their own URL, with rel=\"self\", and the hub, with rel=\"hub\". "
@@ -41,7 +41,7 @@ internal static class OpenApiResponseHeaders
             ),
             ["X-Trace-Id"] = CreateHeader(
                 "The id of the request. Quote it when you ask for support.",
-                new OpenApiSchema() { Type = JsonSchemaType.String, Pattern = "^[0-9a-f]{32}$" }
+                new OpenApiSchema { Type = JsonSchemaType.String, Pattern = "^[0-9a-f]{32}$" }
             ),
         };
 

@@ -25,7 +25,9 @@ internal sealed record QueryParameter(
 /// <param name="Description">Its effect.</param>
 internal sealed record FieldParameter(string Name, string Description);
 
-/// <summary>Documents a body that is not bound to a record. If the framework knew it, it would refuse other media types itself.</summary>
+/// <summary>
+/// Documents a body that is not bound to a record. If the framework knew it, it would refuse other media types itself.
+/// </summary>
 /// <param name="MediaType">The media type.</param>
 /// <param name="Type">The record that describes the content.</param>
 internal sealed record DescribedBody(string MediaType, Type Type);
@@ -78,7 +80,11 @@ internal static class ParameterDocumentation
     ) => endpoint.Metadata.Add(new QueryParameter(name, description, typeof(string), words, IsList: true));
 
     /// <summary>Documents the parameters of pagination.</summary>
-    public static void TakesPagination(this EndpointBuilder endpoint, int usual = Page.Usual, int largest = Page.Largest)
+    public static void TakesPagination(
+        this EndpointBuilder endpoint,
+        int usual = Page.Usual,
+        int largest = Page.Largest
+    )
     {
         endpoint.TakesQueryParameter(
             "limit",

@@ -2,11 +2,9 @@ using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Documents;
 
@@ -30,7 +28,10 @@ internal static class ResponseDocumentation
 
         foreach (var (code, known) in Explanations.All.Errors)
         {
-            document.AddComponent(code, new OpenApiExample { Summary = known.Text, Value = CreateProblemExample(code, known) });
+            document.AddComponent(
+                code,
+                new OpenApiExample { Summary = known.Text, Value = CreateProblemExample(code, known) }
+            );
         }
 
         foreach (var ((status, codes), name) in shared)
@@ -89,7 +90,10 @@ internal static class ResponseDocumentation
             {
                 Description = description,
                 Content = status is 204 or 302 or 304 ? null : content,
-                Headers = CreateHeaderReferences(context.Document, status is 201 or 302 ? [.. fields, "Location"] : fields),
+                Headers = CreateHeaderReferences(
+                    context.Document,
+                    status is 201 or 302 ? [.. fields, "Location"] : fields
+                ),
             };
         }
 
@@ -107,7 +111,10 @@ internal static class ResponseDocumentation
         }
     }
 
-    /// <summary>Collects the errors that all public reads, all protected reads and all writes have in common. Identical ones are described once.</summary>
+    /// <summary>
+    /// Collects the errors that all public reads, all protected reads and all writes have in common. Identical ones are
+    /// described once.
+    /// </summary>
     private static Dictionary<(int Status, string Codes), string> CollectSharedErrors()
     {
         Dictionary<(int Status, string Codes), string> found = [];
@@ -131,7 +138,9 @@ internal static class ResponseDocumentation
         return found;
     }
 
-    /// <summary>Groups error codes. New ones are left out until the test that explains them, which needs this document, has run.</summary>
+    /// <summary>
+    /// Groups error codes. New ones are left out until the test that explains them, which needs this document, has run.
+    /// </summary>
     private static IEnumerable<IGrouping<int, string>> GroupCodesByStatus(IEnumerable<string> codes) =>
         codes.Where(Explanations.All.Errors.ContainsKey).GroupBy(it => Explanations.All.Errors[it].Status);
 
@@ -253,7 +262,10 @@ internal static class ResponseDocumentation
             _ => Always,
         };
 
-    private static Dictionary<string, IOpenApiHeader> CreateHeaderReferences(OpenApiDocument? document, IEnumerable<string> names) =>
+    private static Dictionary<string, IOpenApiHeader> CreateHeaderReferences(
+        OpenApiDocument? document,
+        IEnumerable<string> names
+    ) =>
         names.ToDictionary(
             name => name,
             name => (IOpenApiHeader)new OpenApiHeaderReference(name, document),

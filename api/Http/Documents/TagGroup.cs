@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Api.Http.Documents;
 
 /// <summary>Chapters of the reference that belong together.</summary>

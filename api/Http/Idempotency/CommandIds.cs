@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 
 namespace NetworkBackend.Api.Http.Idempotency;
@@ -8,13 +7,18 @@ namespace NetworkBackend.Api.Http.Idempotency;
 /// <summary>Creates the ids that make requests safe to repeat.</summary>
 internal static class CommandIds
 {
-    /// <summary>A hash of credential, method, path and idempotency key, so that no client gets the response of another; a random id without a key.</summary>
+    /// <summary>
+    /// A hash of credential, method, path and idempotency key, so that no client gets the response of another; a random
+    /// id without a key.
+    /// </summary>
     public static string Create(Caller caller, string method, string path, string? key, string? permission = null) =>
         key is null
             ? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32))
             : Sha256Hex($"{IdempotencyScopeOf(caller, permission)?.Value ?? "public"}\n{method}\n{path}\n{key}");
 
-    /// <summary>A hash of method, path and canonical body. It detects a key that is reused for another request.</summary>
+    /// <summary>
+    /// A hash of method, path and canonical body. It detects a key that is reused for another request.
+    /// </summary>
     public static string FingerprintRequest(string method, string path, ReadOnlySpan<byte> canonicalBody)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
@@ -38,7 +42,9 @@ internal static class CommandIds
         return $"{prefix}-{suffix}";
     }
 
-    /// <summary>The API key whose idempotency keys count. A rotation keeps it, so that a program's repeats stay repeats.</summary>
+    /// <summary>
+    /// The API key whose idempotency keys count. A rotation keeps it, so that a program's repeats stay repeats.
+    /// </summary>
     private static KeyId? IdempotencyScopeOf(Caller caller, string? permission) =>
         permission switch
         {

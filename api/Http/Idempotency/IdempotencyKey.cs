@@ -2,7 +2,9 @@ using Microsoft.Extensions.Primitives;
 
 namespace NetworkBackend.Api.Http.Idempotency;
 
-/// <summary>Reads <c>Idempotency-Key</c>: a structured-field string (RFC 9651), or the same characters without quotes.</summary>
+/// <summary>
+/// Reads <c>Idempotency-Key</c>: a structured-field string (RFC 9651), or the same characters without quotes.
+/// </summary>
 internal static class IdempotencyKey
 {
     public const string Header = "Idempotency-Key";

@@ -2,7 +2,9 @@ using NetworkBackend.Api.Http.Auth;
 
 namespace NetworkBackend.Api.Http.Limits;
 
-/// <summary>Limits the memory and the time for request bodies that are being received. One key gets at most half of the memory.</summary>
+/// <summary>
+/// Limits the memory and the time for request bodies that are being received. One key gets at most half of the memory.
+/// </summary>
 internal sealed class BodyMemoryLimiter(GatewayOptions options, TimeProvider clock) : ISingleton
 {
     private readonly Lock gate = new();

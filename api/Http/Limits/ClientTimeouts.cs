@@ -29,7 +29,9 @@ internal sealed record ClientTimeouts
         return FromGatewayOptions(http).SendPiecesWithTimeout(http, bytes);
     }
 
-    /// <summary>Flushes what was written; false if the client did not read it in time and the connection was aborted.</summary>
+    /// <summary>
+    /// Flushes what was written; false if the client did not read it in time and the connection was aborted.
+    /// </summary>
     public async Task<bool> TryFlush(HttpContext http, CancellationToken over) =>
         await WaitOrAbortConnection(http, http.Response.BodyWriter.FlushAsync(over).AsTask(), over);
 

@@ -3,7 +3,8 @@ using NetworkBackend.Api.Http.Auth;
 namespace NetworkBackend.Api.Http.Limits;
 
 /// <summary>
-/// Limits concurrent expensive work. Each client has one request in the queue at a time, so that a client with many requests delays others by one only.
+/// Limits concurrent expensive work. Each client has one request in the queue at a time, so that a client with many
+/// requests delays others by one only.
 /// </summary>
 /// <param name="atOnce">How many run at once.</param>
 /// <param name="mostClients">How many clients may run or wait. Further ones are refused at once.</param>
@@ -27,7 +28,9 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
         }
     }
 
-    /// <summary>Waits for a slot, which is released when disposed; null if the queue or the wait was too long.</summary>
+    /// <summary>
+    /// Waits for a slot, which is released when disposed; null if the queue or the wait was too long.
+    /// </summary>
     public Task<IDisposable?> AcquireSlot(HttpContext http)
     {
         // A request that waits here does not keep its general request slot.

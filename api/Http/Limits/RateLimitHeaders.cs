@@ -3,7 +3,9 @@ using Microsoft.Extensions.Primitives;
 
 namespace NetworkBackend.Api.Http.Limits;
 
-/// <summary>The headers of draft-ietf-httpapi-ratelimit-headers: the policy, the remaining tokens and the time until reset.</summary>
+/// <summary>
+/// The headers of draft-ietf-httpapi-ratelimit-headers: the policy, the remaining tokens and the time until reset.
+/// </summary>
 internal sealed class RateLimitHeaders(string name, int perMinute)
 {
     private readonly StringValues policy = string.Create(
@@ -22,7 +24,8 @@ internal sealed class RateLimitHeaders(string name, int perMinute)
     public void Write(IHeaderDictionary headers, int left, int seconds)
     {
         headers["RateLimit-Policy"] = policy;
-        headers["RateLimit"] = seconds == 0 ? CachedHeaderValue(left - (left % step)) : FormatHeaderValue(left, seconds);
+        headers["RateLimit"] =
+            seconds == 0 ? CachedHeaderValue(left - (left % step)) : FormatHeaderValue(left, seconds);
     }
 
     /// <summary>Seconds until so many tokens are available, at least one: the value of <c>Retry-After</c>.</summary>

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Http.Limits;
 

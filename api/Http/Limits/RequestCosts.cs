@@ -3,8 +3,9 @@ using NetworkBackend.Api.Http.Auth;
 namespace NetworkBackend.Api.Http.Limits;
 
 /// <summary>
-/// The rate limit tokens that a read costs: one for data in memory, otherwise in proportion to the processor time of gateway, silo and database
-/// (tests/bench/README.md). The OpenAPI document has the cost of each operation, docs/api/conventions.md an overview.
+/// The rate limit tokens that a read costs: one for data in memory, otherwise in proportion to the processor time of
+/// gateway, silo and database (tests/bench/README.md). The OpenAPI document has the cost of each operation,
+/// docs/api/conventions.md an overview.
 /// </summary>
 internal static class RequestCosts
 {
@@ -21,7 +22,9 @@ internal static class RequestCosts
             _ => null,
         };
 
-    /// <summary>The cost of this request. The newest page of a feed is in memory; older pages and selections are not.</summary>
+    /// <summary>
+    /// The cost of this request. The newest page of a feed is in memory; older pages and selections are not.
+    /// </summary>
     public static int RateLimitTokensFor(HttpContext http)
     {
         if (http.GetEndpoint()?.Metadata.GetMetadata<Operation>() is not { } operation)

@@ -3,9 +3,9 @@ using System.Threading.RateLimiting;
 namespace NetworkBackend.Api.Http.Limits;
 
 /// <summary>
-/// Limits concurrent requests. More requests wait in order for up to two seconds; beyond that, and beyond the queue's length, they are refused. The
-/// gateway keeps its throughput under overload this way. One client gets at most half of the capacity, and reads get at most three quarters, so that
-/// writes always have room.
+/// Limits concurrent requests. More requests wait in order for up to two seconds; beyond that, and beyond the queue's
+/// length, they are refused. The gateway keeps its throughput under overload this way. One client gets at most half of
+/// the capacity, and reads get at most three quarters, so that writes always have room.
 /// </summary>
 internal sealed class RequestLimiter : IDisposable, ISingleton
 {
@@ -49,7 +49,12 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     /// <summary>Creates a slot for a request, which must then be taken.</summary>
     public RequestSlot CreateSlot(HttpContext http)
     {
-        RequestSlot slot = new(this, RateLimits.ClientKeyOf(http, null), RateLimits.IsReadOnlyRequest(http.Request), http.RequestAborted);
+        RequestSlot slot = new(
+            this,
+            RateLimits.ClientKeyOf(http, null),
+            RateLimits.IsReadOnlyRequest(http.Request),
+            http.RequestAborted
+        );
         http.Features.Set(slot);
         http.Response.OnStarting(static it => ((RequestSlot)it).ReleaseOnResponseStart(), slot);
         return slot;
@@ -131,10 +136,16 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
         }
     }
 
-    /// <summary>Reads first wait for the capacity of reads and then for the total, so that they never hold what a write could use.</summary>
+    /// <summary>
+    /// Reads first wait for the capacity of reads and then for the total, so that they never hold what a write could
+    /// use.
+    /// </summary>
     private async ValueTask<bool> TryAcquireLeases(CapacityLease usage, bool reads, CancellationToken aborted)
     {
-        if ((!reads || usage.TryHoldLease(readCapacity!.AttemptAcquire())) && usage.TryHoldLease(capacity!.AttemptAcquire()))
+        if (
+            (!reads || usage.TryHoldLease(readCapacity!.AttemptAcquire()))
+            && usage.TryHoldLease(capacity!.AttemptAcquire())
+        )
         {
             return true;
         }
@@ -155,7 +166,8 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     /// <summary>The number of requests, and how many of them read.</summary>
     private readonly record struct Present(int Number, int Reading)
     {
-        public bool HasRoomForRequest(Present most, bool reads) => Number < most.Number && (!reads || Reading < most.Reading);
+        public bool HasRoomForRequest(Present most, bool reads) =>
+            Number < most.Number && (!reads || Reading < most.Reading);
 
         public Present AddRequests(int number, bool reads) => new(Number + number, Reading + (reads ? number : 0));
     }
@@ -192,7 +204,10 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     }
 }
 
-/// <summary>A request's slot. It is released while the body is received and while the response is sent, so that slow clients block nobody.</summary>
+/// <summary>
+/// A request's slot. It is released while the body is received and while the response is sent, so that slow clients
+/// block nobody.
+/// </summary>
 internal sealed class RequestSlot(RequestLimiter limiter, ClientKey client, bool reads, CancellationToken aborted)
 {
     private RequestLimiter.CapacityLease? usage;

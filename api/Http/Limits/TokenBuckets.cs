@@ -4,7 +4,8 @@ using System.Threading.RateLimiting;
 namespace NetworkBackend.Api.Http.Limits;
 
 /// <summary>
-/// A token bucket for each client. The framework's partitioned limiter takes a global lock, twice for each request that reports the remaining tokens.
+/// A token bucket for each client. The framework's partitioned limiter takes a global lock, twice for each request that
+/// reports the remaining tokens.
 /// </summary>
 internal sealed class TokenBuckets : IDisposable
 {
@@ -47,7 +48,9 @@ internal sealed class TokenBuckets : IDisposable
         return seconds;
     }
 
-    /// <summary>Takes tokens; returns 0, or the seconds until they are available. A cost above the limit takes everything.</summary>
+    /// <summary>
+    /// Takes tokens; returns 0, or the seconds until they are available. A cost above the limit takes everything.
+    /// </summary>
     public int TakeTokens(ClientKey client, int price, out int left)
     {
         var bucket = buckets.GetOrAdd(client, make);
@@ -58,13 +61,18 @@ internal sealed class TokenBuckets : IDisposable
     }
 
     /// <summary>True when the bucket is empty.</summary>
-    public bool IsExhausted(ClientKey client) => buckets.TryGetValue(client, out var bucket) && RemainingTokens(bucket) == 0;
+    public bool IsExhausted(ClientKey client) =>
+        buckets.TryGetValue(client, out var bucket) && RemainingTokens(bucket) == 0;
 
     public void Dispose() => tending.Dispose();
 
-    private static int RemainingTokens(TokenBucketRateLimiter bucket) => (int)bucket.GetStatistics()!.CurrentAvailablePermits;
+    private static int RemainingTokens(TokenBucketRateLimiter bucket) =>
+        (int)bucket.GetStatistics()!.CurrentAvailablePermits;
 
-    /// <summary>Refills the buckets and removes full ones, because a new bucket is full, too. A concurrent request may get one extra token.</summary>
+    /// <summary>
+    /// Refills the buckets and removes full ones, because a new bucket is full, too. A concurrent request may get one
+    /// extra token.
+    /// </summary>
     internal void RefillAndPrune()
     {
         foreach (var (client, bucket) in buckets)

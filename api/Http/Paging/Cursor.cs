@@ -6,8 +6,8 @@ using System.Text.Unicode;
 namespace NetworkBackend.Api.Http.Paging;
 
 /// <summary>
-/// A position in a list, opaque to clients: a format version, a checksum that binds it to the list and its filter, and the key of the last element.
-/// It grants no access: permissions are checked again for every page.
+/// A position in a list, opaque to clients: a format version, a checksum that binds it to the list and its filter, and
+/// the key of the last element. It grants no access: permissions are checked again for every page.
 /// </summary>
 internal static class Cursor
 {

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Documents;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Paging;
 
@@ -36,7 +34,9 @@ internal sealed record Page(string Path, string Filter, int Limit, string? After
     /// <summary>The limit of this list if a request names none.</summary>
     public int UsualLimit { get; init; } = Usual;
 
-    /// <summary>The number of elements to fetch: one more than the page has, to know whether another page follows.</summary>
+    /// <summary>
+    /// The number of elements to fetch: one more than the page has, to know whether another page follows.
+    /// </summary>
     public int Fetch => Limit + 1;
 
     /// <summary>The filter and the limit in canonical order, including the question mark; empty for none.</summary>
@@ -49,7 +49,9 @@ internal sealed record Page(string Path, string Filter, int Limit, string? After
             _ => string.Create(CultureInfo.InvariantCulture, $"?{Filter}&limit={Limit}"),
         };
 
-    /// <summary>The same key in lists whose keys are numbers from 1: 0 on the first page, null if it is not a number.</summary>
+    /// <summary>
+    /// The same key in lists whose keys are numbers from 1: 0 on the first page, null if it is not a number.
+    /// </summary>
     public int? AfterNumber =>
         int.TryParse(After ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 

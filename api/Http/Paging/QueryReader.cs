@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Api.Http.Bodies;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Ids;
 
 namespace NetworkBackend.Api.Http.Paging;
@@ -44,7 +42,9 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     public string? ReadOneOf(string name, IReadOnlyCollection<string> words) =>
         ReadFilter(name, text => words.Contains(text) ? null : $"must be one of {string.Join(", ", words)}");
 
-    /// <summary>A comma-separated list of the given values, without duplicates; empty if the parameter is missing.</summary>
+    /// <summary>
+    /// A comma-separated list of the given values, without duplicates; empty if the parameter is missing.
+    /// </summary>
     public ImmutableArray<string> ReadListOf(string name, IReadOnlyCollection<string> words)
     {
         ImmutableArray<string> given = [];
@@ -72,7 +72,9 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     /// <summary>The values of a parameter, for a parser with rules of its own.</summary>
     public IEnumerable<string?> RawValuesOf(string name) => query[name];
 
-    /// <summary>Takes over what such a parser has read: the filters as <c>name=value</c>, and its errors by parameter.</summary>
+    /// <summary>
+    /// Takes over what such a parser has read: the filters as <c>name=value</c>, and its errors by parameter.
+    /// </summary>
     public void Add(IEnumerable<string> filters, IReadOnlyDictionary<string, string> wrong)
     {
         filter.AddRange(filters);

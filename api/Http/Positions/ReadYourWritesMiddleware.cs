@@ -1,6 +1,5 @@
 using System.Globalization;
 using NetworkBackend.Api.Http.Auth;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Positions;
 

@@ -9,7 +9,10 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Api.Http.Problems;
 
-/// <summary>An error as a page for people who followed a link, in their language. Other clients get <c>application/problem+json</c>.</summary>
+/// <summary>
+/// An error as a page for people who followed a link, in their language. Other clients get
+/// <c>application/problem+json</c>.
+/// </summary>
 internal static class ErrorPage
 {
     private const string MediaType = "text/html; charset=utf-8";
@@ -101,7 +104,9 @@ internal static class ErrorPage
         Help: "Quote this when you ask for help:"
     );
 
-    /// <summary>True for a browser that opens a page: it prefers HTML to JSON. A client that accepts anything gets JSON.</summary>
+    /// <summary>
+    /// True for a browser that opens a page: it prefers HTML to JSON. A client that accepts anything gets JSON.
+    /// </summary>
     public static bool IsPreferredBy(HttpRequest request)
     {
         var isPageRequest =
@@ -147,7 +152,10 @@ internal static class ErrorPage
             : response.Body.WriteAsync(body, http.RequestAborted).AsTask();
     }
 
-    /// <summary>The language in the URL, otherwise the browser's: Bokmål without a preference, English for languages that the site does not have.</summary>
+    /// <summary>
+    /// The language in the URL, otherwise the browser's: Bokmål without a preference, English for languages that the
+    /// site does not have.
+    /// </summary>
     internal static string LanguageOf(HttpRequest request)
     {
         var ofPath = SiteWords.FromPathPrefix(request.Path.Value ?? "/")?.Language;
@@ -210,7 +218,12 @@ internal static class ErrorPage
                 <link rel="stylesheet" href="{SiteFiles.StyleSheetUrl}">
                 </head>
                 <body>
-                {PageFrame.HeaderHtml(site, site.SiteName, "", FrontPageUrlIn)}<main id="innhold" lang="{words.Language}">
+                {PageFrame.HeaderHtml(
+                    site,
+                    site.SiteName,
+                    "",
+                    FrontPageUrlIn
+                )}<main id="innhold" lang="{words.Language}">
                 <div class="night street"><div class="wrap">
                 <h1>{title}</h1>
                 <p class="lead">{advice}</p>

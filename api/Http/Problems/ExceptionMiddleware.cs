@@ -2,7 +2,9 @@ using NetworkBackend.Journals;
 
 namespace NetworkBackend.Api.Http.Problems;
 
-/// <summary>Turns exceptions, and errors that the framework returns without a body, into problems. Details stay in the log.</summary>
+/// <summary>
+/// Turns exceptions, and errors that the framework returns without a body, into problems. Details stay in the log.
+/// </summary>
 internal sealed partial class ExceptionMiddleware(RequestDelegate next, ILogger<ExceptionMiddleware> log)
 {
     public async Task InvokeAsync(HttpContext http)

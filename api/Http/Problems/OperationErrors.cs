@@ -3,7 +3,10 @@ using NetworkBackend.Api.Http.Conditionals;
 
 namespace NetworkBackend.Api.Http.Problems;
 
-/// <summary>The error codes of each operation: those that all operations of its kind share, and its own, from <see cref="Explanations"/>.</summary>
+/// <summary>
+/// The error codes of each operation: those that all operations of its kind share, and its own, from
+/// <see cref="Explanations"/>.
+/// </summary>
 internal static class OperationErrors
 {
     // csharpier-ignore

@@ -1,13 +1,9 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Traces;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Api.Http.Problems;
@@ -94,8 +90,13 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
 /// <param name="TraceId">The trace id, to quote when asking for help.</param>
 /// <param name="Permission">The missing permission; only for <c>auth.out_of_scope</c>.</param>
 /// <param name="Errors">The errors by JSON path or by parameter.</param>
-/// <param name="Since">The changes since the version that the request was based on, oldest first; only for some <c>precondition.failed</c>.</param>
-/// <param name="Difference">For concurrent edits of a text: the sent text compared with the current one; only for some <c>precondition.failed</c>.</param>
+/// <param name="Since">
+/// The changes since the version that the request was based on, oldest first; only for some <c>precondition.failed</c>.
+/// </param>
+/// <param name="Difference">
+/// For concurrent edits of a text: the sent text compared with the current one; only for some
+/// <c>precondition.failed</c>.
+/// </param>
 internal sealed record ProblemBody(
     string Type,
     string Title,
@@ -116,7 +117,9 @@ internal sealed record ProblemBody(
 /// <param name="At">The time of the change.</param>
 /// <param name="Person">The person who made it; null if the key belongs to no person.</param>
 /// <param name="Organisation">The organisation of the key; null for an operator.</param>
-/// <param name="Changed">The changed fields, followed by a dot and the language or centre if one of several has changed.</param>
+/// <param name="Changed">
+/// The changed fields, followed by a dot and the language or centre if one of several has changed.
+/// </param>
 internal sealed record SinceBody(
     string Type,
     DateTimeOffset At,

@@ -48,7 +48,12 @@ internal static class ProblemPages
     {
         SecurityHeaders.WriteForDocsPage(http);
         return Results.Content(
-            DocsLayout.RenderPage(title, $"<h1>{title}</h1>{body}", http.Request.Path.Value!, [DocsLayout.FirstMenuGroup]),
+            DocsLayout.RenderPage(
+                title,
+                $"<h1>{title}</h1>{body}",
+                http.Request.Path.Value!,
+                [DocsLayout.FirstMenuGroup]
+            ),
             "text/html; charset=utf-8"
         );
     }

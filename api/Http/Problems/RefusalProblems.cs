@@ -1,6 +1,5 @@
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Http.Problems;
 

@@ -15,7 +15,8 @@ internal static class TraceIds
     {
         var id = Activity.Current is { IdFormat: ActivityIdFormat.W3C } activity
             ? activity.TraceId.ToHexString()
-            : ParseTraceParent(http.Request.Headers.TraceParent.ToString()) ?? ActivityTraceId.CreateRandom().ToHexString();
+            : ParseTraceParent(http.Request.Headers.TraceParent.ToString())
+                ?? ActivityTraceId.CreateRandom().ToHexString();
         http.Response.Headers[Header] = id;
         return id;
     }

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Api.Http.Answers;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Api.Http.Writes;
 
 /// <summary>A request body that may repeat the id from the path, as the response has it.</summary>

@@ -5,7 +5,9 @@ using NetworkBackend.Api.Http.Bodies;
 
 namespace NetworkBackend.Api.Http.Writes;
 
-/// <summary>The fields that a response record has and a request record lacks, also within their objects and lists.</summary>
+/// <summary>
+/// The fields that a response record has and a request record lacks, also within their objects and lists.
+/// </summary>
 internal sealed class ReadOnlyFields
 {
     private readonly HashSet<string> _names = new(StringComparer.Ordinal);
@@ -36,7 +38,9 @@ internal sealed class ReadOnlyFields
     /// <summary>True for a read-only field at the top level.</summary>
     public bool Contains(JsonProperty field) => _names.Contains(field.Name);
 
-    /// <summary>The same JSON without read-only fields. Unknown and repeated fields stay, for the validator to report.</summary>
+    /// <summary>
+    /// The same JSON without read-only fields. Unknown and repeated fields stay, for the validator to report.
+    /// </summary>
     /// <param name="body">JSON whose texts are valid Unicode.</param>
     /// <param name="alsoWithout">Names of other fields to leave out at the top level.</param>
     public JsonElement RemoveFrom(JsonElement body, params string[] alsoWithout)

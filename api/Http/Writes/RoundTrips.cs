@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Text.Json;
 using NetworkBackend.Api.Http.Bodies;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Writes;
 
-/// <summary>Lets every <c>PUT</c> and <c>PATCH</c> take what the <c>GET</c> of its path returns (docs/api/conventions.md#send-back-what-you-read).</summary>
+/// <summary>
+/// Lets every <c>PUT</c> and <c>PATCH</c> take what the <c>GET</c> of its path returns
+/// (docs/api/conventions.md#send-back-what-you-read).
+/// </summary>
 /// <remarks>
 /// <para>A client can send back the JSON that it has read. The gateway ignores the read-only fields in it.</para>
 /// <para>A <c>PATCH</c> never silently ignores an edit to a writable field. Some fields, such as <c>organisers</c>,
@@ -41,7 +42,11 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
             (isPatch || HttpMethods.IsPut(http.Request.Method))
             && body.ValueKind == JsonValueKind.Object
             && IsValidUnicode(body);
-        if (!applies || _pairs.GetOrAdd((RouteEndpoint)http.GetEndpoint()!, FindReadEndpointAndFields, request) is not var (get, fields))
+        if (
+            !applies
+            || _pairs.GetOrAdd((RouteEndpoint)http.GetEndpoint()!, FindReadEndpointAndFields, request)
+                is not var (get, fields)
+        )
         {
             return new(body, null);
         }
@@ -91,8 +96,8 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
     }
 
     /// <summary>
-    /// The problem with the result of <see cref="RemoveReadOnlyFields"/>, or null. The desk and imports can have stored a text that the
-    /// request record does not allow, and whoever read it can send it back.
+    /// The problem with the result of <see cref="RemoveReadOnlyFields"/>, or null. The desk and imports can have stored
+    /// a text that the request record does not allow, and whoever read it can send it back.
     /// </summary>
     public async Task<Problem?> ValidateAllowingStoredTexts(HttpContext http, JsonElement body, Type request)
     {

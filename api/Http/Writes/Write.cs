@@ -5,8 +5,6 @@ using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Idempotency;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
 using NetworkBackend.Ids;
 
 namespace NetworkBackend.Api.Http.Writes;
@@ -80,7 +78,11 @@ internal sealed class Write<TBody> : IBoundParameter, IEndpointParameterMetadata
             path,
             read.IsAbsent ? [] : CanonicalJson.Serialise(read.Element)
         );
-        return new(Deserialise(valid), new Command(caller, id, fingerprint, precondition.Expected), precondition.MustExist);
+        return new(
+            Deserialise(valid),
+            new Command(caller, id, fingerprint, precondition.Expected),
+            precondition.MustExist
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -93,7 +95,11 @@ internal sealed class Write<TBody> : IBoundParameter, IEndpointParameterMetadata
     }
 
     /// <summary>The body as the request record takes it, or its problem.</summary>
-    private static async ValueTask<ReadBody> ValidateWithoutReadOnlyFields(HttpContext http, ReadBody read, long? expected)
+    private static async ValueTask<ReadBody> ValidateWithoutReadOnlyFields(
+        HttpContext http,
+        ReadBody read,
+        long? expected
+    )
     {
         if (read.IsAbsent)
         {
@@ -109,7 +115,8 @@ internal sealed class Write<TBody> : IBoundParameter, IEndpointParameterMetadata
         var writable = await roundTrips.RemoveReadOnlyFields(http, read.Element, typeof(TBody), expected);
         return writable with
         {
-            Problem = writable.Problem ?? await roundTrips.ValidateAllowingStoredTexts(http, writable.Element, typeof(TBody)),
+            Problem = writable.Problem
+                ?? await roundTrips.ValidateAllowingStoredTexts(http, writable.Element, typeof(TBody)),
         };
     }
 

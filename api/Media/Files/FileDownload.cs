@@ -1,6 +1,5 @@
 using System.Globalization;
 using Microsoft.Net.Http.Headers;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Limits;
@@ -10,8 +9,8 @@ using NetworkBackend.Web.Materials;
 namespace NetworkBackend.Api.Files;
 
 /// <summary>
-/// Sends a file part by part, the whole one or a range (RFC 9110, 14), so that an interrupted download can continue. Browsers save it and never show it as a
-/// page of this site.
+/// Sends a file part by part, the whole one or a range (RFC 9110, 14), so that an interrupted download can continue.
+/// Browsers save it and never show it as a page of this site.
 /// </summary>
 internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
 {

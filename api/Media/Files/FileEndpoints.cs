@@ -1,9 +1,6 @@
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
 using NetworkBackend.Updates;
 
@@ -71,7 +68,10 @@ internal sealed class FileEndpoints : IEndpoints
         HttpContext http
     )
     {
-        if (await grains.FileQueries.Serve(ScopedToFiles(http.Caller()), id, wanted.Number, http.RequestAborted) is { } file)
+        if (
+            await grains.FileQueries.Serve(ScopedToFiles(http.Caller()), id, wanted.Number, http.RequestAborted) is
+            { } file
+        )
         {
             await new FileDownload(file, grains).Send(http);
         }

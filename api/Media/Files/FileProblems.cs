@@ -1,5 +1,4 @@
 using System.Globalization;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Files;
 
 namespace NetworkBackend.Api.Files;

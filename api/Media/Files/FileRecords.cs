@@ -1,8 +1,6 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Materials;
 
 namespace NetworkBackend.Api.Files;
@@ -40,7 +38,9 @@ internal sealed record AttachedFileResponse(
         );
 }
 
-/// <summary>A file with its owner. <c>textRead</c> is how much of its text the search and the check for personal data know.</summary>
+/// <summary>
+/// A file with its owner. <c>textRead</c> is how much of its text the search and the check for personal data know.
+/// </summary>
 internal sealed record StoredFileResponse(
     OrganisationId Owner,
     FileId Id,

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using System.Text;
 using Microsoft.AspNetCore.Http.Metadata;
@@ -7,11 +6,8 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Idempotency;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Pictures;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Api.Files;
 
@@ -50,7 +46,9 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
             return FromProblem(GatewayProblems.IdempotencyKey);
         }
 
-        var invalid = query.ProblemWithAllErrors ?? CheckRequiredParameters(owner, name) ?? CheckContentHeaders(request);
+        var invalid = query.ProblemWithAllErrors
+            ?? CheckRequiredParameters(owner, name)
+            ?? CheckContentHeaders(request);
         if (invalid is not null)
         {
             return FromProblem(invalid);
@@ -115,7 +113,11 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
     {
         builder.Metadata.Add(new AcceptsMetadata(mediaTypes, typeof(Stream)));
         builder.RequiresQueryParameter("owner", "The centre that owns the file.", typeof(OrganisationId));
-        builder.RequiresQueryParameter("name", "The file name. Its ending says the type.", most: FileIntake.LongestName);
+        builder.RequiresQueryParameter(
+            "name",
+            "The file name. Its ending says the type.",
+            most: FileIntake.LongestName
+        );
         builder.TakesQueryParameter(
             "externalId",
             "Your own id for this version of the file, so that a repeat adds nothing.",
@@ -133,12 +135,22 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         List<KeyValuePair<string, ImmutableArray<string>>> errors = [];
         if (owner is null)
         {
-            errors.Add(new KeyValuePair<string, ImmutableArray<string>>("owner", ["is required: the centre that owns the file"]));
+            errors.Add(
+                new KeyValuePair<string, ImmutableArray<string>>(
+                    "owner",
+                    ["is required: the centre that owns the file"]
+                )
+            );
         }
 
         if (name is null)
         {
-            errors.Add(new KeyValuePair<string, ImmutableArray<string>>("name", ["is required: the file name, such as report.pdf"]));
+            errors.Add(
+                new KeyValuePair<string, ImmutableArray<string>>(
+                    "name",
+                    ["is required: the file name, such as report.pdf"]
+                )
+            );
         }
 
         return errors.Count == 0 ? null : GatewayProblems.Query.WithErrors(errors);

@@ -8,8 +8,8 @@ internal static class JpegScans
     private const byte StartOfScan = 0xDA;
 
     /// <summary>
-    /// True if the picture comes in several scans, such as every progressive one. A decoder then keeps all of it in memory, up to 6 bytes for each pixel, also
-    /// if it returns a smaller picture.
+    /// True if the picture comes in several scans, such as every progressive one. A decoder then keeps all of it in
+    /// memory, up to 6 bytes for each pixel, also if it returns a smaller picture.
     /// </summary>
     public static bool HasMultipleScans(ReadOnlySpan<byte> file)
     {

@@ -1,15 +1,17 @@
-using System.Collections.Immutable;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Api.Pictures;
 
 /// <summary>
-/// Asks who may see pictures, anew for every request, so that a picture is gone as soon as it is deleted or nothing shows it any more. Requests that arrive
-/// while a question is under way share the next one, so that the most popular picture costs one query at a time. Thread-safe.
+/// Asks who may see pictures, anew for every request, so that a picture is gone as soon as it is deleted or nothing
+/// shows it any more. Requests that arrive while a question is under way share the next one, so that the most popular
+/// picture costs one query at a time. Thread-safe.
 /// </summary>
 internal sealed class PictureAudiences(IGrainFactory grains)
 {
-    /// <summary>How long the next question waits for an answer to the one before, which may be lost with its silo.</summary>
+    /// <summary>
+    /// How long the next question waits for an answer to the one before, which may be lost with its silo.
+    /// </summary>
     private static readonly TimeSpan previousQueryTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Lock gate = new();

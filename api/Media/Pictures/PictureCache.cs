@@ -1,11 +1,12 @@
 using Microsoft.Extensions.Caching.Memory;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Api.Pictures;
 
-/// <summary>Caches the files of requested pictures for a minute. Who may see them is never cached. Thread-safe.</summary>
+/// <summary>
+/// Caches the files of requested pictures for a minute. Who may see them is never cached. Thread-safe.
+/// </summary>
 internal sealed class PictureCache(IGrainFactory grains) : IDisposable, ISingleton
 {
     private const long MostBytes = 64_000_000;
@@ -17,7 +18,9 @@ internal sealed class PictureCache(IGrainFactory grains) : IDisposable, ISinglet
     public Task<PictureAudience> AudienceOf(PictureId id, CancellationToken cancellation) =>
         audiences.GetAudience(id, cancellation);
 
-    /// <summary>The version of a picture that is closest to a width; null if there is none. Only for those who may see it.</summary>
+    /// <summary>
+    /// The version of a picture that is closest to a width; null if there is none. Only for those who may see it.
+    /// </summary>
     public async ValueTask<Representation?> FindClosestWidth(PictureId id, int width, CancellationToken cancellation)
     {
         if (files.TryGetValue((id, width), out Representation? known))

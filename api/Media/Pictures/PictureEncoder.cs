@@ -1,23 +1,33 @@
-using System.Collections.Immutable;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Pictures;
 using SkiaSharp;
 
 namespace NetworkBackend.Api.Pictures;
 
-/// <summary>Converts an uploaded picture for the site: upright, in several sizes, as JPEG without metadata about place, time and camera.</summary>
+/// <summary>
+/// Converts an uploaded picture for the site: upright, in several sizes, as JPEG without metadata about place, time and
+/// camera.
+/// </summary>
 internal static class PictureEncoder
 {
     /// <summary>The widths in pixels. Pictures are never enlarged.</summary>
     private static readonly int[] widths = [480, 960, 1600];
 
-    /// <summary>The maximum number of pixels, which is as many as telephones have. Most JPEG files can be decoded at a reduced size.</summary>
+    /// <summary>
+    /// The maximum number of pixels, which is as many as telephones have. Most JPEG files can be decoded at a reduced
+    /// size.
+    /// </summary>
     private const long MostPixels = 210_000_000;
 
-    /// <summary>The maximum number of pixels of a JPEG file in several scans, each of which takes up to 6 bytes. A small file can claim to have them.</summary>
+    /// <summary>
+    /// The maximum number of pixels of a JPEG file in several scans, each of which takes up to 6 bytes. A small file
+    /// can claim to have them.
+    /// </summary>
     private const long MostPixelsInScans = 40_000_000;
 
-    /// <summary>The maximum number of pixels to decode, each of which takes 4 bytes. PNG and GIF cannot be decoded at a reduced size.</summary>
+    /// <summary>
+    /// The maximum number of pixels to decode, each of which takes 4 bytes. PNG and GIF cannot be decoded at a reduced
+    /// size.
+    /// </summary>
     private const long MostPixelsRead = 50_000_000;
 
     private const int Quality = 82;
@@ -126,7 +136,9 @@ internal static class PictureEncoder
         return new(width, height, [.. file.AsSpan()]);
     }
 
-    /// <summary>Turns the picture as its metadata says. Cameras store the orientation there, and the metadata is removed.</summary>
+    /// <summary>
+    /// Turns the picture as its metadata says. Cameras store the orientation there, and the metadata is removed.
+    /// </summary>
     private static SKMatrix OrientationMatrix(SKEncodedOrigin origin, int width, int height) =>
         origin switch
         {

@@ -1,11 +1,8 @@
 using NetworkBackend.Api.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Browsers;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 
@@ -18,7 +15,10 @@ internal sealed class PictureEndpoints : IEndpoints
 
     private const string MediaType = "image/jpeg";
 
-    /// <summary>Browsers and proxies keep the file and ask each time whether it is still there, so that a deleted picture disappears at once.</summary>
+    /// <summary>
+    /// Browsers and proxies keep the file and ask each time whether it is still there, so that a deleted picture
+    /// disappears at once.
+    /// </summary>
     private const string ForEverybody = "public, no-cache";
 
     /// <summary>The same, but not for proxies.</summary>

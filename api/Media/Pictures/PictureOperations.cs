@@ -1,5 +1,4 @@
 using NetworkBackend.Api.Http.Auth;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Pictures;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Http.Metadata;
@@ -7,9 +6,6 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Idempotency;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Api.Pictures;
@@ -23,7 +19,10 @@ internal sealed record PictureUpload(
     Problem? Problem
 ) : IBoundParameter, IEndpointParameterMetadataProvider
 {
-    /// <summary>The maximum size in bytes. Telephones only exceed it in modes with 50 million pixels or more; the desk makes those smaller first.</summary>
+    /// <summary>
+    /// The maximum size in bytes. Telephones only exceed it in modes with 50 million pixels or more; the desk makes
+    /// those smaller first.
+    /// </summary>
     public const int Largest = 15 * 1024 * 1024;
 
     /// <summary>Long enough for the URL of the original.</summary>
@@ -31,7 +30,10 @@ internal sealed record PictureUpload(
 
     private const int LongestAlt = PictureCaptionLimits.Alt;
 
-    /// <summary>That of any file is first, because generated clients send the first one and know from it that the body is a file.</summary>
+    /// <summary>
+    /// That of any file is first, because generated clients send the first one and know from it that the body is a
+    /// file.
+    /// </summary>
     private static readonly string[] mediaTypes =
     [
         "application/octet-stream",
@@ -77,7 +79,12 @@ internal sealed record PictureUpload(
             limit.MaxRequestBodySize = Largest;
         }
 
-        var (bytes, problem) = await BodyReader.ReadBytes(request, HasPictureContentType, GatewayProblems.MediaType, Largest);
+        var (bytes, problem) = await BodyReader.ReadBytes(
+            request,
+            HasPictureContentType,
+            GatewayProblems.MediaType,
+            Largest
+        );
         var refused = problem ?? (bytes.Length == 0 ? noFile : null);
         if (refused is not null)
         {
@@ -100,7 +107,9 @@ internal sealed record PictureUpload(
 
         // A mirror sends all its pictures every night, and encoding them would be most of the work.
         var isStored = externalId is not null && (await grains.Picture(id).Get(http.RequestAborted)).Succeeded;
-        var (files, unreadable) = isStored ? ([], null) : await PictureEncoder.EncodeOneAtATime(bytes, http.RequestAborted);
+        var (files, unreadable) = isStored
+            ? ([], null)
+            : await PictureEncoder.EncodeOneAtATime(bytes, http.RequestAborted);
         return new PictureUpload(command, owner!.Value, caption, files, unreadable) { Made = id };
     }
 
@@ -137,7 +146,8 @@ internal sealed record PictureUpload(
     private static Problem? CheckParameters(OrganisationId? owner, bool hasAlt, PictureCaption caption)
     {
         List<KeyValuePair<string, ImmutableArray<string>>> errors = [];
-        void Add(string name, string error) => errors.Add(new KeyValuePair<string, ImmutableArray<string>>(name, [error]));
+        void Add(string name, string error) =>
+            errors.Add(new KeyValuePair<string, ImmutableArray<string>>(name, [error]));
         if (owner is null)
         {
             Add("owner", "is required: the centre that owns the picture");
@@ -165,5 +175,6 @@ internal sealed record PictureUpload(
         request.ContentType?.Split(';')[0].Trim() is { } type
         && mediaTypes.Contains(type, StringComparer.OrdinalIgnoreCase);
 
-    private static PictureUpload FromProblem(Problem problem) => new(Command: null, default, new PictureCaption(""), Files: [], problem);
+    private static PictureUpload FromProblem(Problem problem) =>
+        new(Command: null, default, new PictureCaption(""), Files: [], problem);
 }

@@ -1,10 +1,7 @@
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.Networks;
 
@@ -40,8 +37,12 @@ internal sealed class FeedEndpoints : IEndpoints
             FeedResponse.From
         );
 
-    private static Task<IResult> GetGeneralFeed(string feed, FeedFilter filter, FeedPageReader reading, HttpContext http) =>
-        GetFeedByName(feed, filter, reading, http);
+    private static Task<IResult> GetGeneralFeed(
+        string feed,
+        FeedFilter filter,
+        FeedPageReader reading,
+        HttpContext http
+    ) => GetFeedByName(feed, filter, reading, http);
 
     private static Task<IResult> GetFeedByKindAndKey(
         string kind,
@@ -58,8 +59,12 @@ internal sealed class FeedEndpoints : IEndpoints
         HttpContext http
     ) => GetFeedByName(FeedId.OfMembers(id).Value, filter, reading, http);
 
-    private static async Task<IResult> GetFeedByName(string name, FeedFilter filter, FeedPageReader reading, HttpContext http) =>
-        FeedId.TryFrom(name, out var feed) && await reading.Read(feed, filter, http) is { } answer ? answer : NotFound;
+    private static async Task<IResult> GetFeedByName(
+        string name,
+        FeedFilter filter,
+        FeedPageReader reading,
+        HttpContext http
+    ) => FeedId.TryFrom(name, out var feed) && await reading.Read(feed, filter, http) is { } answer ? answer : NotFound;
 }
 
 /// <summary>Reads a page of a feed, whole or selected.</summary>
@@ -76,7 +81,8 @@ internal sealed class FeedPageReader(SelectionContexts contexts, IGrainFactory g
         var selection = filter.Selection;
         if (
             !selection.IsAll
-            && SelectionContexts.CheckFeedSelection(selection, await contexts.LoadSiteContext(selection, http)) is { } problem
+            && SelectionContexts.CheckFeedSelection(selection, await contexts.LoadSiteContext(selection, http))
+                is { } problem
         )
         {
             return problem;

@@ -3,7 +3,6 @@ using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Feeds;
 using NetworkBackend.Selections;
@@ -17,7 +16,11 @@ internal sealed record FeedFilter(Selection Selection, Page Page) : IBoundParame
 {
     public Problem? Problem =>
         Page.Problem
-        ?? (Page.After is not null && PositionCursor is null && ArrivalCursor is null ? GatewayProblems.CursorInvalid : null);
+        ?? (
+            Page.After is not null && PositionCursor is null && ArrivalCursor is null
+                ? GatewayProblems.CursorInvalid
+                : null
+        );
 
     private long? PositionCursor =>
         long.TryParse(Page.After, NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
@@ -7,13 +6,14 @@ using NetworkBackend.Api.Pictures;
 using NetworkBackend.Api.Updates;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Feeds;
 
 /// <summary>An update in a feed.</summary>
-/// <param name="Id">The id of this entry. An update that is removed from the feed and added again gets a new one.</param>
+/// <param name="Id">
+/// The id of this entry. An update that is removed from the feed and added again gets a new one.
+/// </param>
 /// <param name="Seq">The feed's version when the entry last changed.</param>
 /// <param name="Update">The update's id.</param>
 /// <param name="Revision">The revision of the update.</param>
@@ -29,7 +29,9 @@ namespace NetworkBackend.Api.Feeds;
 /// <param name="Language">The language of the title and summary.</param>
 /// <param name="Origin">Whether it was written here or imported.</param>
 /// <param name="Picture">Its main picture.</param>
-/// <param name="Pictures">All its pictures, if it has several, or a caption or credit. Not for the centres of the wall.</param>
+/// <param name="Pictures">
+/// All its pictures, if it has several, or a caption or credit. Not for the centres of the wall.
+/// </param>
 /// <param name="PinnedUntil">Until when it is pinned. Only for entries in <c>pinned</c>.</param>
 /// <param name="Page">The path of its page on the public site. Only for public updates.</param>
 /// <param name="Members">The member organisations that stand behind it.</param>
@@ -102,7 +104,10 @@ internal sealed record FeedEntryResponse(
 /// <summary>A page of a feed.</summary>
 /// <param name="Feed">The feed's id.</param>
 /// <param name="Version">The version of the feed. Null on older pages and for a selection.</param>
-/// <param name="Pinned">On the first page the pinned entries, newest first. They also appear in <c>items</c>. Empty on older pages and for a selection.</param>
+/// <param name="Pinned">
+/// On the first page the pinned entries, newest first. They also appear in <c>items</c>. Empty on older pages and for a
+/// selection.
+/// </param>
 /// <param name="Items">The entries, newest first.</param>
 /// <param name="Next">The path of the next page; null on the last.</param>
 internal sealed record FeedPageResponse(

@@ -1,5 +1,4 @@
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Calendars;
@@ -33,8 +32,12 @@ internal static class PinEndpoints
         feeds.MapDelete("/{feed}/pins/{update}", UnpinFromGeneralFeed).WithOperation(FeedOperations.UnpinEntry);
         feeds.MapPut("/{kind}/{key}/pins/{update}", PinByKindAndKey).WithOperation(FeedOperations.PinEntryOf);
         feeds.MapDelete("/{kind}/{key}/pins/{update}", UnpinByKindAndKey).WithOperation(FeedOperations.UnpinEntryOf);
-        feeds.MapPut("/networks/{id}/members/pins/{update}", PinInMembersOnlyFeed).WithOperation(FeedOperations.PinEntryOfMembers);
-        feeds.MapDelete("/networks/{id}/members/pins/{update}", UnpinFromMembersOnlyFeed).WithOperation(FeedOperations.UnpinEntryOfMembers);
+        feeds
+            .MapPut("/networks/{id}/members/pins/{update}", PinInMembersOnlyFeed)
+            .WithOperation(FeedOperations.PinEntryOfMembers);
+        feeds
+            .MapDelete("/networks/{id}/members/pins/{update}", UnpinFromMembersOnlyFeed)
+            .WithOperation(FeedOperations.UnpinEntryOfMembers);
     }
 
     private static Task<ApiResult<PinResponse>> PinInGeneralFeed(

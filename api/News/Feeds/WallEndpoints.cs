@@ -1,20 +1,18 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Api.Feeds;
 
 /// <summary>The language of the overview.</summary>
-internal sealed record WallFilter(string? Language, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record WallFilter(string? Language, Problem? Problem)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<WallFilter?> BindAsync(HttpContext http)
     {

@@ -1,13 +1,9 @@
 using System.Globalization;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Sources;
-using NetworkBackend.Callers;
 using NetworkBackend.Intake;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Intake;
@@ -24,7 +20,9 @@ internal sealed class IntakeEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/centres/{id}/merge-proposals").InChapter(SourceEndpoints.Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, ListMergeProposals).WithOperation(IntakeOperations.ListMergeProposals);
+        group
+            .MapMethods("", Endpoints.ReadMethods, ListMergeProposals)
+            .WithOperation(IntakeOperations.ListMergeProposals);
         group.MapDelete("/{update}/{into}", DismissMergeProposal).WithOperation(IntakeOperations.DismissMergeProposal);
     }
 
@@ -43,7 +41,11 @@ internal sealed class IntakeEndpoints : IEndpoints
 
         var outcome = await grains.IntakeQueries.Proposals(caller, id, after, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.ToListResponse(outcome.Value, it => it.Seq.ToString(CultureInfo.InvariantCulture), MergeProposalResponse.From)
+            ? page.ToListResponse(
+                outcome.Value,
+                it => it.Seq.ToString(CultureInfo.InvariantCulture),
+                MergeProposalResponse.From
+            )
             : outcome.Refusal.ToProblem();
     }
 

@@ -1,10 +1,8 @@
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
 using NetworkBackend.Pages;
 
 namespace NetworkBackend.Api.Pages;
@@ -14,7 +12,8 @@ internal sealed class PageEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } =
         new("Pages", "Static pages of the public site: about, contact, privacy, accessibility and others.");
 
-    public static ExportedKind ExportDefinition { get; } = ExportedKind.Of<PageView>(6, PageView.Changes, PageResponse.From);
+    public static ExportedKind ExportDefinition { get; } =
+        ExportedKind.Of<PageView>(6, PageView.Changes, PageResponse.From);
 
     public static void Map(ApiRoutes routes)
     {

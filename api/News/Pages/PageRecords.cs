@@ -1,14 +1,11 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.DerivedRecords;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Updates;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Pages;
 
 namespace NetworkBackend.Api.Pages;
@@ -25,7 +22,8 @@ internal sealed record PageRequest : IBodyWithId
     public required ImmutableArray<TextRecord> Texts { get; init; }
 
     /// <summary>
-    /// The ids of its files, see <c>POST /v1/files</c>. New ones have to belong to a centre that you edit for. Omit the field to keep those that it has.
+    /// The ids of its files, see <c>POST /v1/files</c>. New ones have to belong to a centre that you edit for. Omit the
+    /// field to keep those that it has.
     /// </summary>
     [MaxLength(20), Distinct]
     public ImmutableArray<FileId>? Files { get; init; }
@@ -42,11 +40,13 @@ internal sealed record PageRequest : IBodyWithId
 }
 
 /// <summary>A page of the site.</summary>
-/// <param name="Id">The id. <c>om</c>, <c>kontakt</c>, <c>personvern</c> and <c>tilgjengelighet</c> are at the site's root, other pages at
-/// <c>/sider/{id}</c>.</param>
+/// <param name="Id">The id. <c>om</c>, <c>kontakt</c>, <c>personvern</c> and <c>tilgjengelighet</c> are at the site's
+/// root, other pages at <c>/sider/{id}</c>.</param>
 /// <param name="Texts">The texts, one for each language.</param>
 /// <param name="Changed">The time of the last change.</param>
-/// <param name="Centre">The centre that it belongs to, whose editors can change it; null for a page of the whole network.</param>
+/// <param name="Centre">
+/// The centre that it belongs to, whose editors can change it; null for a page of the whole network.
+/// </param>
 /// <param name="Files">The ids of its files. <c>GET /v1/files/{id}</c> has the name, size and URL of each.</param>
 internal sealed record PageResponse(
     PageId Id,
@@ -79,6 +79,9 @@ internal sealed record PageResponse(
         };
 }
 
-/// <summary>A change to a page of the site, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
+/// <summary>
+/// A change to a page of the site, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a
+/// whole.
+/// </summary>
 [PatchOf<PageRequest>(nameof(PageRequest.Id), nameof(PageRequest.Changed), nameof(PageRequest.Centre))]
 internal sealed partial record PagePatch : IMergePatch;

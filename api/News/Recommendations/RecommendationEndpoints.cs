@@ -1,11 +1,8 @@
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Updates;
 using NetworkBackend.Api.Weekly;
-using NetworkBackend.Callers;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Updates;
 
@@ -40,7 +37,10 @@ internal sealed class RecommendationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (write.RequiresExistingResource && !(await grains.Recommendations(id).Get(write.Command.By, cancellation)).Succeeded)
+        if (
+            write.RequiresExistingResource
+            && !(await grains.Recommendations(id).Get(write.Command.By, cancellation)).Succeeded
+        )
         {
             return GatewayProblems.PreconditionFailed;
         }

@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Weekly;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Updates;
 
@@ -79,7 +76,9 @@ internal sealed record RecommendationSeenRequest
 /// <summary>One step in the history of a recommendation.</summary>
 /// <param name="Step">What happened.</param>
 /// <param name="At">When it was recorded.</param>
-/// <param name="By">The organisation that recorded it. If the report's owner recorded an answer, the service has nobody here who could.</param>
+/// <param name="By">
+/// The organisation that recorded it. If the report's owner recorded an answer, the service has nobody here who could.
+/// </param>
 /// <param name="Text">The text; null if it was erased.</param>
 /// <param name="Answer">What the service will do; null for other steps.</param>
 /// <param name="Again">The day on which both look again; null if there is none.</param>

@@ -1,11 +1,7 @@
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Sources;
 
 namespace NetworkBackend.Api.Sources;
@@ -25,7 +21,9 @@ internal sealed class SourceEndpoints : IEndpoints
         group.MapPatch("/{source}", Change).WithOperation(SourceOperations.ChangeSource);
         group.MapDelete("/{source}", Remove).WithOperation(SourceOperations.RemoveSource);
         group.MapPost("/{source}/poll", Poll).WithOperation(SourceOperations.PollSource);
-        group.MapMethods("/{source}/health", Endpoints.ReadMethods, GetHealth).WithOperation(SourceOperations.GetSourceHealth);
+        group
+            .MapMethods("/{source}/health", Endpoints.ReadMethods, GetHealth)
+            .WithOperation(SourceOperations.GetSourceHealth);
     }
 
     private static async Task<ApiResult<ListResponse<NewsSourceResponse>>> List(
@@ -80,7 +78,8 @@ internal sealed class SourceEndpoints : IEndpoints
     ) => (await grains.Source(source).Remove(write.Command, cancellation)).ToResult(_ => NoContent.Instance);
 
     /// <summary>
-    /// Releases the request slot while waiting for the source's server, so that the call does not count towards the limit of concurrent requests.
+    /// Releases the request slot while waiting for the source's server, so that the call does not count towards the
+    /// limit of concurrent requests.
     /// </summary>
     private static async Task<ApiResult<SourceHealthResponse>> Poll(
         SourceId source,

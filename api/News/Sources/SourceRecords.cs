@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Members;
 using NetworkBackend.Sources;
 
 namespace NetworkBackend.Api.Sources;
@@ -54,7 +51,9 @@ internal sealed record NewsSourcePatch : IMergePatch
     public SourceChange ToChange() => new(Address, Label, Language, Held, Stopped);
 }
 
-/// <summary>A source of news. Visible to the centre's staff. <c>reason</c> says why it fails or was stopped automatically.</summary>
+/// <summary>
+/// A source of news. Visible to the centre's staff. <c>reason</c> says why it fails or was stopped automatically.
+/// </summary>
 internal sealed record NewsSourceResponse(
     SourceId Id,
     OrganisationId Centre,
@@ -96,7 +95,10 @@ internal sealed record SourceFlawResponse(string Code, string Detail);
 /// <summary>An item that was not imported, with the reason.</summary>
 internal sealed record DroppedItemResponse(string? Link, string Code);
 
-/// <summary>The health of a source. <c>usualInterval</c> is the median time between two items in seconds; null if there are too few items.</summary>
+/// <summary>
+/// The health of a source. <c>usualInterval</c> is the median time between two items in seconds; null if there are too
+/// few items.
+/// </summary>
 internal sealed record SourceHealthResponse(
     SourceState State,
     DateTimeOffset? LastAttempt,

@@ -1,8 +1,6 @@
 using System.Buffers;
-using System.Collections.Immutable;
 using System.IO.Pipelines;
 using System.Text;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Feeds;
 
@@ -20,8 +18,9 @@ internal sealed record Following(FeedId? Feed, string? Language, StreamPosition?
 }
 
 /// <summary>
-/// Sends server-sent events (WHATWG HTML, section 9.2): first those after the client's position, then new ones until it disconnects. A client that accepts no
-/// data for half a minute is disconnected. With <c>Last-Event-ID</c> it continues from the same position.
+/// Sends server-sent events (WHATWG HTML, section 9.2): first those after the client's position, then new ones until it
+/// disconnects. A client that accepts no data for half a minute is disconnected. With <c>Last-Event-ID</c> it continues
+/// from the same position.
 /// </summary>
 internal sealed class EventStream(
     Following following,
@@ -35,7 +34,9 @@ internal sealed class EventStream(
     /// <summary>The maximum number of bytes between two flushes, which limits the memory for slow clients.</summary>
     private const int AtOnce = 16 * 1024;
 
-    /// <summary>The maximum duration of a stream that needs a credential. The client must then authenticate again.</summary>
+    /// <summary>
+    /// The maximum duration of a stream that needs a credential. The client must then authenticate again.
+    /// </summary>
     private static readonly TimeSpan longestWithKey = TimeSpan.FromMinutes(1);
 
     public async Task ExecuteAsync(HttpContext http)
@@ -100,7 +101,8 @@ internal sealed class EventStream(
 
         // The position is from before a restored backup, or beyond the end. The client has to resync.
         var isLost =
-            following.From is { } from && (from.Epoch != epoch || (from.Seq > head && from.Seq > await tail.GetLastStoredSequence(over)));
+            following.From is { } from
+            && (from.Epoch != epoch || (from.Seq > head && from.Seq > await tail.GetLastStoredSequence(over)));
         var place = new StreamPosition(epoch, isLost ? head : following.From?.Seq ?? head);
         Write(
             http.Response.BodyWriter,
@@ -135,7 +137,10 @@ internal sealed class EventStream(
                     http.Response.BodyWriter.Write(frame.Bytes);
                     Write(http.Response.BodyWriter, "\n");
                     isQuiet = false;
-                    if (http.Response.BodyWriter.UnflushedBytes > AtOnce && !await readers.Timeouts.TryFlush(http, over))
+                    if (
+                        http.Response.BodyWriter.UnflushedBytes > AtOnce
+                        && !await readers.Timeouts.TryFlush(http, over)
+                    )
                     {
                         return;
                     }
@@ -147,7 +152,8 @@ internal sealed class EventStream(
                 continue;
             }
 
-            // A regular comment keeps the connection alive, and the id lets the client continue after the skipped events.
+            // A regular comment keeps the connection alive, and the id lets the client continue after the skipped
+            // events.
             Write(http.Response.BodyWriter, isQuiet ? $"id: {place}\n:\n\n" : "");
             if (!await readers.Timeouts.TryFlush(http, over))
             {
@@ -159,12 +165,18 @@ internal sealed class EventStream(
     }
 
     /// <summary>Waits for new events. Returns false when it is time for a keep-alive message.</summary>
-    private async Task<bool> WaitForEventsOrKeepAlive(StreamTail tail, StreamPosition place, long written, CancellationToken over)
+    private async Task<bool> WaitForEventsOrKeepAlive(
+        StreamTail tail,
+        StreamPosition place,
+        long written,
+        CancellationToken over
+    )
     {
         var rest = readers.Timeouts.BetweenPings - clock.GetElapsedTime(written);
         try
         {
-            await tail.WaitForEventsAfter(place.Seq).WaitAsync(rest > TimeSpan.Zero ? rest : TimeSpan.Zero, clock, over);
+            await tail.WaitForEventsAfter(place.Seq)
+                .WaitAsync(rest > TimeSpan.Zero ? rest : TimeSpan.Zero, clock, over);
             return true;
         }
         catch (TimeoutException)
@@ -173,7 +185,12 @@ internal sealed class EventStream(
         }
     }
 
-    private async Task<ImmutableArray<Frame>> ReadStoredEvents(HttpContext http, StreamTail tail, long after, CancellationToken over)
+    private async Task<ImmutableArray<Frame>> ReadStoredEvents(
+        HttpContext http,
+        StreamTail tail,
+        long after,
+        CancellationToken over
+    )
     {
         await readers.WaitForHistoryQuota(http, clock, over);
         try

@@ -9,7 +9,8 @@ namespace NetworkBackend.Api.Streams;
 /// <param name="Type">The type of event.</param>
 /// <param name="Bytes">The fields <c>event</c> and <c>data</c>.</param>
 /// <param name="Key">
-/// The key of the resource, if a later event about it replaces this one. Replaced events are dropped, so that withdrawn content is not sent.
+/// The key of the resource, if a later event about it replaces this one. Replaced events are dropped, so that withdrawn
+/// content is not sent.
 /// </param>
 internal sealed record Frame(long Seq, string Type, byte[] Bytes, string? Key)
 {

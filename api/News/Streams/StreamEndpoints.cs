@@ -1,14 +1,11 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Feeds;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Feeds;
 using NetworkBackend.Networks;
 
@@ -43,7 +40,15 @@ internal sealed class StreamEndpoints : IEndpoints
         IGrainFactory grains,
         TimeProvider clock,
         IHostApplicationLifetime lifetime
-    ) => new(new Following(Feed: null, Language: null, filter.From, filter.Types), tails, readers, grains, clock, lifetime);
+    ) =>
+        new(
+            new Following(Feed: null, Language: null, filter.From, filter.Types),
+            tails,
+            readers,
+            grains,
+            clock,
+            lifetime
+        );
 
     private static Task<IResult> StreamJointFeed(FeedStreamFilter filter, HttpContext http) =>
         StreamFeedByName(FeedId.Joint.Value, filter, http);
@@ -51,8 +56,12 @@ internal sealed class StreamEndpoints : IEndpoints
     private static Task<IResult> StreamAllFeed(FeedStreamFilter filter, HttpContext http) =>
         StreamFeedByName(FeedId.All.Value, filter, http);
 
-    private static Task<IResult> StreamFeedByKindAndKey(string kind, string key, FeedStreamFilter filter, HttpContext http) =>
-        StreamFeedByName($"{kind}/{key}", filter, http);
+    private static Task<IResult> StreamFeedByKindAndKey(
+        string kind,
+        string key,
+        FeedStreamFilter filter,
+        HttpContext http
+    ) => StreamFeedByName($"{kind}/{key}", filter, http);
 
     private static Task<IResult> StreamMembersOnlyFeed(NetworkId id, FeedStreamFilter filter, HttpContext http) =>
         StreamFeedByName(FeedId.OfMembers(id).Value, filter, http);
@@ -101,7 +110,8 @@ internal static class StreamPositions
         );
 
     /// <summary>
-    /// The position from the header, which browsers send when they reconnect, or from the query, because they cannot set a header for the first request.
+    /// The position from the header, which browsers send when they reconnect, or from the query, because they cannot
+    /// set a header for the first request.
     /// </summary>
     public static (StreamPosition? Place, Problem? Problem) ReadFromRequest(HttpContext http, QueryReader query)
     {

@@ -1,11 +1,12 @@
 using System.Collections.Concurrent;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Limits;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Streams;
 
-/// <summary>Limits the number of streams for each client, and the cost of events that are no longer in memory.</summary>
+/// <summary>
+/// Limits the number of streams for each client, and the cost of events that are no longer in memory.
+/// </summary>
 internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) : ISingleton
 {
     private readonly ConcurrentDictionary<ClientKey, int> _readers = new();
@@ -26,7 +27,10 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
     /// <summary>The timeouts for slow clients.</summary>
     public ClientTimeouts Timeouts => options.Timeouts;
 
-    /// <summary>Reserves a stream for the client. Returns false if it has reached its limit. Release the stream with <see cref="ReleaseStream"/>.</summary>
+    /// <summary>
+    /// Reserves a stream for the client. Returns false if it has reached its limit. Release the stream with
+    /// <see cref="ReleaseStream"/>.
+    /// </summary>
     public bool TryReserveStream(HttpContext http)
     {
         var client = ClientKeyOf(http);
@@ -52,20 +56,23 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
     }
 
     /// <summary>
-    /// Waits until the client may read events that are no longer in memory. Each read counts towards the rate limit like a page of a list, and takes a request
-    /// slot, which the caller must release. This prevents clients from reading the whole history repeatedly at the cost of one request.
+    /// Waits until the client may read events that are no longer in memory. Each read counts towards the rate limit
+    /// like a page of a list, and takes a request slot, which the caller must release. This prevents clients from
+    /// reading the whole history repeatedly at the cost of one request.
     /// </summary>
     public async Task WaitForHistoryQuota(HttpContext http, TimeProvider clock, CancellationToken over)
     {
         while (limits.TakeTokens(ClientKeyOf(http), RateLimitKind.Read, RequestCosts.Page) is > 0 and var seconds)
         {
-            // The delay of Retry-After: the response has begun, so it can no longer be a 429. Ends when the quota allows a page, or the client disconnects.
+            // The delay of Retry-After: the response has begun, so it can no longer be a 429. Ends when the quota
+            // allows a page, or the client disconnects.
             await Task.Delay(TimeSpan.FromSeconds(seconds), clock, over);
         }
 
         while (http.Features.Get<RequestSlot>() is { } place && !await place.TryReacquire())
         {
-            // The gateway is overloaded, and the response has begun, so it can no longer be a 503. Ends when a slot is free, or the client disconnects.
+            // The gateway is overloaded, and the response has begun, so it can no longer be a 503. Ends when a slot is
+            // free, or the client disconnects.
             await Task.Delay(TimeSpan.FromSeconds(1), clock, over);
         }
     }

@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 
 namespace NetworkBackend.Api.Streams;
 
 /// <summary>
-/// The latest events of a stream. They are read once for all clients of this gateway and kept for a while, so that clients that are nearly up to date are
-/// served from memory. Each client keeps its own position. Thread-safe.
+/// The latest events of a stream. They are read once for all clients of this gateway and kept for a while, so that
+/// clients that are nearly up to date are served from memory. Each client keeps its own position. Thread-safe.
 /// </summary>
 internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
 {
@@ -45,7 +44,9 @@ internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
         }
     }
 
-    /// <summary>The events after a position, in order: empty if there are none, null if they are no longer in memory.</summary>
+    /// <summary>
+    /// The events after a position, in order: empty if there are none, null if they are no longer in memory.
+    /// </summary>
     public ImmutableArray<Frame>? BufferedEventsAfter(long seq)
     {
         lock (_gate)

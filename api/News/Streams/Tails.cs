@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Feeds;
 using NetworkBackend.Feeds;
@@ -10,7 +9,10 @@ internal sealed class Tails(IGrainFactory grains, ILogger<StreamTail> log) : ISi
 {
     private readonly Dictionary<(FeedId? Feed, string? Language), StreamTail> _tails = [];
 
-    /// <summary>The events of a feed in a language, or of all public changes. The caller must call <see cref="Unsubscribe"/> afterwards.</summary>
+    /// <summary>
+    /// The events of a feed in a language, or of all public changes. The caller must call <see cref="Unsubscribe"/>
+    /// afterwards.
+    /// </summary>
     public StreamTail Subscribe(FeedId? feed, string? language)
     {
         lock (_tails)
@@ -44,20 +46,29 @@ internal sealed class Tails(IGrainFactory grains, ILogger<StreamTail> log) : ISi
     {
         private static readonly TimeSpan pollInterval = TimeSpan.FromMilliseconds(250);
 
-        public override Task<long> GetLastStoredSequence(CancellationToken cancellation) => grains.ChangeQueries.Last(cancellation);
+        public override Task<long> GetLastStoredSequence(CancellationToken cancellation) =>
+            grains.ChangeQueries.Last(cancellation);
 
-        public override async Task<ImmutableArray<Frame>> ReadStoredEvents(long after, CancellationToken cancellation) =>
+        public override async Task<ImmutableArray<Frame>> ReadStoredEvents(
+            long after,
+            CancellationToken cancellation
+        ) =>
             [
                 .. (await grains.ChangeQueries.After(after, [], Batch, cancellation)).Select(it =>
                     Frame.From(it.Seq, it.Type, ChangeResponse.From(it))
                 ),
             ];
 
-        /// <summary>Polls for changes, because any silo can write them without a signal. One poll serves all clients, and it ends with the last one.</summary>
-        protected override Task WaitForNewEvents(CancellationToken cancellation) => Task.Delay(pollInterval, cancellation);
+        /// <summary>
+        /// Polls for changes, because any silo can write them without a signal. One poll serves all clients, and it
+        /// ends with the last one.
+        /// </summary>
+        protected override Task WaitForNewEvents(CancellationToken cancellation) =>
+            Task.Delay(pollInterval, cancellation);
     }
 
-    private sealed class FeedTail(FeedId feed, string? language, IGrainFactory grains, ILogger<StreamTail> log) : StreamTail(log)
+    private sealed class FeedTail(FeedId feed, string? language, IGrainFactory grains, ILogger<StreamTail> log)
+        : StreamTail(log)
     {
         private long _version = -1;
 

@@ -3,7 +3,6 @@ using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Pictures;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Updates;
 

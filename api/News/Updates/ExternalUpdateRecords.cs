@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Updates;
@@ -12,10 +10,14 @@ internal sealed record ExternalUpdateRequest : UpdateContentRequest
     [MinLength(1), MaxLength(5)]
     public required ImmutableArray<TextRecord> Texts { get; init; }
 
-    /// <summary>False to leave a new update as a draft, for staff to publish. Default: true. It never withdraws anything.</summary>
+    /// <summary>
+    /// False to leave a new update as a draft, for staff to publish. Default: true. It never withdraws anything.
+    /// </summary>
     public bool? Publish { get; init; }
 
-    /// <summary>True if co-publishers have to accept a changed text again. Otherwise it is a correction, and their names stay.</summary>
+    /// <summary>
+    /// True if co-publishers have to accept a changed text again. Otherwise it is a correction, and their names stay.
+    /// </summary>
     public bool NewContent { get; init; }
 
     /// <summary>True to erase permanently all texts, pictures and files that only earlier revisions have.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.Http.Bodies;
@@ -29,7 +28,9 @@ internal sealed record MaterialPatch : IMergePatch
     /// <summary>The kind.</summary>
     public required MaterialKind Kind { get; init; }
 
-    /// <summary>All whom it is for; empty for everybody. Those that you leave out are removed. Without this field, they stay.</summary>
+    /// <summary>
+    /// All whom it is for; empty for everybody. Those that you leave out are removed. Without this field, they stay.
+    /// </summary>
     [MaxLength(4), Distinct]
     public ImmutableArray<ForWhom>? ForWhom { get; init; }
 

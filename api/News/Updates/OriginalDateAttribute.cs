@@ -13,7 +13,9 @@ internal sealed class OriginalDateAttribute : RegularExpressionAttribute
     public OriginalDateAttribute()
         : base(Form) => ErrorMessage = "must be a date, e.g. 2021-05-17, or a time, e.g. 2021-05-17T12:00:00+02:00";
 
-    /// <summary>An hour that came twice is not refused: nobody could say which it was, and it only sorts old news.</summary>
+    /// <summary>
+    /// An hour that came twice is not refused: nobody could say which it was, and it only sorts old news.
+    /// </summary>
     public static DateTimeOffset? Parse(string? text)
     {
         // WordPress and SQL write a space before the time.

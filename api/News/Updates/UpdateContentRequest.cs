@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
@@ -33,7 +31,9 @@ internal abstract record UpdateContentRequest
 
     public Audience Audience { get; init; }
 
-    /// <summary>The id of the main picture, which must belong to the owner. If you send <c>pictures</c>, it must be their first.</summary>
+    /// <summary>
+    /// The id of the main picture, which must belong to the owner. If you send <c>pictures</c>, it must be their first.
+    /// </summary>
     public PictureId? Picture { get; init; }
 
     /// <summary>Its pictures in their order. The first is the main picture.</summary>
@@ -61,7 +61,8 @@ internal abstract record UpdateContentRequest
 
     /// <summary>
     /// When it was first published elsewhere: a past date or time, in Norway unless it has an offset. This becomes
-    /// <c>published</c>, and is fixed from then on. Feeds sort an update that is more than two days old among the news of that time.
+    /// <c>published</c>, and is fixed from then on. Feeds sort an update that is more than two days old among the news
+    /// of that time.
     /// </summary>
     [OriginalDate]
     public string? OriginalDate { get; init; }

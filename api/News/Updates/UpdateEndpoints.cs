@@ -1,15 +1,9 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Selections;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Updates;
@@ -102,7 +96,9 @@ internal sealed class UpdateEndpoints : IEndpoints
             filter.Page.Fetch,
             http.RequestAborted
         );
-        return filter.Page.ToListResponse(found, UpdateListFilter.CursorKeyOf, it => UpdateSummaryResponse.From(filter.WithRequestedLanguageFirst(it)));
+        return filter.Page.ToListResponse(found, UpdateListFilter.CursorKeyOf, it =>
+            UpdateSummaryResponse.From(filter.WithRequestedLanguageFirst(it))
+        );
     }
 
     private static async Task<ApiResult<UpdateResponse>> Get(
@@ -125,7 +121,10 @@ internal sealed class UpdateEndpoints : IEndpoints
         return ToUpdateResult(await grains.Update(id).Revise(write.Command, change, cancellation));
     }
 
-    /// <summary>Replaces the text in one language. The other languages come from the version that the edit is based on; a concurrent edit is refused.</summary>
+    /// <summary>
+    /// Replaces the text in one language. The other languages come from the version that the edit is based on; a
+    /// concurrent edit is refused.
+    /// </summary>
     private static async Task<ApiResult<UpdateResponse>> PutText(
         UpdateId id,
         string language,

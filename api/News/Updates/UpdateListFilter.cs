@@ -2,10 +2,8 @@ using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 

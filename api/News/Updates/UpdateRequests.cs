@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Api.Http.Bodies;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Proceedings;
 using NetworkBackend.Calendars;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
@@ -50,7 +47,10 @@ internal sealed record UpdateTextRequest
     [StringLength(UpdateTextLimits.Body)]
     public required string Body { get; init; }
 
-    /// <summary>True if the text says something else than before, so that the other centres have to accept it first. Otherwise it is a correction.</summary>
+    /// <summary>
+    /// True if the text says something else than before, so that the other centres have to accept it first. Otherwise
+    /// it is a correction.
+    /// </summary>
     public bool NewContent { get; init; }
 }
 
@@ -72,20 +72,28 @@ internal sealed record UpdateRequest : UpdateContentRequest
             new("$.publish", ImmutableArray.Create("must be left out or false if publishAt is there")),
         ]);
 
-    /// <summary>The centre or member that owns the update. A member must name a network that has <c>membersPublish</c>.</summary>
+    /// <summary>
+    /// The centre or member that owns the update. A member must name a network that has <c>membersPublish</c>.
+    /// </summary>
     public required OrganisationId Owner { get; init; }
 
-    /// <summary>The texts, one for each language. Omit it only to copy the text of the source, or of another update.</summary>
+    /// <summary>
+    /// The texts, one for each language. Omit it only to copy the text of the source, or of another update.
+    /// </summary>
     [MinLength(1), MaxLength(5)]
     public ImmutableArray<TextRecord>? Texts { get; init; }
 
     /// <summary>The source of the text: an activity's minutes, or a part of its group work.</summary>
     public SourceRequest? Source { get; init; }
 
-    /// <summary>True to publish the update at once. Otherwise it is a draft, which <c>POST …/publish</c> publishes.</summary>
+    /// <summary>
+    /// True to publish the update at once. Otherwise it is a draft, which <c>POST …/publish</c> publishes.
+    /// </summary>
     public bool Publish { get; init; }
 
-    /// <summary>When to publish the update automatically, with an offset, or without one in Norwegian local time.</summary>
+    /// <summary>
+    /// When to publish the update automatically, with an offset, or without one in Norwegian local time.
+    /// </summary>
     [TimeInNorway]
     public string? PublishAt { get; init; }
 
@@ -93,8 +101,8 @@ internal sealed record UpdateRequest : UpdateContentRequest
     public bool RequireBody { get; init; }
 
     /// <summary>
-    /// Another update of the owner, also a withdrawn one. Its content fills what you leave out or empty, and the copy of an
-    /// update for members is for members too. Invitations and consents are not copied.
+    /// Another update of the owner, also a withdrawn one. Its content fills what you leave out or empty, and the copy
+    /// of an update for members is for members too. Invitations and consents are not copied.
     /// </summary>
     public UpdateId? CopyOf { get; init; }
 
@@ -110,12 +118,14 @@ internal sealed record UpdateRequest : UpdateContentRequest
 }
 
 /// <summary>
-/// A change to an update, as a JSON merge patch. Omitted fields stay the same, and lists are replaced, except for <c>inviteCentres</c>, which adds invitations.
+/// A change to an update, as a JSON merge patch. Omitted fields stay the same, and lists are replaced, except for
+/// <c>inviteCentres</c>, which adds invitations.
 /// </summary>
 internal sealed record UpdatePatch : IMergePatch
 {
     /// <summary>
-    /// The texts in all languages. Those that you leave out are removed. To change one language only, use <c>PUT /v1/updates/{id}/texts/{language}</c>.
+    /// The texts in all languages. Those that you leave out are removed. To change one language only, use
+    /// <c>PUT /v1/updates/{id}/texts/{language}</c>.
     /// </summary>
     [MinLength(1), MaxLength(5)]
     public ImmutableArray<TextRecord>? Texts { get; init; }
@@ -146,11 +156,15 @@ internal sealed record UpdatePatch : IMergePatch
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? AskAgain { get; init; }
 
-    /// <summary>Who can read the published update. It cannot change after the publication, or after another centre was invited.</summary>
+    /// <summary>
+    /// Who can read the published update. It cannot change after the publication, or after another centre was invited.
+    /// </summary>
     [OneOf("public", "members")]
     public string? Audience { get; init; }
 
-    /// <summary>The id of a picture of the owner, which replaces the first picture. An empty string removes the first picture.</summary>
+    /// <summary>
+    /// The id of a picture of the owner, which replaces the first picture. An empty string removes the first picture.
+    /// </summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Picture { get; init; }
 
@@ -164,7 +178,10 @@ internal sealed record UpdatePatch : IMergePatch
     [StringLength(UpdateContentLimits.Byline)]
     public string? Byline { get; init; }
 
-    /// <summary>The ids of all its files. Those that you leave out are removed. A new version of a file takes the place of the old one.</summary>
+    /// <summary>
+    /// The ids of all its files. Those that you leave out are removed. A new version of a file takes the place of the
+    /// old one.
+    /// </summary>
     [MaxLength(20), Distinct]
     public ImmutableArray<FileId>? Files { get; init; }
 
@@ -176,7 +193,9 @@ internal sealed record UpdatePatch : IMergePatch
     [StringLength(UpdateContentLimits.OriginalUrl)]
     public string? OriginalUrl { get; init; }
 
-    /// <summary>When it was first published elsewhere. An empty string removes it. It cannot change after the publication.</summary>
+    /// <summary>
+    /// When it was first published elsewhere. An empty string removes it. It cannot change after the publication.
+    /// </summary>
     [OriginalDate]
     public string? OriginalDate { get; init; }
 
@@ -186,22 +205,29 @@ internal sealed record UpdatePatch : IMergePatch
     /// <summary>False if the update is no material any more.</summary>
     public bool? IsMaterial { get; init; }
 
-    /// <summary>True to erase permanently all texts, pictures and files that only earlier revisions and drafts have.</summary>
+    /// <summary>
+    /// True to erase permanently all texts, pictures and files that only earlier revisions and drafts have.
+    /// </summary>
     public bool? EraseEarlier { get; init; }
 
-    /// <summary>True to erase all files that earlier versions of the update showed and this one does not. Otherwise readers can still open them.</summary>
+    /// <summary>
+    /// True to erase all files that earlier versions of the update showed and this one does not. Otherwise readers can
+    /// still open them.
+    /// </summary>
     public bool? EraseOldFiles { get; init; }
 
     /// <summary>
-    /// True if the update says something else than before. The names of other centres then return when they accept it. Otherwise it is a correction, and their
-    /// names stay.
+    /// True if the update says something else than before. The names of other centres then return when they accept it.
+    /// Otherwise it is a correction, and their names stay.
     /// </summary>
     public bool? NewContent { get; init; }
 
     /// <summary>True to refuse the request if the update would have no body in any language.</summary>
     public bool? RequireBody { get; init; }
 
-    /// <summary>True to refuse a change of what other centres have accepted, unless <c>newContent</c> is sent.</summary>
+    /// <summary>
+    /// True to refuse a change of what other centres have accepted, unless <c>newContent</c> is sent.
+    /// </summary>
     public bool? RequireChangeKind { get; init; }
 
     public UpdateChange ToChange() =>
@@ -286,7 +312,10 @@ internal sealed record ConsentRequest
 {
     public required ConsentAnswer Answer { get; init; }
 
-    /// <summary>Words for the owner, such as a condition. Only the owner and the centre itself see them. They replace earlier ones.</summary>
+    /// <summary>
+    /// Words for the owner, such as a condition. Only the owner and the centre itself see them. They replace earlier
+    /// ones.
+    /// </summary>
     [StringLength(InvitationAnswerLimits.Comment)]
     public string? Comment { get; init; }
 }

@@ -1,15 +1,12 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Files;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Networks;
 using NetworkBackend.Api.Proceedings;
 using NetworkBackend.Api.Updates.Html;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Persons;
 using NetworkBackend.Pictures;
@@ -18,7 +15,9 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Updates;
 
-/// <summary>A centre with its consent. <c>comment</c> is what it wrote with its answer, for the owner and the centre itself.</summary>
+/// <summary>
+/// A centre with its consent. <c>comment</c> is what it wrote with its answer, for the owner and the centre itself.
+/// </summary>
 internal sealed record ConsentResponse(
     OrganisationId Id,
     ConsentState Consent,
@@ -74,8 +73,8 @@ internal sealed record RedactionResponse(
 }
 
 /// <summary>
-/// An update. Some fields depend on the caller's permissions. <c>pending</c> is no longer sent; earlier releases listed feeds there that were not updated yet.
-/// <c>page</c> is the path of a public update's page on the site.
+/// An update. Some fields depend on the caller's permissions. <c>pending</c> is no longer sent; earlier releases listed
+/// feeds there that were not updated yet. <c>page</c> is the path of a public update's page on the site.
 /// </summary>
 internal sealed record UpdateResponse(
     UpdateId Id,

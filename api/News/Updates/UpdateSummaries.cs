@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Files;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Persons;
 using NetworkBackend.Updates;
@@ -17,7 +15,9 @@ internal sealed record TextSummary(string Language, string Title, string Summary
     public static TextSummary From(EntryText text) => new(text.Language, text.Title, text.Summary);
 }
 
-/// <summary>An update in a list, with the beginning of its texts. Some fields depend on the caller's permissions.</summary>
+/// <summary>
+/// An update in a list, with the beginning of its texts. Some fields depend on the caller's permissions.
+/// </summary>
 internal sealed record UpdateSummaryResponse(
     UpdateId Id,
     UpdateState State,
@@ -82,7 +82,9 @@ internal sealed record UpdateSummaryResponse(
         };
 }
 
-/// <summary>A revision in a list, with the beginning of its texts. <c>redacted</c> lists the languages whose texts were erased.</summary>
+/// <summary>
+/// A revision in a list, with the beginning of its texts. <c>redacted</c> lists the languages whose texts were erased.
+/// </summary>
 internal sealed record RevisionSummaryResponse(
     int Number,
     DateTimeOffset At,

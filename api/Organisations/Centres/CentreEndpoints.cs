@@ -1,14 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Selections;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Selections;
@@ -32,7 +28,9 @@ internal sealed class CentreEndpoints : IEndpoints
         group.MapPost("/{id}/redactions", Redact).WithOperation(CentreOperations.RedactCentre);
         group.MapPost("/{id}/close", CloseDown).WithOperation(CentreOperations.CloseCentre);
         group.MapPost("/{id}/reopen", Reopen).WithOperation(CentreOperations.ReopenCentre);
-        group.MapMethods("/{id}/staff", Endpoints.ReadMethods, StaffEndpoints.List).WithOperation(CentreOperations.ListStaff);
+        group
+            .MapMethods("/{id}/staff", Endpoints.ReadMethods, StaffEndpoints.List)
+            .WithOperation(CentreOperations.ListStaff);
         group.MapPut("/{id}/staff/{person}", StaffEndpoints.SetRole).WithOperation(CentreOperations.PutStaff);
         group.MapDelete("/{id}/staff/{person}", StaffEndpoints.RemoveRole).WithOperation(CentreOperations.DeleteStaff);
     }

@@ -5,7 +5,10 @@ using NetworkBackend.Centres;
 
 namespace NetworkBackend.Api.Centres;
 
-/// <summary>A change to a centre's profile, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
+/// <summary>
+/// A change to a centre's profile, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a
+/// whole.
+/// </summary>
 [PatchOf<CentreRequest>(nameof(CentreRequest.Id))]
 internal sealed partial record CentrePatch : IMergePatch
 {
@@ -17,7 +20,9 @@ internal sealed partial record CentrePatch : IMergePatch
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Picture { get; init; }
 
-    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    /// <summary>
+    /// The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.
+    /// </summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 

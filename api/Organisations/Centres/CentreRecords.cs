@@ -1,15 +1,12 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.DerivedRecords;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Pictures;
 
@@ -63,15 +60,22 @@ internal sealed partial record CentreRequest : IBodyWithId
     /// <summary>Its contact details. Omit the field to keep them, or send <c>{}</c> to remove them.</summary>
     public ContactRecord? Contact { get; init; }
 
-    /// <summary>The id of one of its pictures. Omit the field to keep it, or send an empty string to remove it.</summary>
+    /// <summary>
+    /// The id of one of its pictures. Omit the field to keep it, or send an empty string to remove it.
+    /// </summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Picture { get; init; }
 
-    /// <summary>The language that the centre writes in, which the desk offers first. Omit the field to keep it; the default is <c>nb</c>.</summary>
+    /// <summary>
+    /// The language that the centre writes in, which the desk offers first. Omit the field to keep it; the default is
+    /// <c>nb</c>.
+    /// </summary>
     [OneOf("nb", "nn")]
     public string? Language { get; init; }
 
-    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    /// <summary>
+    /// The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.
+    /// </summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 
@@ -129,7 +133,9 @@ internal sealed partial record ContactRecord
     [StringLength(CentreContactLimits.Address)]
     public string? Address { get; init; }
 
-    /// <summary>The opening hours, in one line. The site shows this text only for a centre without weekly times.</summary>
+    /// <summary>
+    /// The opening hours, in one line. The site shows this text only for a centre without weekly times.
+    /// </summary>
     [StringLength(CentreContactLimits.OpeningHours)]
     public string? OpeningHours { get; init; }
 
@@ -224,7 +230,8 @@ internal sealed partial record CentreResponse(
     public EntityTag Tag { get; private init; }
 
     /// <summary>
-    /// The same centre with computed opening hours if nobody has written them as text. They change without a new version, so they show in the tag.
+    /// The same centre with computed opening hours if nobody has written them as text. They change without a new
+    /// version, so they show in the tag.
     /// </summary>
     public CentreResponse WithComputedHours(ImmutableArray<HoursLine> hours)
     {

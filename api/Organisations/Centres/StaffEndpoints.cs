@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Api.Centres;
@@ -40,7 +35,9 @@ internal sealed record ColleagueResponse(PersonId Person, string? Name, string? 
 internal sealed record StaffListResponse(ImmutableArray<ColleagueResponse> Items, string? Next) : IPaged, ISensitive;
 
 /// <summary>Whether the centre has to keep a leader.</summary>
-internal sealed record KeepLeader(bool IsRequired, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record KeepLeader(bool IsRequired, Problem? Problem)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<KeepLeader?> BindAsync(HttpContext http)
     {

@@ -1,12 +1,8 @@
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Keys;
 
@@ -14,7 +10,9 @@ internal sealed class KeyEndpoints : IEndpoints
 {
     public static ApiChapter Chapter { get; } = new("Keys", "API keys for people and machine clients.");
 
-    /// <summary>Returned for a repeated request whose key is no longer valid, instead of a secret that cannot be used.</summary>
+    /// <summary>
+    /// Returned for a repeated request whose key is no longer valid, instead of a secret that cannot be used.
+    /// </summary>
     internal static Problem KeyGone { get; } =
         new(
             410,
@@ -109,7 +107,10 @@ internal sealed class KeyEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (outcome is { Replayed: true, Value.Secret: var secret } && !await IsSecretValid(id, secret, grains, cancellation))
+        if (
+            outcome is { Replayed: true, Value.Secret: var secret }
+            && !await IsSecretValid(id, secret, grains, cancellation)
+        )
         {
             return KeyGone;
         }

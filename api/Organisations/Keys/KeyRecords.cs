@@ -1,18 +1,13 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Reflection;
 using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Http.Metadata;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Api.Keys;
@@ -32,7 +27,10 @@ internal sealed record KeyBody
     public static Problem ScopeBeyondRole { get; } =
         new(422, "key.scope_beyond_role", "Use only scopes that the key's role has. The response lists them.");
 
-    /// <summary>A label to recognise the key. It is erased with the key's person. Name nobody in the label of a key without a person.</summary>
+    /// <summary>
+    /// A label to recognise the key. It is erased with the key's person. Name nobody in the label of a key without a
+    /// person.
+    /// </summary>
     [StringLength(KeyRequestLimits.Label, MinimumLength = 1)]
     public required string Label { get; init; }
 
@@ -44,7 +42,9 @@ internal sealed record KeyBody
     /// <summary>The person who uses the key. Omit it for a machine client.</summary>
     public PersonId? Person { get; init; }
 
-    /// <summary>The permissions to which the key is limited: an empty list for none. Omit it for all permissions of the role.</summary>
+    /// <summary>
+    /// The permissions to which the key is limited: an empty list for none. Omit it for all permissions of the role.
+    /// </summary>
     [MaxLength(50), Distinct]
     public ImmutableArray<Permission>? Scopes { get; init; }
 
@@ -52,7 +52,8 @@ internal sealed record KeyBody
     public DateTimeOffset? Expires { get; init; }
 
     /// <summary>
-    /// Set it to <c>sign-in-link</c> for a link that signs the person in at the desk: <c>/logg-inn?kode=</c> followed by the key. Omit it for an API key.
+    /// Set it to <c>sign-in-link</c> for a link that signs the person in at the desk: <c>/logg-inn?kode=</c> followed
+    /// by the key. Omit it for an API key.
     /// </summary>
     [OneOf("sign-in-link")]
     public string? Purpose { get; init; }
@@ -96,12 +97,19 @@ internal sealed record KeyRotation : IOptionalBody
 }
 
 /// <summary>Options for the revocation of a key.</summary>
-internal sealed record KeyRevocation(bool WithSuccessors, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record KeyRevocation(bool WithSuccessors, Problem? Problem)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<KeyRevocation?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new KeyRevocation(query.ReadEnum<BooleanParameter>("successors") == BooleanParameter.True, query.ProblemWithAllErrors));
+        return new(
+            new KeyRevocation(
+                query.ReadEnum<BooleanParameter>("successors") == BooleanParameter.True,
+                query.ProblemWithAllErrors
+            )
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
@@ -113,9 +121,9 @@ internal sealed record KeyRevocation(bool WithSuccessors, Problem? Problem) : IB
 }
 
 /// <summary>
-/// An API key. The field <c>key</c> is returned only by the request that issued it. <c>issuedBy</c> is null for a machine client or the server itself. An
-/// empty <c>scopes</c> means no permissions if <c>limited</c> is true, otherwise all permissions of the role. <c>label</c> is empty after the key's person was
-/// erased.
+/// An API key. The field <c>key</c> is returned only by the request that issued it. <c>issuedBy</c> is null for a
+/// machine client or the server itself. An empty <c>scopes</c> means no permissions if <c>limited</c> is true,
+/// otherwise all permissions of the role. <c>label</c> is empty after the key's person was erased.
 /// </summary>
 internal sealed record KeyResponse(
     KeyId Id,
@@ -160,8 +168,12 @@ internal sealed record KeyResponse(
 }
 
 /// <summary>The permissions of the caller's credential.</summary>
-/// <param name="Id">The key's id. Null for a token of an external issuer, as are the fields after <c>permissions</c>.</param>
-/// <param name="Organisation">The organisation for which it acts, to be used as <c>owner</c> in requests. Null for an operator.</param>
+/// <param name="Id">
+/// The key's id. Null for a token of an external issuer, as are the fields after <c>permissions</c>.
+/// </param>
+/// <param name="Organisation">
+/// The organisation for which it acts, to be used as <c>owner</c> in requests. Null for an operator.
+/// </param>
 /// <param name="Role">The role in the organisation.</param>
 /// <param name="Person">The person; null for a machine client.</param>
 /// <param name="Permissions">The permissions: those of the role, limited by the key's scopes.</param>

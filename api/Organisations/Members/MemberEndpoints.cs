@@ -1,11 +1,8 @@
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Api.Members;
 

@@ -3,14 +3,11 @@ using System.Reflection;
 using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.DerivedRecords;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Api.Members;
@@ -46,7 +43,10 @@ internal sealed partial record MemberRequest : IBodyWithId
         init => field = TextCleaner.CleanName(value);
     }
 
-    /// <summary>The organisation number: nine digits, also with spaces, prefix and suffix: <c>910 000 004</c>, <c>NO 910 000 004 MVA</c>.</summary>
+    /// <summary>
+    /// The organisation number: nine digits, also with spaces, prefix and suffix: <c>910 000 004</c>,
+    /// <c>NO 910 000 004 MVA</c>.
+    /// </summary>
     [RegularExpression(
         @"^[\s.]*([Nn][Oo])?([\s.-]*[0-9]){9}[\s.]*([Mm][Vv][Aa])?[\s.]*$",
         ErrorMessage = "must be nine digits"
@@ -72,7 +72,9 @@ internal sealed partial record MemberRequest : IBodyWithId
     /// <summary>The last day on which the municipality number is valid.</summary>
     public DateOnly? MunicipalityTo { get; init; }
 
-    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    /// <summary>
+    /// The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.
+    /// </summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 
@@ -134,7 +136,10 @@ internal sealed record MemberFilter(string? Kind, Page Page) : IBoundParameter, 
     {
         var query = new QueryReader(http);
         return new(
-            new MemberFilter(query.ReadEnum<MemberKind>("kind") is { } kind ? EnumNames.Of(kind) : null, query.ReadPage())
+            new MemberFilter(
+                query.ReadEnum<MemberKind>("kind") is { } kind ? EnumNames.Of(kind) : null,
+                query.ReadPage()
+            )
         );
     }
 
@@ -145,11 +150,16 @@ internal sealed record MemberFilter(string? Kind, Page Page) : IBoundParameter, 
     }
 }
 
-/// <summary>A change to a member organisation, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
+/// <summary>
+/// A change to a member organisation, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a
+/// whole.
+/// </summary>
 [PatchOf<MemberRequest>(nameof(MemberRequest.Id))]
 internal sealed partial record MemberPatch : IMergePatch
 {
-    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    /// <summary>
+    /// The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.
+    /// </summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 

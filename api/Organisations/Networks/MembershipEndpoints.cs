@@ -1,14 +1,9 @@
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Networks;
 
@@ -19,12 +14,18 @@ internal static class MembershipEndpoints
 
     public static void MapMemberships(this IEndpointRouteBuilder networks)
     {
-        networks.MapMethods("/{id}/members", Endpoints.ReadMethods, List).WithOperation(NetworkOperations.ListMemberships);
-        networks.MapMethods("/{id}/members/{member}", Endpoints.ReadMethods, Get).WithOperation(NetworkOperations.GetMembership);
+        networks
+            .MapMethods("/{id}/members", Endpoints.ReadMethods, List)
+            .WithOperation(NetworkOperations.ListMemberships);
+        networks
+            .MapMethods("/{id}/members/{member}", Endpoints.ReadMethods, Get)
+            .WithOperation(NetworkOperations.GetMembership);
         networks.MapPost("/{id}/invitations", Invite).WithOperation(NetworkOperations.InviteMember);
         networks.MapPost("/{id}/applications", ApplyForMembership).WithOperation(NetworkOperations.ApplyForMembership);
         networks.MapPost("/{id}/members/{member}/accept", Accept).WithOperation(NetworkOperations.AcceptMembership);
-        networks.MapPost("/{id}/members/{member}/record-yes", RecordAcceptance).WithOperation(NetworkOperations.RecordYes);
+        networks
+            .MapPost("/{id}/members/{member}/record-yes", RecordAcceptance)
+            .WithOperation(NetworkOperations.RecordYes);
         networks.MapPost("/{id}/members/{member}/leave", Leave).WithOperation(NetworkOperations.LeaveNetwork);
     }
 

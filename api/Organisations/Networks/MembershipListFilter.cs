@@ -3,8 +3,6 @@ using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Api.Networks;

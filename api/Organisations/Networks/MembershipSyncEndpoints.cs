@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Networks;
 
@@ -33,7 +29,10 @@ internal static class MembershipSyncEndpoints
         ImmutableArray<int> elements
     ) =>
         elements.Select(it =>
-            KeyValuePair.Create($"$.members[{it}].{FieldNameForCode(refusal.Code)}", ImmutableArray.Create(refusal.Detail))
+            KeyValuePair.Create(
+                $"$.members[{it}].{FieldNameForCode(refusal.Code)}",
+                ImmutableArray.Create(refusal.Detail)
+            )
         );
 
     private static string FieldNameForCode(string code) =>

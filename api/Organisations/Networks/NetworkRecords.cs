@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.DerivedRecords;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Writes;
@@ -39,20 +37,33 @@ internal sealed partial record NetworkRequest : IBodyWithId
     public DateOnly? To { get; init; }
 
     /// <summary>
-    /// True if members that are not centres may own new items in the network; false at first. Omit it to keep the setting.
+    /// True if members that are not centres may own new items in the network; false at first. Omit it to keep the
+    /// setting.
     /// </summary>
     public bool? MembersPublish { get; init; }
 
-    /// <summary>Ignored. Accepted so that a response can be sent back unchanged; the state follows from the last day.</summary>
+    /// <summary>
+    /// Ignored. Accepted so that a response can be sent back unchanged; the state follows from the last day.
+    /// </summary>
     public NetworkState? State { get; init; }
 
-    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    /// <summary>
+    /// The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.
+    /// </summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 
     public NetworkProfile ToProfile() =>
         AddTextsTo(
-            new NetworkProfile(Kind, Name, Goals, From, To, MembersPublish: MembersPublish, Logo: Logo is null ? null : new(Logo))
+            new NetworkProfile(
+                Kind,
+                Name,
+                Goals,
+                From,
+                To,
+                MembersPublish: MembersPublish,
+                Logo: Logo is null ? null : new(Logo)
+            )
         );
 }
 
@@ -103,11 +114,15 @@ internal sealed partial record NetworkResponse(
         }.WithTextsOf(view.Profile);
 }
 
-/// <summary>A change to a network, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
+/// <summary>
+/// A change to a network, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.
+/// </summary>
 [PatchOf<NetworkRequest>(nameof(NetworkRequest.Id), nameof(NetworkRequest.State))]
 internal sealed partial record NetworkPatch : IMergePatch
 {
-    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    /// <summary>
+    /// The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.
+    /// </summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 

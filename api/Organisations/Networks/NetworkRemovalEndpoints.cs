@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Consultations;
 using NetworkBackend.Networks;

@@ -1,7 +1,5 @@
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Api.Networks;
@@ -9,7 +7,9 @@ namespace NetworkBackend.Api.Networks;
 internal static class NetworkReportEndpoints
 {
     public static void MapReport(this IEndpointRouteBuilder networks) =>
-        networks.MapMethods("/{id}/report", Endpoints.ReadMethods, Get).WithOperation(NetworkOperations.GetNetworkReport);
+        networks
+            .MapMethods("/{id}/report", Endpoints.ReadMethods, Get)
+            .WithOperation(NetworkOperations.GetNetworkReport);
 
     private static async Task<ApiResult<NetworkReportResponse>> Get(
         NetworkId id,

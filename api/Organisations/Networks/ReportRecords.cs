@@ -1,15 +1,15 @@
-using System.Collections.Immutable;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Members;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Api.Networks;
 
 /// <summary>A period of membership.</summary>
 /// <param name="Since">The first day.</param>
-/// <param name="Until">The last day; null for a current membership, and for one that lasted until the network closed.</param>
+/// <param name="Until">
+/// The last day; null for a current membership, and for one that lasted until the network closed.
+/// </param>
 internal sealed record PeriodResponse(DateOnly Since, DateOnly? Until);
 
 /// <summary>An organisation that took part in a network.</summary>
@@ -72,7 +72,9 @@ internal sealed record UpdateCounts(long Count, DateTimeOffset? First, DateTimeO
 /// <param name="ClosedAt">The end of the last day in Europe/Oslo; null while the network is active.</param>
 /// <param name="Participants">The number of participants.</param>
 /// <param name="Updates">The network's public updates.</param>
-/// <param name="AccordingToCoordinator">All organisations whose yes a coordinator has recorded. That does not make them participants.</param>
+/// <param name="AccordingToCoordinator">
+/// All organisations whose yes a coordinator has recorded. That does not make them participants.
+/// </param>
 /// <param name="Items">The participants, sorted by id.</param>
 /// <param name="Next">The path of the next page; null on the last.</param>
 internal sealed record NetworkReportResponse(

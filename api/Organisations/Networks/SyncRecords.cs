@@ -1,13 +1,13 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.Http.Bodies;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Api.Networks;
 
-/// <summary>A list of members to synchronise, each organisation once. Members that are not in the list stay unchanged.</summary>
+/// <summary>
+/// A list of members to synchronise, each organisation once. Members that are not in the list stay unchanged.
+/// </summary>
 internal sealed record SyncRequest
 {
     [MinLength(1), MaxLength(1000)]

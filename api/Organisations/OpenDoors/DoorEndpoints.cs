@@ -1,14 +1,10 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Selections;
 
@@ -19,14 +15,20 @@ namespace NetworkBackend.Api.OpenDoors;
 /// <param name="State">What the opening hours say about it.</param>
 /// <param name="Opens">When it opens or opened today; null if it does not, or if nobody knows.</param>
 /// <param name="Closes">When it closes or closed today.</param>
-/// <param name="NextOpens">When it opens next after today; null if that is unknown, or more than two weeks away.</param>
+/// <param name="NextOpens">
+/// When it opens next after today; null if that is unknown, or more than two weeks away.
+/// </param>
 /// <param name="ChangesAt">When this may change.</param>
 /// <param name="Town">The town.</param>
 /// <param name="Address">The street address.</param>
 /// <param name="Telephone">The telephone number.</param>
 /// <param name="Kilometres">The distance from the place, as the crow flies; null without a place.</param>
-/// <param name="Instead">For a centre without a telephone number: the nearest one that has one and is open now; null if there is none.</param>
-/// <param name="CanWalkIn">True if people can walk in now: by the opening hours, or because a public walk-in item is on in the house.</param>
+/// <param name="Instead">
+/// For a centre without a telephone number: the nearest one that has one and is open now; null if there is none.
+/// </param>
+/// <param name="CanWalkIn">
+/// True if people can walk in now: by the opening hours, or because a public walk-in item is on in the house.
+/// </param>
 /// <param name="StepFree">Whether the entrance is step-free.</param>
 internal sealed record DoorResponse(
     OrganisationId Centre,
@@ -66,11 +68,20 @@ internal sealed record DoorResponse(
 internal sealed record OtherTelephoneResponse(OrganisationId Centre, string Telephone);
 
 /// <summary>The doors of all centres.</summary>
-/// <param name="Place">The place from which they are sorted, with its county if others have that name; null without one.</param>
-/// <param name="Others">Other places of that name, or with nearly the name that was typed, to ask which was meant.</param>
+/// <param name="Place">
+/// The place from which they are sorted, with its county if others have that name; null without one.
+/// </param>
+/// <param name="Others">
+/// Other places of that name, or with nearly the name that was typed, to ask which was meant.
+/// </param>
 /// <param name="Items">The doors: open ones first, or with a place the nearest first.</param>
-/// <param name="Guessed">True if the text does not name the place for certain, e.g. because it is misspelt or is a county. Tell people which was taken.</param>
-/// <param name="Far">True if every centre that takes visits is more than 60 km from the place. Offer telephone and video first.</param>
+/// <param name="Guessed">
+/// True if the text does not name the place for certain, e.g. because it is misspelt or is a county. Tell people which
+/// was taken.
+/// </param>
+/// <param name="Far">
+/// True if every centre that takes visits is more than 60 km from the place. Offer telephone and video first.
+/// </param>
 /// <param name="Next">The URL of the next page; null on the last.</param>
 internal sealed record DoorsResponse(
     string? Place,
@@ -89,7 +100,10 @@ internal sealed record DoorFilter(Selection Selection, Page Page) : IBoundParame
 
     private static readonly SelectionRules rules = new("centre", "place");
 
-    /// <summary>The time of the first page, and the last centre. Doors are sorted as they were then, so that none is skipped when one opens.</summary>
+    /// <summary>
+    /// The time of the first page, and the last centre. Doors are sorted as they were then, so that none is skipped
+    /// when one opens.
+    /// </summary>
     public (DateTimeOffset Time, OrganisationId Id)? After =>
         TimeCursorKey.Parse<OrganisationId>(Page.After) is { Time.Year: > 2000 and < 9000 } key ? key : null;
 

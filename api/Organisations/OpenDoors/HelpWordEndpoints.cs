@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Writes;
@@ -16,7 +14,9 @@ internal sealed record HelpTargetRecord
 {
     public required HelpKind Kind { get; init; }
 
-    /// <summary>The number, e.g. 116 123; the id of a centre; a path of the site, e.g. /sentre; or a complete URL.</summary>
+    /// <summary>
+    /// The number, e.g. 116 123; the id of a centre; a path of the site, e.g. /sentre; or a complete URL.
+    /// </summary>
     [StringLength(HelpTargetLimits.Target, MinimumLength = 1)]
     public required string Target { get; init; }
 
@@ -73,7 +73,9 @@ internal sealed record HelpTargetRecord
 /// <summary>Words that people search for, and the help that the site then shows first.</summary>
 internal sealed record HelpEntryRecord
 {
-    /// <summary>Words or short phrases. Other forms, compounds and spellings without Norwegian letters are found too.</summary>
+    /// <summary>
+    /// Words or short phrases. Other forms, compounds and spellings without Norwegian letters are found too.
+    /// </summary>
     [MinLength(1), MaxLength(HelpEntryLimits.WordsItems), Each(1, HelpEntryLimits.Words)]
     public required ImmutableArray<string> Words { get; init; }
 
@@ -102,7 +104,8 @@ internal sealed record HelpWordsRequest : IBodyWithId
 /// <summary>The help words of the site.</summary>
 /// <param name="Entries">The words, and what they lead to.</param>
 /// <param name="Changed">The time of the last change; null while the words apply that the program comes with.</param>
-internal sealed record HelpWordsResponse(ImmutableArray<HelpEntryRecord> Entries, DateTimeOffset? Changed) : IHasEntityTag
+internal sealed record HelpWordsResponse(ImmutableArray<HelpEntryRecord> Entries, DateTimeOffset? Changed)
+    : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }

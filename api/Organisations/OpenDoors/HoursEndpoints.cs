@@ -1,15 +1,11 @@
-using NetworkBackend.Changes;
 using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Weekly;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
+using NetworkBackend.Changes;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.OpenDoors;
 

@@ -6,7 +6,9 @@ using NetworkBackend.Centres;
 
 namespace NetworkBackend.Api.OpenDoors;
 
-/// <summary>A change to opening hours, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
+/// <summary>
+/// A change to opening hours, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.
+/// </summary>
 [PatchOf<HoursRequest>(nameof(HoursRequest.Id))]
 internal sealed partial record HoursPatch : IMergePatch
 {

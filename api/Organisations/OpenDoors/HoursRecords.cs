@@ -1,13 +1,10 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.DerivedRecords;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Weekly;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 
 namespace NetworkBackend.Api.OpenDoors;
@@ -18,7 +15,9 @@ internal sealed partial record HoursRequest : WeeklyRequest, IBodyWithId
 {
     public required Visits Visits { get; init; }
 
-    /// <summary>The centre's street address, in one line: the same as its <c>contact.address</c>. Omit it to keep it.</summary>
+    /// <summary>
+    /// The centre's street address, in one line: the same as its <c>contact.address</c>. Omit it to keep it.
+    /// </summary>
     [StringLength(CentreContactLimits.Address)]
     public string? Address { get; init; }
 
@@ -35,7 +34,9 @@ internal sealed partial record HoursRequest : WeeklyRequest, IBodyWithId
     /// <summary>Whether the entrance is step-free. Offerings do not inherit this. Omit it to keep it.</summary>
     public StepFreeEntrance? StepFree { get; init; }
 
-    /// <summary>The day on which somebody last checked all this. Omit it to keep the current one: a change is no check.</summary>
+    /// <summary>
+    /// The day on which somebody last checked all this. Omit it to keep the current one: a change is no check.
+    /// </summary>
     [Day]
     public string? Checked { get; init; }
 
@@ -44,11 +45,19 @@ internal sealed partial record HoursRequest : WeeklyRequest, IBodyWithId
 
     string? IBodyWithId.Id => null;
 
-    public override IEnumerable<(string Field, string? Day)> FieldsWithDays() => base.FieldsWithDays().Append(("$.checked", Checked));
+    public override IEnumerable<(string Field, string? Day)> FieldsWithDays() =>
+        base.FieldsWithDays().Append(("$.checked", Checked));
 
     public CentreHours ToHours() =>
         AddTextsTo(
-            new CentreHours(ToWeeklyTimes(), Visits, TrimToNull(Address), TrimToNull(Telephone), TrimToNull(FirstVisit), DayAttribute.ParseOrNull(Checked))
+            new CentreHours(
+                ToWeeklyTimes(),
+                Visits,
+                TrimToNull(Address),
+                TrimToNull(Telephone),
+                TrimToNull(FirstVisit),
+                DayAttribute.ParseOrNull(Checked)
+            )
             {
                 StepFree = StepFree,
             }

@@ -1,21 +1,16 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Auth.Tokens;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Api.Persons;
@@ -34,7 +29,9 @@ internal sealed class PersonEndpoints : IEndpoints
         group.MapPost("", Register).WithOperation(PersonOperations.RegisterPerson);
         group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(PersonOperations.GetPerson);
         group.MapPatch("/{id}", CorrectDetails).WithOperation(PersonOperations.CorrectPerson);
-        group.MapMethods("/{id}/export", Endpoints.ReadMethods, ExportPersonalData).WithOperation(PersonOperations.ExportPerson);
+        group
+            .MapMethods("/{id}/export", Endpoints.ReadMethods, ExportPersonalData)
+            .WithOperation(PersonOperations.ExportPerson);
         group.MapPost("/{id}/erase", Erase).WithOperation(PersonOperations.ErasePerson);
         group.MapPost("/{id}/identities", LinkIdentity).WithOperation(PersonOperations.LinkIdentity);
         group.MapDelete("/{id}/identities/{issuer}", UnlinkIdentity).WithOperation(PersonOperations.UnlinkIdentity);
@@ -125,7 +122,8 @@ internal sealed class PersonEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Person(id).UnlinkIdentity(write.Command, issuer, cancellation)).ToResult(_ => NoContent.Instance);
+    ) =>
+        (await grains.Person(id).UnlinkIdentity(write.Command, issuer, cancellation)).ToResult(_ => NoContent.Instance);
 
     private static async Task<ApiResult<PersonResponse>> Register(
         Write<PersonRequest> write,
@@ -164,7 +162,8 @@ internal sealed partial record PersonRequest
     }
 
     /// <summary>
-    /// The e-mail address, for example <c>kari@senteret.example</c>. Formats such as <c>Kari &lt;kari@senteret.example&gt;</c> are accepted too.
+    /// The e-mail address, for example <c>kari@senteret.example</c>. Formats such as
+    /// <c>Kari &lt;kari@senteret.example&gt;</c> are accepted too.
     /// </summary>
     [StringLength(PersonDetailsLimits.Email)]
     public string? Email
@@ -173,7 +172,9 @@ internal sealed partial record PersonRequest
         init => field = value is null ? null : EmailAddress.Clean(value);
     }
 
-    /// <summary>True if the e-mail address is syntactically invalid. Whether it exists is only known after sending a message.</summary>
+    /// <summary>
+    /// True if the e-mail address is syntactically invalid. Whether it exists is only known after sending a message.
+    /// </summary>
     [JsonIgnore]
     public bool HasInvalidEmail => IsInvalidEmail(Email);
 

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.UnsavedTexts;
 
@@ -89,7 +86,11 @@ internal sealed record PersonExportResponse(
 
     public static PersonExportResponse From(PersonExport export, Page page)
     {
-        var acts = page.ToListResponse(export.Acts, act => act.Position.ToString(CultureInfo.InvariantCulture), ActResponse.From);
+        var acts = page.ToListResponse(
+            export.Acts,
+            act => act.Position.ToString(CultureInfo.InvariantCulture),
+            ActResponse.From
+        );
         return new(
             PersonResponse.From(export.Person),
             [.. export.Keys.Select(KeyResponse.From)],

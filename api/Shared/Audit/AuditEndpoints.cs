@@ -1,7 +1,4 @@
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Audit;
 

@@ -1,15 +1,11 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Reflection;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http.Metadata;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Audit;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Selections;
 
@@ -24,8 +20,8 @@ namespace NetworkBackend.Api.Audit;
 /// <param name="Organisation">The organisation for which they acted; null for operators.</param>
 /// <param name="Role">The role in which they acted.</param>
 /// <param name="Sentence">A description in English, with ids and without names.</param>
-/// <param name="Data">The event's content. Its fields depend on the type: ids, hashes of texts, public profiles, labels of keys,
-/// descriptions of activities and titles of sections.</param>
+/// <param name="Data">The event's content. Its fields depend on the type: ids, hashes of texts, public profiles, labels
+/// of keys, descriptions of activities and titles of sections.</param>
 internal sealed record AuditResponse(
     long Position,
     DateTimeOffset At,

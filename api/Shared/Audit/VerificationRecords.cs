@@ -1,9 +1,7 @@
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Audit;
 
 namespace NetworkBackend.Api.Audit;
@@ -46,7 +44,9 @@ internal sealed record VerificationResponse(
 }
 
 /// <summary>The scope of a verification.</summary>
-internal sealed record VerificationFilter(string? Stream, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record VerificationFilter(string? Stream, Page Page)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
 

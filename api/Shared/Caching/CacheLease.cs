@@ -79,7 +79,8 @@ internal sealed partial class CacheLease(
         }
         catch (Exception failure)
         {
-            // The responses are kept: if the version is still the same afterwards, they may be all there is in an outage.
+            // The responses are kept: if the version is still the same afterwards, they may be all there is in an
+            // outage.
             grant = held is null ? null : held with { IsLost = true };
             if (held is { IsLost: false } && !stopping.IsCancellationRequested)
             {
@@ -101,7 +102,9 @@ internal sealed partial class CacheLease(
     private partial void Lost(string cause);
 
     /// <param name="Version">The version.</param>
-    /// <param name="Asked">When the call was sent, as a timestamp. The grain counts from its arrival, which is later.</param>
+    /// <param name="Asked">
+    /// When the call was sent, as a timestamp. The grain counts from its arrival, which is later.
+    /// </param>
     /// <param name="Store">The responses of that version.</param>
     /// <param name="IsLost">True after a failed call, until the next answer.</param>
     internal sealed record Grant(PublicVersion Version, long Asked, ResponseStore Store, bool IsLost = false);

@@ -8,7 +8,9 @@ namespace NetworkBackend.Api.Caching;
 /// <summary>The address of a response. Links in responses have the scheme and host of the request.</summary>
 internal readonly record struct CacheKey(bool IsHttps, string Host, string Target)
 {
-    /// <summary>Null for a request that bypasses the cache: one with a credential, or one for a certain position.</summary>
+    /// <summary>
+    /// Null for a request that bypasses the cache: one with a credential, or one for a certain position.
+    /// </summary>
     public static CacheKey? Of(HttpContext http)
     {
         var request = http.Request;
@@ -41,7 +43,13 @@ internal sealed record CacheRequest(CacheKey? Key, OutputSize Size, ClientKey Cl
     public static CacheRequest Of(HttpContext http, OutputSize size)
     {
         var client = RateLimits.ClientKeyOf(http, http.Caller());
-        return new(CacheKey.Of(http), size, client, http.Features.Get<RequestSlot>(), RequestCosts.RateLimitTokensFor(http))
+        return new(
+            CacheKey.Of(http),
+            size,
+            client,
+            http.Features.Get<RequestSlot>(),
+            RequestCosts.RateLimitTokensFor(http)
+        )
         {
             IsSearch = !string.IsNullOrWhiteSpace(http.Request.Query["q"]),
         };

@@ -1,8 +1,6 @@
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Addresses;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Limits;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Changes;
 
 namespace NetworkBackend.Api.Caching;
@@ -25,7 +23,10 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
 {
     public Task? TryServe(HttpContext http)
     {
-        if (CacheKey.Of(http) is not { } key || lease.CurrentResponseStore?.Find(key, clock.GetUtcNow()) is not { } response)
+        if (
+            CacheKey.Of(http) is not { } key
+            || lease.CurrentResponseStore?.Find(key, clock.GetUtcNow()) is not { } response
+        )
         {
             return null;
         }
@@ -38,7 +39,9 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
         }
 
         var wait = limits.TakeTokens(http, RateLimitKind.Read, price: response.Cost);
-        return wait > 0 ? GatewayProblems.TooManyRequests(wait).ExecuteAsync(http) : response.Serve(http, isPrivate: false);
+        return wait > 0
+            ? GatewayProblems.TooManyRequests(wait).ExecuteAsync(http)
+            : response.Serve(http, isPrivate: false);
     }
 
     /// <summary>Finds a response, or renders and keeps it. Concurrent requests for an address render it once.</summary>

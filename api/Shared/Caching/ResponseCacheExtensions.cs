@@ -28,12 +28,18 @@ internal static class ResponseCacheExtensions
     public static RouteHandlerBuilder WithResponseCache(this RouteHandlerBuilder endpoint) =>
         endpoint.WithMetadata(new CacheableEndpointMarker());
 
-    public static ValueTask<object?> CacheIfMarked(EndpointFilterInvocationContext context, EndpointFilterDelegate next) =>
+    public static ValueTask<object?> CacheIfMarked(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    ) =>
         context.HttpContext.GetEndpoint()!.Metadata.GetMetadata<CacheableEndpointMarker>() is null
             ? next(context)
             : ServeThroughCache(context, next);
 
-    private static async ValueTask<object?> ServeThroughCache(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+    private static async ValueTask<object?> ServeThroughCache(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    )
     {
         var http = context.HttpContext;
         var responses = http.GetEndpoint()!.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>();

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using NetworkBackend.Api.Http.Answers;
 
 namespace NetworkBackend.Api.Caching;
 

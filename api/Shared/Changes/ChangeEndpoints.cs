@@ -1,8 +1,5 @@
-using NetworkBackend.Changes;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
+using NetworkBackend.Changes;
 using NetworkBackend.Feeds;
 using NetworkBackend.Networks;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Reflection;
 using System.Text.Json.Serialization;
@@ -6,7 +5,6 @@ using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Changes;
 
 namespace NetworkBackend.Api.Changes;
@@ -31,16 +29,23 @@ internal sealed class ChangedKindAttribute()
     : OneOfAttribute([.. ChangedThing.All.Where(it => !it.IsPrivate).Select(it => it.Name)]);
 
 /// <summary>A change to a public resource.</summary>
-/// <param name="Seq">The sequence number. Later changes have higher numbers. Gaps are normal and are never filled.</param>
+/// <param name="Seq">
+/// The sequence number. Later changes have higher numbers. Gaps are normal and are never filled.
+/// </param>
 /// <param name="Type">The type of change.</param>
-/// <param name="Resource">The type of resource. Later releases may add types; <c>url</c> is valid for all of them.</param>
+/// <param name="Resource">
+/// The type of resource. Later releases may add types; <c>url</c> is valid for all of them.
+/// </param>
 /// <param name="Id">The resource's id.</param>
 /// <param name="Revision">The resource's revision after the change.</param>
 /// <param name="At">The time of the change.</param>
 /// <param name="Deleted">
-/// True if you must delete your copy. For <c>update.redacted</c>, only the content of one revision was deleted: read the update again.
+/// True if you must delete your copy. For <c>update.redacted</c>, only the content of one revision was deleted: read
+/// the update again.
 /// </param>
-/// <param name="Url">The path of the resource. The statuses 404 and 410 mean that it does not exist, or no longer.</param>
+/// <param name="Url">
+/// The path of the resource. The statuses 404 and 410 mean that it does not exist, or no longer.
+/// </param>
 internal sealed record ChangeResponse(
     long Seq,
     [property: ChangeType] string Type,
@@ -52,7 +57,9 @@ internal sealed record ChangeResponse(
     string Url
 )
 {
-    /// <summary>Other paths to read again, such as a centre's opening hours or an activity's minutes. Absent if there are none.</summary>
+    /// <summary>
+    /// Other paths to read again, such as a centre's opening hours or an activity's minutes. Absent if there are none.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Related { get; init; }
 
@@ -83,7 +90,8 @@ internal sealed record ChangeFilter(ImmutableArray<string> Types, bool IsCoalesc
         IEndpointParameterMetadataProvider
 {
     /// <summary>The cursor for a position.</summary>
-    public static string CursorKey(long epoch, long seq) => string.Create(CultureInfo.InvariantCulture, $"{epoch} {seq}");
+    public static string CursorKey(long epoch, long seq) =>
+        string.Create(CultureInfo.InvariantCulture, $"{epoch} {seq}");
 
     public Problem? Problem =>
         Page.Problem ?? (Page.After is not null && Epoch is null ? GatewayProblems.CursorInvalid : null);

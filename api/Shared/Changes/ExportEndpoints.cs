@@ -1,11 +1,8 @@
-using NetworkBackend.Changes;
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Changes;
 
 namespace NetworkBackend.Api.Changes;
 

@@ -1,21 +1,28 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Changes;
 
-/// <summary>A part of an export: resources of one type, one per line as JSON, in the form that their own endpoints return to anonymous callers.</summary>
-/// <param name="Type">The type of resource, as in <c>resource</c> of changes, or <c>hours</c> for opening hours.</param>
+/// <summary>
+/// A part of an export: resources of one type, one per line as JSON, in the form that their own endpoints return to
+/// anonymous callers.
+/// </summary>
+/// <param name="Type">
+/// The type of resource, as in <c>resource</c> of changes, or <c>hours</c> for opening hours.
+/// </param>
 /// <param name="Address">The path of the part.</param>
 /// <param name="Count">The number of resources.</param>
 /// <param name="Bytes">The size in bytes.</param>
 /// <param name="Sha256">SHA-256 of the part. It changes if content is withdrawn later.</param>
-/// <param name="Url">The path of each resource, as <c>url</c> of changes. Replace names in braces with the fields of its line.</param>
-/// <param name="Related">The paths that changes name in <c>related</c> and that no part has, in the same form. Read them for a complete copy.</param>
+/// <param name="Url">
+/// The path of each resource, as <c>url</c> of changes. Replace names in braces with the fields of its line.
+/// </param>
+/// <param name="Related">
+/// The paths that changes name in <c>related</c> and that no part has, in the same form. Read them for a complete copy.
+/// </param>
 internal sealed record ExportPartResponse(
     string Type,
     string Address,
@@ -42,7 +49,9 @@ internal sealed record ExportResponse(
 
 /// <summary>Public content that is not part of exports.</summary>
 /// <param name="Of">The type of resource that it belongs to.</param>
-/// <param name="Address">The path, with <c>{id}</c> for the resource's id. Returns 404 if the resource has none.</param>
+/// <param name="Address">
+/// The path, with <c>{id}</c> for the resource's id. Returns 404 if the resource has none.
+/// </param>
 /// <param name="What">A description.</param>
 internal sealed record LeftOutResponse(string Of, string Address, string What)
 {
@@ -108,7 +117,9 @@ internal readonly record struct ExportPart(long Epoch, long Position, string Aft
 }
 
 /// <summary>The requested part.</summary>
-internal sealed record ExportPartFilter(ExportPart? Part, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record ExportPartFilter(ExportPart? Part, Problem? Problem)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<ExportPartFilter?> BindAsync(HttpContext http)
     {

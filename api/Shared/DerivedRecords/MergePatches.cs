@@ -1,14 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.DerivedRecords;
 
-/// <summary>Carries out a <c>PATCH</c> as the <c>PUT</c> of what it makes of the current version, so that both have the same rules.</summary>
+/// <summary>
+/// Carries out a <c>PATCH</c> as the <c>PUT</c> of what it makes of the current version, so that both have the same
+/// rules.
+/// </summary>
 internal static class MergePatches
 {
     private const int Attempts = 20;
@@ -18,7 +18,10 @@ internal static class MergePatches
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip,
     };
 
-    /// <summary>Reads and writes. With <c>If-Match: *</c>, both are repeated if somebody wrote in between, so that nothing is lost.</summary>
+    /// <summary>
+    /// Reads and writes. With <c>If-Match: *</c>, both are repeated if somebody wrote in between, so that nothing is
+    /// lost.
+    /// </summary>
     /// <param name="command">The command of the request.</param>
     /// <param name="get">Reads the resource.</param>
     /// <param name="view">Creates its response record.</param>

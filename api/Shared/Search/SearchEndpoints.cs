@@ -1,7 +1,5 @@
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Api.Search;
 
@@ -14,7 +12,11 @@ internal sealed class SearchEndpoints : IEndpoints
         );
 
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/search").InChapter(Chapter).MapMethods("", Endpoints.ReadMethods, Search).WithOperation(SearchOperations.Search);
+        routes
+            .V1.MapGroup("/search")
+            .InChapter(Chapter)
+            .MapMethods("", Endpoints.ReadMethods, Search)
+            .WithOperation(SearchOperations.Search);
 
     private static async Task<ApiResult<ListResponse<FoundThingResponse>>> Search(
         SearchFilter filter,

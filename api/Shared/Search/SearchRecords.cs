@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
 

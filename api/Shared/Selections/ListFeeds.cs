@@ -6,7 +6,6 @@ using NetworkBackend.Api.Consultations;
 using NetworkBackend.Api.Feeds.Syndication;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
@@ -16,7 +15,9 @@ using NetworkBackend.Web.Selections;
 namespace NetworkBackend.Api.Selections;
 
 /// <summary>The selection and page of what is on next.</summary>
-internal sealed record AgendaFeedFilter(Selection Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
+internal sealed record AgendaFeedFilter(Selection Selection, Page Page)
+    : IBoundParameter,
+        IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.QueryOrCursorProblem;
 
@@ -46,12 +47,21 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
         {
             var elsewhere = AgendaItem.LinkToOtherEvents(at);
             items = items.DefaultIfEmpty(
-                new("agenda", elsewhere.Title, elsewhere.PracticalDetails, elsewhere.PagePath) { RssKey = elsewhere.FeedItemKey }
+                new("agenda", elsewhere.Title, elsewhere.PracticalDetails, elsewhere.PagePath)
+                {
+                    RssKey = elsewhere.FeedItemKey,
+                }
             );
         }
 
         var next = agenda.NextCursor is { } cursor ? page.NextPageUrl(cursor.Write()) : null;
-        return ToFeedOutput(request, at, at.Words.WhatHappensNext, at.Links.Offerings, new ListResponse<ListedItem>([.. items], next));
+        return ToFeedOutput(
+            request,
+            at,
+            at.Words.WhatHappensNext,
+            at.Links.Offerings,
+            new ListResponse<ListedItem>([.. items], next)
+        );
     }
 
     public async Task<FeedOutput> ResponsesFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
@@ -78,7 +88,9 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
         return ToFeedOutput(request, at, at.Words.OpenConsultations, at.Links.Responses, items);
     }
 
-    /// <summary>Visitors follow the path of the home page, so it is that of the whole list, without the selection.</summary>
+    /// <summary>
+    /// Visitors follow the path of the home page, so it is that of the whole list, without the selection.
+    /// </summary>
     private static FeedOutput ToFeedOutput(
         FeedRequest request,
         SiteContext at,

@@ -1,6 +1,5 @@
 using NetworkBackend.Api.Feeds;
 using NetworkBackend.Api.Feeds.Syndication;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Selections;
@@ -8,7 +7,9 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Api.Selections;
 
-/// <summary>Gives the names and words for showing a selection, and refuses one that names something that does not exist.</summary>
+/// <summary>
+/// Gives the names and words for showing a selection, and refuses one that names something that does not exist.
+/// </summary>
 internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider clock) : ISingleton
 {
     public Task<SiteContext> LoadSiteContext(Selection selection, HttpContext http) =>
@@ -23,11 +24,20 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
             cancellation
         );
 
-    /// <summary>For lists that answer an unknown centre or network with no items: the problem of an unknown region or place.</summary>
+    /// <summary>
+    /// For lists that answer an unknown centre or network with no items: the problem of an unknown region or place.
+    /// </summary>
     public async Task<Problem?> CheckLocationExists(Selection selection, HttpContext http) =>
         selection.IsByLocation
-            ? CheckNamedItemsExist(selection with { Centres = [], Members = [], Networks = [] }, await LoadSiteContext(selection, http), _ =>
-                null
+            ? CheckNamedItemsExist(
+                selection with
+                {
+                    Centres = [],
+                    Members = [],
+                    Networks = [],
+                },
+                await LoadSiteContext(selection, http),
+                _ => null
             )
             : null;
 
@@ -41,7 +51,10 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
     /// <param name="problemOf">The list's own problem for a parameter; null for that of an invalid query.</param>
     public static Problem? CheckNamedItemsExist(Selection selection, SiteContext at, Func<string, Problem?> problemOf)
     {
-        if (at.FindUnknownNames(selection).GroupBy(it => it.ParameterName, it => it.RequestedValue).FirstOrDefault() is not { } unknown)
+        if (
+            at.FindUnknownNames(selection).GroupBy(it => it.ParameterName, it => it.RequestedValue).FirstOrDefault()
+            is not { } unknown
+        )
         {
             return null;
         }

@@ -8,7 +8,9 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Selections;
 
-/// <summary>Binds and documents the parameters of a selection, the same for every list. All these lists are cached.</summary>
+/// <summary>
+/// Binds and documents the parameters of a selection, the same for every list. All these lists are cached.
+/// </summary>
 internal static class SelectionParameters
 {
     private const int LongestIds = SelectionReader.MostValues * 65;
@@ -90,7 +92,11 @@ internal static class SelectionParameters
                 "false leaves out the updates that announce activities. The agenda lists those activities.",
                 typeof(BooleanParameter)
             ),
-            "anyTime" => new(name, "true also lists offerings without times, after all dates.", typeof(BooleanParameter)),
+            "anyTime" => new(
+                name,
+                "true also lists offerings without times, after all dates.",
+                typeof(BooleanParameter)
+            ),
             "placeholder" => new(
                 name,
                 "true gives an empty RSS, Atom or JSON Feed one item, because WordPress shows an error otherwise.",
@@ -103,7 +109,11 @@ internal static class SelectionParameters
                 "Only items with this tag of `/v1/tags`. Letter case and a leading `#` do not matter. Repeat it for any of several.",
                 SelectionReader.LongestTag
             ),
-            "kind" => ChoiceParameter(name, "Only items of this kind, or of any of several, separated by commas.", rules.Kinds),
+            "kind" => ChoiceParameter(
+                name,
+                "Only items of this kind, or of any of several, separated by commas.",
+                rules.Kinds
+            ),
             "q" => TextParameter(name, "Only items with all these words, in any inflected form, as in the search."),
             "from" => new(
                 name,

@@ -1,6 +1,5 @@
 using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Topics;
 using NetworkBackend.Selections;
@@ -32,5 +31,10 @@ internal sealed class TagEndpoints : IEndpoints
         Page page,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => page.ToListResponse(await grains.TagQueries.List(page.After, page.Fetch, cancellation), it => it.Tag, TagResponse.From);
+    ) =>
+        page.ToListResponse(
+            await grains.TagQueries.List(page.After, page.Fetch, cancellation),
+            it => it.Tag,
+            TagResponse.From
+        );
 }

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Updates;
 

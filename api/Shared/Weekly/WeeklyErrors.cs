@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Weekly;
 
@@ -44,7 +41,9 @@ internal static class WeeklyErrors
     public static Problem? WithRefusedField(this Problem? problem, Refusal? refusal) =>
         problem is null || refusal is null || !fields.TryGetValue(refusal.Code, out var field)
             ? problem
-            : problem.WithErrors([new(field.Replace("*", ElementIndex(refusal), StringComparison.Ordinal), [refusal.Detail])]);
+            : problem.WithErrors([
+                new(field.Replace("*", ElementIndex(refusal), StringComparison.Ordinal), [refusal.Detail]),
+            ]);
 
     private static string ElementIndex(Refusal refusal) =>
         (refusal.Elements?.FirstOrDefault() ?? 0).ToString(CultureInfo.InvariantCulture);

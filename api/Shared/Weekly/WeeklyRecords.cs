@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Text.Json.Serialization;
@@ -25,7 +24,9 @@ internal enum OnHolidays
     Open,
 }
 
-/// <summary>A date. One that the calendar does not have, such as 31 February, has the right format but is refused with 422.</summary>
+/// <summary>
+/// A date. One that the calendar does not have, such as 31 February, has the right format but is refused with 422.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class DayAttribute : RegularExpressionAttribute
 {
@@ -81,11 +82,16 @@ internal sealed record WeeklyTimeRecord
     [TimeOfDay]
     public required string Starts { get; init; }
 
-    /// <summary>The end; on the next day unless it is later than the start. From 00:00 to 00:00 or 24:00 is around the clock.</summary>
+    /// <summary>
+    /// The end; on the next day unless it is later than the start. From 00:00 to 00:00 or 24:00 is around the clock.
+    /// </summary>
     [EndOfTime]
     public required string Ends { get; init; }
 
-    /// <summary>True to confirm that it ends on the next day. Only times that look like a mistake need it, such as 15:00 to 09:00.</summary>
+    /// <summary>
+    /// True to confirm that it ends on the next day. Only times that look like a mistake need it, such as 15:00 to
+    /// 09:00.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Overnight { get; init; }
 
@@ -125,11 +131,16 @@ internal sealed record TimeOfDayRecord
     [TimeOfDay]
     public required string Starts { get; init; }
 
-    /// <summary>The end; on the next day unless it is later than the start. From 00:00 to 00:00 or 24:00 is around the clock.</summary>
+    /// <summary>
+    /// The end; on the next day unless it is later than the start. From 00:00 to 00:00 or 24:00 is around the clock.
+    /// </summary>
     [EndOfTime]
     public required string Ends { get; init; }
 
-    /// <summary>True to confirm that it ends on the next day. Only times that look like a mistake need it, such as 15:00 to 09:00.</summary>
+    /// <summary>
+    /// True to confirm that it ends on the next day. Only times that look like a mistake need it, such as 15:00 to
+    /// 09:00.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Overnight { get; init; }
 
@@ -144,7 +155,9 @@ internal sealed record TimeOfDayRecord
         };
 }
 
-/// <summary>One or more days that differ from other weeks. Of several for one day, the one for the fewest days applies.</summary>
+/// <summary>
+/// One or more days that differ from other weeks. Of several for one day, the one for the fewest days applies.
+/// </summary>
 internal sealed record WeeklyExceptionRecord
 {
     /// <summary>The day, or the first one.</summary>
@@ -167,12 +180,15 @@ internal sealed record WeeklyExceptionRecord
     public string? Reason { get; init; }
 
     /// <summary>
-    /// Whether <c>times</c> also apply to days that have none in other weeks, and to public holidays. Without it, they do for one day, and not for several.
+    /// Whether <c>times</c> also apply to days that have none in other weeks, and to public holidays. Without it, they
+    /// do for one day, and not for several.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? OnClosedDays { get; init; }
 
-    /// <summary>For an offering: true if it goes on although its centre is closed. It means nothing in opening hours.</summary>
+    /// <summary>
+    /// For an offering: true if it goes on although its centre is closed. It means nothing in opening hours.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DespiteClosing { get; init; }
 
@@ -218,7 +234,9 @@ internal abstract record WeeklyRequest
     /// <summary>Whether they apply on public holidays, too.</summary>
     public OnHolidays Holidays { get; init; }
 
-    /// <summary>The days that differ. A change of an offering without this field keeps them; an empty list removes them.</summary>
+    /// <summary>
+    /// The days that differ. A change of an offering without this field keeps them; an empty list removes them.
+    /// </summary>
     [MaxLength(200)]
     public ImmutableArray<WeeklyExceptionRecord>? Exceptions { get; init; }
 

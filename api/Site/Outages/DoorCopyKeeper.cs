@@ -4,7 +4,10 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Api.Site.Outages;
 
-/// <summary>Keeps this gateway's copy of the doors. While nothing changes, a refresh costs one statement. One caller at a time may refresh it.</summary>
+/// <summary>
+/// Keeps this gateway's copy of the doors. While nothing changes, a refresh costs one statement. One caller at a time
+/// may refresh it.
+/// </summary>
 internal sealed partial class DoorCopyKeeper(
     OutageProbe probe,
     SiteDirectory directory,
@@ -17,7 +20,9 @@ internal sealed partial class DoorCopyKeeper(
     /// <summary>The copy; null if this gateway has never had the data.</summary>
     public OpeningHoursSnapshot? CurrentCopy => copy;
 
-    /// <summary>Confirms the copy, or reads it again. If that fails, the earlier one stays, with its age. Never throws.</summary>
+    /// <summary>
+    /// Confirms the copy, or reads it again. If that fails, the earlier one stays, with its age. Never throws.
+    /// </summary>
     public async Task Refresh(CancellationToken cancellation)
     {
         try
@@ -48,7 +53,10 @@ internal sealed partial class DoorCopyKeeper(
     /// <summary>The last change was read first, so one that comes meanwhile is merely read once more.</summary>
     private async Task<OpeningHoursSnapshot> LoadCopy(ProbeAnswer answer, CancellationToken cancellation)
     {
-        var names = await directory.WithCentresAndNetworks(new SiteContext(SiteWords.Bokmal, PublicOrigin: "", PathWithoutLanguage: "/", answer.Asked), cancellation);
+        var names = await directory.WithCentresAndNetworks(
+            new SiteContext(SiteWords.Bokmal, PublicOrigin: "", PathWithoutLanguage: "/", answer.Asked),
+            cancellation
+        );
         return new(names, await grains.DoorQueries.Forecast(answer.Asked, cancellation), answer.Change, answer.Asked);
     }
 

@@ -2,7 +2,10 @@ using NetworkBackend.Api.Health;
 
 namespace NetworkBackend.Api.Site.Outages;
 
-/// <summary>Refreshes the copy of the centres' opening hours every five seconds, and every second while there is none or an outage lasts, so that its end is noticed.</summary>
+/// <summary>
+/// Refreshes the copy of the centres' opening hours every five seconds, and every second while there is none or an
+/// outage lasts, so that its end is noticed.
+/// </summary>
 internal sealed class OpeningHoursCopyService(
     DoorCopyKeeper keeper,
     OutageProbe probe,

@@ -1,9 +1,11 @@
 using NetworkBackend.Api.Http.Limits;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Site.Outages;
 
-/// <summary>During a known outage, serves the pages with opening hours without any call. It comes before admission, whose capacity other requests use up while they hang.</summary>
+/// <summary>
+/// During a known outage, serves the pages with opening hours without any call. It comes before admission, whose
+/// capacity other requests use up while they hang.
+/// </summary>
 /// <remarks>
 /// <para>API clients get <c>503</c> instead of data from the timetable, because existing clients would not notice that
 /// the data is old.</para>

@@ -1,9 +1,7 @@
 using System.Text;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Positions;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Web.Outages;
 
 namespace NetworkBackend.Api.Site.Outages;
@@ -18,20 +16,31 @@ internal sealed partial class OutagePages(
     ILogger<OutagePages> log
 ) : ISingleton
 {
-    /// <summary>A page gets time for so many probes more, so that it is not hidden just because the database is slow. It has about ten statements.</summary>
+    /// <summary>
+    /// A page gets time for so many probes more, so that it is not hidden just because the database is slow. It has
+    /// about ten statements.
+    /// </summary>
     private const int RoundTripsOfAPage = 16;
 
-    /// <summary>By <see cref="CopiedPageKind"/>. The first page of each kind is slow without any fault, because its code is compiled.</summary>
+    /// <summary>
+    /// By <see cref="CopiedPageKind"/>. The first page of each kind is slow without any fault, because its code is
+    /// compiled.
+    /// </summary>
     private readonly bool[] wasRendered = new bool[Enum.GetValues<CopiedPageKind>().Length];
 
     /// <summary>
-    /// The copy, if it has the page of a request and may answer it. Search engines get none: they keep a page through a 503, but drop it after a 200 that
-    /// forbids indexing. Nor does a request for a certain position, which the copy may lack.
+    /// The copy, if it has the page of a request and may answer it. Search engines get none: they keep a page through a
+    /// 503, but drop it after a 200 that forbids indexing. Nor does a request for a certain position, which the copy
+    /// may lack.
     /// </summary>
     public OpeningHoursSnapshot? FindCopyThatMayAnswer(HttpRequest request)
     {
         var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
-        if (keeper.CurrentCopy is not { } copy || !isRead || CopiedPages.PageKindAtPath(copy, request.Path.Value!) is null)
+        if (
+            keeper.CurrentCopy is not { } copy
+            || !isRead
+            || CopiedPages.PageKindAtPath(copy, request.Path.Value!) is null
+        )
         {
             return null;
         }
@@ -48,7 +57,11 @@ internal sealed partial class OutagePages(
     /// <summary>The real answer to a request; null if the copy should answer instead.</summary>
     /// <param name="copy">The result of <see cref="FindCopyThatMayAnswer"/>.</param>
     /// <param name="find">Finds the real answer. Its token is cancelled when nobody waits for it any more.</param>
-    public async Task<IResult?> TryGetLivePage(HttpContext http, OpeningHoursSnapshot copy, Func<CancellationToken, Task<IResult>> find)
+    public async Task<IResult?> TryGetLivePage(
+        HttpContext http,
+        OpeningHoursSnapshot copy,
+        Func<CancellationToken, Task<IResult>> find
+    )
     {
         var kind = (int)CopiedPages.PageKindAtPath(copy, http.Request.Path.Value!)!;
         var started = clock.GetTimestamp();

@@ -9,7 +9,8 @@ namespace NetworkBackend.Api.Site.Outages;
 internal sealed record ProbeAnswer(long Change, DateTimeOffset Asked, TimeSpan Took);
 
 /// <summary>
-/// Finds out whether a silo and the database answer, with one statement. At most one call waits at a time, however many ask. Thread-safe.
+/// Finds out whether a silo and the database answer, with one statement. At most one call waits at a time, however many
+/// ask. Thread-safe.
 /// </summary>
 internal sealed partial class OutageProbe(
     SiteDirectory directory,
@@ -18,7 +19,9 @@ internal sealed partial class OutageProbe(
     ILogger<OutageProbe> log
 ) : ISingleton
 {
-    /// <summary>A late call goes on for this long: cancelled at once, it could never open a connection to a distant database.</summary>
+    /// <summary>
+    /// A late call goes on for this long: cancelled at once, it could never open a connection to a distant database.
+    /// </summary>
     private static readonly TimeSpan grace = TimeSpan.FromSeconds(4);
 
     private readonly Lock gate = new();

@@ -5,15 +5,17 @@ using Orleans.Serialization.Invocation;
 namespace NetworkBackend.Api.Start.Logging;
 
 /// <summary>
-/// Removes the content of grain calls from logs. Orleans includes whole messages, with all arguments, in warnings about late or expired calls and in their
-/// exceptions. They can contain personal data, such as comments.
+/// Removes the content of grain calls from logs. Orleans includes whole messages, with all arguments, in warnings about
+/// late or expired calls and in their exceptions. They can contain personal data, such as comments.
 /// </summary>
 internal static partial class CallRedaction
 {
     private static readonly Type? message = typeof(IClusterClient).Assembly.GetType("Orleans.Runtime.Message");
     private static readonly PropertyInfo? body = message?.GetProperty("BodyObject");
 
-    /// <summary>The values of a log entry, with messages replaced by a description; null if it contains no message.</summary>
+    /// <summary>
+    /// The values of a log entry, with messages replaced by a description; null if it contains no message.
+    /// </summary>
     public static LoggedValues? Redact<TState>(TState state)
     {
         if (message is null || state is not IReadOnlyList<KeyValuePair<string, object?>> values)
@@ -63,7 +65,9 @@ internal static partial class CallRedaction
     private static IEnumerable<string> AllExceptionMessages(Exception exception) =>
         exception switch
         {
-            AggregateException several => several.InnerExceptions.SelectMany(AllExceptionMessages).Prepend(several.Message),
+            AggregateException several => several
+                .InnerExceptions.SelectMany(AllExceptionMessages)
+                .Prepend(several.Message),
             { InnerException: { } inner } => AllExceptionMessages(inner).Prepend(exception.Message),
             _ => [exception.Message],
         };
@@ -71,7 +75,9 @@ internal static partial class CallRedaction
     private static string CutOffCallContent(string text) =>
         MessageStartPattern().Match(text) is { Success: true } found ? $"{text[..found.Index]}(left out)" : text;
 
-    /// <summary>The start of a message in Orleans' text format: its direction, followed by the addresses and the content.</summary>
+    /// <summary>
+    /// The start of a message in Orleans' text format: its direction, followed by the addresses and the content.
+    /// </summary>
     [GeneratedRegex(@"\b(Request|Response|OneWay|None) \[")]
     private static partial Regex MessageStartPattern();
 }

@@ -3,15 +3,19 @@ using System.Collections.Concurrent;
 namespace NetworkBackend.Api.Start.Logging;
 
 /// <summary>
-/// Removes the content of grain calls, and limits repeated warnings and errors. Entries are considered equal if they have the same event, template and type of
-/// exception. Other levels are never limited.
+/// Removes the content of grain calls, and limits repeated warnings and errors. Entries are considered equal if they
+/// have the same event, template and type of exception. Other levels are never limited.
 /// </summary>
 internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) : ILogger
 {
-    /// <summary>The maximum number of distinct entries to track. Protects the memory from callers that build a new template for each entry.</summary>
+    /// <summary>
+    /// The maximum number of distinct entries to track. Protects the memory from callers that build a new template for
+    /// each entry.
+    /// </summary>
     private const int MostLines = 1_000;
 
-    private readonly ConcurrentDictionary<(int Event, string? Template, Type? Exception), LogEntryThrottle> _lines = new();
+    private readonly ConcurrentDictionary<(int Event, string? Template, Type? Exception), LogEntryThrottle> _lines =
+        new();
 
     public IDisposable? BeginScope<TState>(TState state)
         where TState : notnull => inner.BeginScope(state);

@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace NetworkBackend.Api.Start.Logging;
 
 /// <summary>
-/// Creates loggers that write the same warning or error a few times a minute and count the rest. While a database or another server is unavailable, the same
-/// errors occur many times a second.
+/// Creates loggers that write the same warning or error a few times a minute and count the rest. While a database or
+/// another server is unavailable, the same errors occur many times a second.
 /// </summary>
 internal sealed class LimitedLoggerFactory(ILoggerFactory inner, TimeProvider clock) : ILoggerFactory
 {

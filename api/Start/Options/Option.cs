@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Reflection;
@@ -7,7 +6,9 @@ using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Api.Start.Options;
 
-/// <summary>An option: a property of an options record, with its names as a switch, an environment variable and a setting.</summary>
+/// <summary>
+/// An option: a property of an options record, with its names as a switch, an environment variable and a setting.
+/// </summary>
 internal sealed partial record Option(PropertyInfo Property)
 {
     public const string Section = "Network";

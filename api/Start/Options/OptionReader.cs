@@ -1,12 +1,12 @@
 using System.Collections;
-using System.Collections.Immutable;
 using System.Text.Json;
 using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Api.Start.Options;
 
 /// <summary>
-/// Reads the options. Switches take precedence over environment variables, and these over the settings file. An unknown option stops the start.
+/// Reads the options. Switches take precedence over environment variables, and these over the settings file. An unknown
+/// option stops the start.
 /// </summary>
 internal sealed class OptionReader
 {
@@ -21,7 +21,10 @@ internal sealed class OptionReader
         "NETWORK_OUTAGE_PATIENT",
     ];
 
-    /// <summary>Options that lead to an installation. A sandbox takes none of them from a weaker source than the one that asks for it.</summary>
+    /// <summary>
+    /// Options that lead to an installation. A sandbox takes none of them from a weaker source than the one that asks
+    /// for it.
+    /// </summary>
     private static readonly string[] ofInstallation =
     [
         nameof(StartOptions.Data),
@@ -49,7 +52,8 @@ internal sealed class OptionReader
     public static ImmutableArray<Type> OptionRecordTypes { get; } = [typeof(StartOptions), typeof(GatewayOptions)];
 
     /// <summary>All options.</summary>
-    public static ImmutableArray<Option> AllOptions { get; } = [.. OptionRecordTypes.SelectMany(it => Option.AllOfRecord(it))];
+    public static ImmutableArray<Option> AllOptions { get; } =
+    [.. OptionRecordTypes.SelectMany(it => Option.AllOfRecord(it))];
 
     private bool IsSandbox => _values.GetValueOrDefault(nameof(StartOptions.Sandbox)) is true;
 
@@ -161,7 +165,7 @@ internal sealed class OptionReader
         {
             using var json = JsonDocument.Parse(
                 File.ReadAllBytes(file),
-                new JsonDocumentOptions() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true }
+                new JsonDocumentOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true }
             );
             if (!json.RootElement.TryGetProperty(Option.Section, out var section))
             {

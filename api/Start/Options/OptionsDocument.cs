@@ -1,11 +1,12 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using System.Xml.Linq;
 
 namespace NetworkBackend.Api.Start.Options;
 
-/// <summary>Documents the options from their XML comments, for <c>--help</c> and docs/reference/configuration.md.</summary>
+/// <summary>
+/// Documents the options from their XML comments, for <c>--help</c> and docs/reference/configuration.md.
+/// </summary>
 internal static class OptionsDocument
 {
     /// <summary>The content of docs/reference/configuration.md.</summary>
@@ -69,7 +70,11 @@ internal static class OptionsDocument
         return from record in OptionReader.OptionRecordTypes
             let defaults = Activator.CreateInstance(record)
             from option in Option.AllOfRecord(record)
-            select (option, comments[$"P:{record.FullName}.{option.Name}"], FormatValue(option.Property.GetValue(defaults)));
+            select (
+                option,
+                comments[$"P:{record.FullName}.{option.Name}"],
+                FormatValue(option.Property.GetValue(defaults))
+            );
     }
 
     private static string FormatValue(object? value) =>

@@ -3,13 +3,15 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Api.Start.Options;
 
 /// <summary>
-/// Reads secrets from files, as process supervisors provide them. Unlike environment variables, files are not inherited by child processes or shown in process
-/// descriptions.
+/// Reads secrets from files, as process supervisors provide them. Unlike environment variables, files are not inherited
+/// by child processes or shown in process descriptions.
 /// </summary>
 internal static class SecretFiles
 {
     /// <summary>Adds the secrets from the configured files to the options.</summary>
-    /// <exception cref="SiloRefusedException">A file is unreadable or empty, or the secret is also given directly.</exception>
+    /// <exception cref="SiloRefusedException">
+    /// A file is unreadable or empty, or the secret is also given directly.
+    /// </exception>
     public static StartOptions WithSecrets(this StartOptions options) =>
         options with
         {

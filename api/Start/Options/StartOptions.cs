@@ -14,31 +14,39 @@ internal sealed record StartOptions
     public int Port { get; init; } = 8080;
 
     /// <summary>
-    /// The IP address to listen on. The default is reachable from this machine only. 0.0.0.0 is every IP address: use it behind a reverse proxy with TLS, or
-    /// with --tls-certificate.
+    /// The IP address to listen on. The default is reachable from this machine only. 0.0.0.0 is every IP address: use
+    /// it behind a reverse proxy with TLS, or with --tls-certificate.
     /// </summary>
     public string Bind { get; init; } = "127.0.0.1";
 
     /// <summary>
-    /// The PEM file with the TLS certificate, followed by its intermediate certificates. The port then accepts TLS only. A renewed file is used without a
-    /// restart.
+    /// The PEM file with the TLS certificate, followed by its intermediate certificates. The port then accepts TLS
+    /// only. A renewed file is used without a restart.
     /// </summary>
     public string? TlsCertificate { get; init; }
 
-    /// <summary>The PEM file with the certificate's private key, without a password. Default: the file of the certificate.</summary>
+    /// <summary>
+    /// The PEM file with the certificate's private key, without a password. Default: the file of the certificate.
+    /// </summary>
     public string? TlsKey { get; init; }
 
-    /// <summary>The data folder, with the SQLite file, the journal key and the first operator key. It is created if missing.</summary>
+    /// <summary>
+    /// The data folder, with the SQLite file, the journal key and the first operator key. It is created if missing.
+    /// </summary>
     public string Data { get; init; } = "./data";
 
-    /// <summary>A PostgreSQL connection string, e.g. Host=localhost;Database=network;Username=network. Default: an SQLite file in the data folder.</summary>
+    /// <summary>
+    /// A PostgreSQL connection string, e.g. Host=localhost;Database=network;Username=network. Default: an SQLite file
+    /// in the data folder.
+    /// </summary>
     public string? Database { get; init; }
 
     /// <summary>A file with that connection string, so that it stays secret.</summary>
     public string? DatabaseFile { get; init; }
 
     /// <summary>
-    /// The secret of the event log's hashes, 64 hex digits, the same for every server on a database. Default: the file journal.key in the data folder.
+    /// The secret of the event log's hashes, 64 hex digits, the same for every server on a database. Default: the file
+    /// journal.key in the data folder.
     /// </summary>
     public string? JournalKey { get; init; }
 
@@ -52,8 +60,8 @@ internal sealed record StartOptions
     public string? Demo { get; init; }
 
     /// <summary>
-    /// A WordPress export (WXR) to import while the server runs, or a folder with all its parts: posts, pages and redirects from old URLs. Importing it again
-    /// adds what is new.
+    /// A WordPress export (WXR) to import while the server runs, or a folder with all its parts: posts, pages and
+    /// redirects from old URLs. Importing it again adds what is new.
     /// </summary>
     public string? ImportWordpress { get; init; }
 
@@ -63,38 +71,51 @@ internal sealed record StartOptions
     /// <summary>The centre that owns imported pages, and imported posts whose categories name no centre.</summary>
     public string? ImportOwner { get; init; }
 
-    /// <summary>Issues another operator key at this start, into the file operator.key, if you have lost yours. Then revoke the lost one.</summary>
+    /// <summary>
+    /// Issues another operator key at this start, into the file operator.key, if you have lost yours. Then revoke the
+    /// lost one.
+    /// </summary>
     public bool NewOperatorKey { get; init; }
 
-    /// <summary>Prints links that sign in at the desk, once, within a day: the demo's leader and the operator. deploy/run.sh sets it.</summary>
+    /// <summary>
+    /// Prints links that sign in at the desk, once, within a day: the demo's leader and the operator. deploy/run.sh
+    /// sets it.
+    /// </summary>
     public bool SignInLink { get; init; }
 
-    /// <summary>Only for the first start after an older copy of the database was restored: clients of the change log must then read everything again.</summary>
+    /// <summary>
+    /// Only for the first start after an older copy of the database was restored: clients of the change log must then
+    /// read everything again.
+    /// </summary>
     public bool Restored { get; init; }
 
     /// <summary>
-    /// Verifies the event log, its anchors and all texts, and exits with 0 if everything is intact, otherwise with 1. Other servers may run on the database.
+    /// Verifies the event log, its anchors and all texts, and exits with 0 if everything is intact, otherwise with 1.
+    /// Other servers may run on the database.
     /// </summary>
     public bool Verify { get; init; }
 
     /// <summary>
-    /// Migrates the database and rebuilds the read model if needed, which may take long, and exits. The next start is then quick. The exit code is 0, also if
-    /// there was nothing to do.
+    /// Migrates the database and rebuilds the read model if needed, which may take long, and exits. The next start is
+    /// then quick. The exit code is 0, also if there was nothing to do.
     /// </summary>
     public bool Prepare { get; init; }
 
     /// <summary>
-    /// Replaces a lost journal.key and exits; with --restore-from, after the restore. Earlier changes to the event log can no longer be detected, and the next
-    /// start begins a new epoch. No server may run on the database.
+    /// Replaces a lost journal.key and exits; with --restore-from, after the restore. Earlier changes to the event log
+    /// can no longer be detected, and the next start begins a new epoch. No server may run on the database.
     /// </summary>
     public bool ReplaceJournalKey { get; init; }
 
-    /// <summary>Makes a backup in a new folder of this name and exits. Other servers may run on the database. Used by deploy/backup.sh.</summary>
+    /// <summary>
+    /// Makes a backup in a new folder of this name and exits. Other servers may run on the database. Used by
+    /// deploy/backup.sh.
+    /// </summary>
     public string? BackupTo { get; init; }
 
     /// <summary>
-    /// The number of backups to keep. --backup-to is then the folder of all of them: each gets a folder named by its time, and the oldest are deleted.
-    /// With 0, --backup-to names a new folder, and nothing is deleted.
+    /// The number of backups to keep. --backup-to is then the folder of all of them: each gets a folder named by its
+    /// time, and the oldest are deleted. With 0, --backup-to names a new folder, and nothing is deleted.
     /// </summary>
     [Range(0, 10000)]
     public int KeepBackups { get; init; }
@@ -103,28 +124,32 @@ internal sealed record StartOptions
     public bool WithSecrets { get; init; }
 
     /// <summary>
-    /// Restores this backup, or the newest whole one in this folder of nightly backups, into an empty data folder and database, and exits.
-    /// Used by deploy/restore.sh.
+    /// Restores this backup, or the newest whole one in this folder of nightly backups, into an empty data folder and
+    /// database, and exits. Used by deploy/restore.sh.
     /// </summary>
     public string? RestoreFrom { get; init; }
 
     /// <summary>
-    /// Restores this backup, or the newest one in this folder, beside the installation. Verifies the copy, removes it, and exits with 0 if it was intact.
+    /// Restores this backup, or the newest one in this folder, beside the installation. Verifies the copy, removes it,
+    /// and exits with 0 if it was intact.
     /// </summary>
     public string? TryRestore { get; init; }
 
-    /// <summary>For --try-restore on PostgreSQL: the name of an empty database on the same server, or a connection string. It is emptied again.</summary>
+    /// <summary>
+    /// For --try-restore on PostgreSQL: the name of an empty database on the same server, or a connection string. It is
+    /// emptied again.
+    /// </summary>
     public string? ScratchDatabase { get; init; }
 
     /// <summary>
-    /// Migrates the SQLite installation in the data folder to the PostgreSQL database, with this folder as the new data folder, and exits. Used by
-    /// deploy/migrate.sh.
+    /// Migrates the SQLite installation in the data folder to the PostgreSQL database, with this folder as the new data
+    /// folder, and exits. Used by deploy/migrate.sh.
     /// </summary>
     public string? MoveTo { get; init; }
 
     /// <summary>
-    /// Makes an installation usable again that was migrated to PostgreSQL. With --database, the PostgreSQL database can no longer be started. Used by
-    /// deploy/migrate.sh.
+    /// Makes an installation usable again that was migrated to PostgreSQL. With --database, the PostgreSQL database can
+    /// no longer be started. Used by deploy/migrate.sh.
     /// </summary>
     public bool TakeBack { get; init; }
 
@@ -136,14 +161,15 @@ internal sealed record StartOptions
     public int DrainSeconds { get; init; } = 10;
 
     /// <summary>
-    /// How many seconds the server continues after SIGTERM while /health/ready fails, so that load balancers notice. Ctrl-C and a second SIGTERM stop it at
-    /// once.
+    /// How many seconds the server continues after SIGTERM while /health/ready fails, so that load balancers notice.
+    /// Ctrl-C and a second SIGTERM stop it at once.
     /// </summary>
     [Range(0, 300)]
     public int DrainDelaySeconds { get; init; }
 
     /// <summary>
-    /// The URL of an OpenTelemetry collector for traces, metrics and logs, e.g. http://localhost:4318. Default: OTEL_EXPORTER_OTLP_ENDPOINT, or none.
+    /// The URL of an OpenTelemetry collector for traces, metrics and logs, e.g. http://localhost:4318. Default:
+    /// OTEL_EXPORTER_OTLP_ENDPOINT, or none.
     /// </summary>
     public Uri? OtlpEndpoint { get; init; }
 
@@ -156,8 +182,8 @@ internal sealed record StartOptions
     public string Role { get; init; } = "both";
 
     /// <summary>
-    /// The IP address of this silo for the other servers of a cluster on PostgreSQL. Anybody who can reach its ports controls everything: isolate their
-    /// network.
+    /// The IP address of this silo for the other servers of a cluster on PostgreSQL. Anybody who can reach its ports
+    /// controls everything: isolate their network.
     /// </summary>
     public string? Advertise { get; init; }
 
@@ -170,29 +196,36 @@ internal sealed record StartOptions
     public int GatewayPort { get; init; } = 30000;
 
     /// <summary>
-    /// For the role api: comma-separated names or IP addresses of silos with their gateway ports, e.g. silo:30000. A name can stand for several silos and is
-    /// resolved again every few seconds.
+    /// For the role api: comma-separated names or IP addresses of silos with their gateway ports, e.g. silo:30000. A
+    /// name can stand for several silos and is resolved again every few seconds.
     /// </summary>
     public string? Silos { get; init; }
 
     /// <summary>
-    /// The secret that API keys are derived from, 64 hex digits, the same for every silo on a database. Default: the file keys.secret in the data folder.
+    /// The secret that API keys are derived from, 64 hex digits, the same for every silo on a database. Default: the
+    /// file keys.secret in the data folder.
     /// </summary>
     public string? KeysSecret { get; init; }
 
     /// <summary>A file with that secret.</summary>
     public string? KeysSecretFile { get; init; }
 
-    /// <summary>Allows sources, webhooks and subscribers on this machine, for tests. By default, only public IP addresses are called.</summary>
+    /// <summary>
+    /// Allows sources, webhooks and subscribers on this machine, for tests. By default, only public IP addresses are
+    /// called.
+    /// </summary>
     public bool SourcesAllowLoopback { get; init; }
 
-    /// <summary>Calls no other servers: no sources, webhooks or subscribers. For a restored copy beside the original.</summary>
+    /// <summary>
+    /// Calls no other servers: no sources, webhooks or subscribers. For a restored copy beside the original.
+    /// </summary>
     public bool Offline { get; init; }
 
     /// <summary>
-    /// Runs a practice installation. Every page says so, search engines leave it out, no e-mail is sent, and no servers are called except on this machine.
-    /// It uses the folder ./sandbox and port 8081. The switch ignores the data, database, secrets, cluster and addresses in the environment and the
-    /// settings; the variable ignores those in the settings.
+    /// Runs a practice installation. Every page says so, search engines leave it out, no e-mail is sent, and no servers
+    /// are called except on this machine. It uses the folder ./sandbox and port 8081. The switch ignores the data,
+    /// database, secrets, cluster and addresses in the environment and the settings; the variable ignores those in the
+    /// settings.
     /// </summary>
     public bool Sandbox { get; init; }
 
@@ -200,27 +233,30 @@ internal sealed record StartOptions
     public Uri? SourcesContact { get; init; }
 
     /// <summary>
-    /// The public URL of this installation, e.g. https://nettverk.example.org. Give it to every server. Silos need it for e-mail and to subscribe to the hubs
-    /// of sources (WebSub), and gateways to warn of a reverse proxy that causes wrong links.
+    /// The public URL of this installation, e.g. https://nettverk.example.org. Give it to every server. Silos need it
+    /// for e-mail and to subscribe to the hubs of sources (WebSub), and gateways to warn of a reverse proxy that causes
+    /// wrong links.
     /// </summary>
     public Uri? PublicAddress { get; init; }
 
     /// <summary>
-    /// Comma-separated lists of public hearings (RSS, or the JSON of data.stortinget.no). Those on recovery topics are offered to the coordinating centres.
-    /// docs/operate/setup.md has the URLs. Default: none.
+    /// Comma-separated lists of public hearings (RSS, or the JSON of data.stortinget.no). Those on recovery topics are
+    /// offered to the coordinating centres. docs/operate/setup.md has the URLs. Default: none.
     /// </summary>
     public string? Hearings { get; init; }
 
     /// <summary>
-    /// The mail server, e.g. smtps://user:password@smtp.example.org?from=nettverk@example.org. Staff can then choose to get notifications by e-mail. Needs
-    /// --public-address. Default: none.
+    /// The mail server, e.g. smtps://user:password@smtp.example.org?from=nettverk@example.org. Staff can then choose to
+    /// get notifications by e-mail. Needs --public-address. Default: none.
     /// </summary>
     public string? Smtp { get; init; }
 
     /// <summary>A file with that value, so that the password stays secret.</summary>
     public string? SmtpFile { get; init; }
 
-    /// <summary>Turns off signing in by e-mail, also for links that were already sent. Other e-mail is still sent.</summary>
+    /// <summary>
+    /// Turns off signing in by e-mail, also for links that were already sent. Other e-mail is still sent.
+    /// </summary>
     public bool NoMailSignIn { get; init; }
 
     /// <summary>Ignored, so that older commands and environments start.</summary>

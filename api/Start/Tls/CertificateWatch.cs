@@ -3,7 +3,9 @@ using NetworkBackend.Silo.Telemetry;
 
 namespace NetworkBackend.Api.Start.Tls;
 
-/// <summary>Reports the remaining validity of the TLS certificate as a metric, and logs a daily warning before it expires.</summary>
+/// <summary>
+/// Reports the remaining validity of the TLS certificate as a metric, and logs a daily warning before it expires.
+/// </summary>
 internal sealed partial class CertificateWatch(
     ServerCertificate certificate,
     TimeProvider clock,
@@ -11,8 +13,8 @@ internal sealed partial class CertificateWatch(
 ) : BackgroundService
 {
     /// <summary>
-    /// How long before the expiry to warn. ACME clients renew when a third of the lifetime is left, for example 30 of 90 days, so by then the renewal has
-    /// failed.
+    /// How long before the expiry to warn. ACME clients renew when a third of the lifetime is left, for example 30 of
+    /// 90 days, so by then the renewal has failed.
     /// </summary>
     private static readonly TimeSpan soon = TimeSpan.FromDays(14);
     private static readonly TimeSpan between = TimeSpan.FromDays(1);

@@ -9,14 +9,14 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Api.Start.Tls;
 
 /// <summary>
-/// The server's TLS certificate with its intermediate certificates. Renewed files are used from the next connection on, and open connections continue.
-/// Incomplete files, or a certificate and key that do not match yet, are ignored.
+/// The server's TLS certificate with its intermediate certificates. Renewed files are used from the next connection on,
+/// and open connections continue. Incomplete files, or a certificate and key that do not match yet, are ignored.
 /// </summary>
 internal sealed partial class ServerCertificate
 {
     /// <summary>
-    /// The minimum time between two checks of the files. Their content is compared, not their timestamps, because mounted secrets are links whose own
-    /// timestamps do not change.
+    /// The minimum time between two checks of the files. Their content is compared, not their timestamps, because
+    /// mounted secrets are links whose own timestamps do not change.
     /// </summary>
     private static readonly TimeSpan between = TimeSpan.FromSeconds(1);
 
@@ -58,7 +58,9 @@ internal sealed partial class ServerCertificate
         }
     }
 
-    /// <summary>The expiry of the certificate for the next connection, in UTC. Reads the files, like a connection does.</summary>
+    /// <summary>
+    /// The expiry of the certificate for the next connection, in UTC. Reads the files, like a connection does.
+    /// </summary>
     public DateTime ExpiresAt(ILogger log) => CurrentContext(log).TargetCertificate.NotAfter.ToUniversalTime();
 
     /// <summary>Enables TLS on an endpoint, without plain HTTP.</summary>
@@ -68,7 +70,8 @@ internal sealed partial class ServerCertificate
         listen.UseHttps(
             new TlsHandshakeCallbackOptions
             {
-                OnConnection = _ => new(new SslServerAuthenticationOptions { ServerCertificateContext = CurrentContext(log) }),
+                OnConnection = _ =>
+                    new(new SslServerAuthenticationOptions { ServerCertificateContext = CurrentContext(log) }),
             }
         );
     }
@@ -116,7 +119,9 @@ internal sealed partial class ServerCertificate
 
     private (string Certificate, string Key) ReadPemFiles() => (File.ReadAllText(_certificate), File.ReadAllText(_key));
 
-    /// <summary>Uses the first certificate as the server's own and the others as intermediates, which is the usual order.</summary>
+    /// <summary>
+    /// Uses the first certificate as the server's own and the others as intermediates, which is the usual order.
+    /// </summary>
     private static SslStreamCertificateContext CreateContext((string Certificate, string Key) texts)
     {
         var own = X509Certificate2.CreateFromPem(texts.Certificate, texts.Key);

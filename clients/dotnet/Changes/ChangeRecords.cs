@@ -1,6 +1,8 @@
 namespace NetworkBackend.ApiClient;
 
-/// <summary>A change such as <c>update.published</c>. Read <c>Url</c> and <c>Related</c> for the current state.</summary>
+/// <summary>
+/// A change such as <c>update.published</c>. Read <c>Url</c> and <c>Related</c> for the current state.
+/// </summary>
 public sealed record Change(
     long Seq,
     string Type,

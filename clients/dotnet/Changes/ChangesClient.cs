@@ -11,7 +11,9 @@ public sealed class ChangesClient
 
     internal ChangesClient(Transport transport) => _transport = transport;
 
-    /// <summary>The changes after a cursor, or all, until there are no more. Store the <c>Next</c> of each page as your cursor.</summary>
+    /// <summary>
+    /// The changes after a cursor, or all, until there are no more. Store the <c>Next</c> of each page as your cursor.
+    /// </summary>
     public IAsyncEnumerable<ChangePage> PagesAsync(string? cursor = null, CancellationToken cancellationToken = default)
     {
         cursor ??= "/v1/changes";

@@ -44,7 +44,9 @@ internal sealed partial class CopySync(
         }
     }
 
-    /// <summary>Deletes what the export lacks only at the end, so that the copy is never empty. Returns the cursor.</summary>
+    /// <summary>
+    /// Deletes what the export lacks only at the end, so that the copy is never empty. Returns the cursor.
+    /// </summary>
     private async Task<string> LoadExportAsync()
     {
         HashSet<string> stale = [.. await store.PathsAsync(cancellationToken).ConfigureAwait(false)];

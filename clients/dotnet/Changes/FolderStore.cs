@@ -5,7 +5,8 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.ApiClient;
 
 /// <summary>
-/// A copy in files: <c>/v1/centres/kbt</c> is <c>{folder}/v1/centres/kbt.json</c>. Use a folder from one process at a time.
+/// A copy in files: <c>/v1/centres/kbt</c> is <c>{folder}/v1/centres/kbt.json</c>. Use a folder from one process at a
+/// time.
 /// </summary>
 public sealed partial class FolderStore(string folder) : ICopyStore
 {

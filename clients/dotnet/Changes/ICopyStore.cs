@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace NetworkBackend.ApiClient;
 
-/// <summary>Where a copy is kept: each resource under its path, such as <c>/v1/centres/kbt</c>, and one cursor.</summary>
+/// <summary>
+/// Where a copy is kept: each resource under its path, such as <c>/v1/centres/kbt</c>, and one cursor.
+/// </summary>
 public interface ICopyStore
 {
     Task PutAsync(string path, JsonElement resource, CancellationToken cancellationToken);

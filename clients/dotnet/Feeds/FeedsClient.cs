@@ -7,7 +7,10 @@ public sealed class FeedsClient
 
     internal FeedsClient(Transport transport) => _transport = transport;
 
-    /// <summary>News, newest first, of <c>all</c>, <c>joint</c>, <c>centres/{id}</c>, <c>networks/{id}</c> or <c>topics/{key}</c>.</summary>
+    /// <summary>
+    /// News, newest first, of <c>all</c>, <c>joint</c>, <c>centres/{id}</c>, <c>networks/{id}</c> or
+    /// <c>topics/{key}</c>.
+    /// </summary>
     public IAsyncEnumerable<FeedEntry> NewsAsync(
         string feed,
         Selection? selection = null,
@@ -31,7 +34,9 @@ public sealed class FeedsClient
         CancellationToken cancellationToken = default
     ) => List<SubmittedResponse>("/v1/responses", selection, cancellationToken);
 
-    /// <summary>The URL of a selection from a list such as <c>/feeds/all.rss</c>, for a feed reader, a calendar or a webhook.</summary>
+    /// <summary>
+    /// The URL of a selection from a list such as <c>/feeds/all.rss</c>, for a feed reader, a calendar or a webhook.
+    /// </summary>
     public string Url(string list, Selection selection) =>
         Urls.Resolve(_transport.Origin, selection.AddTo(list)).AbsoluteUri;
 

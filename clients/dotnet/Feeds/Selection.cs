@@ -18,7 +18,9 @@ public sealed record Selection
     /// <summary>In the agenda, where it happens; otherwise where its centres are.</summary>
     public IReadOnlyList<string> County { get; init; } = [];
 
-    /// <summary>Offerings and materials for <c>users</c>, <c>relatives</c>, <c>young-people</c> or <c>staff</c>.</summary>
+    /// <summary>
+    /// Offerings and materials for <c>users</c>, <c>relatives</c>, <c>young-people</c> or <c>staff</c>.
+    /// </summary>
     public IReadOnlyList<string> ForWhom { get; init; } = [];
 
     /// <summary>Only in the agenda: how people take part, such as <c>walk-in</c>.</summary>
@@ -85,7 +87,9 @@ public sealed record Selection
     private static string? Joined(IReadOnlyList<string> values) => values.Count == 0 ? null : string.Join(',', values);
 }
 
-/// <summary>One end of a period: a <see cref="DateOnly"/> in Norway, which is included, or a <see cref="DateTimeOffset"/>.</summary>
+/// <summary>
+/// One end of a period: a <see cref="DateOnly"/> in Norway, which is included, or a <see cref="DateTimeOffset"/>.
+/// </summary>
 public sealed record DateOrTime(string Text)
 {
     public static implicit operator DateOrTime(DateOnly date) => new(date.ToString("O", CultureInfo.InvariantCulture));

@@ -71,6 +71,8 @@ public sealed class ConflictException(Problem problem) : ApiException(HttpStatus
 /// <summary>No whole response arrived, even after retries. A write may still have been carried out.</summary>
 public sealed class ConnectionException(string message) : HttpRequestException(message)
 {
-    /// <summary>True if the server has no TLS or an invalid certificate. Retries would hide that for a minute.</summary>
+    /// <summary>
+    /// True if the server has no TLS or an invalid certificate. Retries would hide that for a minute.
+    /// </summary>
     internal bool IsPermanent { get; init; }
 }

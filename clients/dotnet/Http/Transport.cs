@@ -46,7 +46,9 @@ internal sealed class Transport(HttpClient http, NetworkClientOptions options, s
     public Task<T> GetAsync<T>(string path, CancellationToken cancellationToken) =>
         SendAsync<T>(new(HttpMethod.Get, path), cancellationToken);
 
-    /// <summary>The pages of a list. The change log has no last page: at its end, <c>next</c> leads to the same page again.</summary>
+    /// <summary>
+    /// The pages of a list. The change log has no last page: at its end, <c>next</c> leads to the same page again.
+    /// </summary>
     public async IAsyncEnumerable<T> PagesAsync<T>(
         string path,
         [EnumeratorCancellation] CancellationToken cancellationToken
@@ -99,7 +101,8 @@ internal sealed class Transport(HttpClient http, NetworkClientOptions options, s
             using var response = await http.SendAsync(message, timeout.Token).ConfigureAwait(false);
             var body = await response.Content.ReadAsByteArrayAsync(timeout.Token).ConfigureAwait(false);
 
-            // The caller's own HttpClient may have followed a redirect, without the key. Its 200 does not mean that anything was written.
+            // The caller's own HttpClient may have followed a redirect, without the key. Its 200 does not mean that
+            // anything was written.
             var status = message.RequestUri == url ? response.StatusCode : HttpStatusCode.Redirect;
             var retryAfter = response.Headers.RetryAfter?.Delta
                 ?? (response.Headers.RetryAfter?.Date - options.Clock.GetUtcNow());

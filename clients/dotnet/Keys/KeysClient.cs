@@ -20,7 +20,9 @@ public sealed class KeysClient
     public Task<CurrentKey> CurrentAsync(CancellationToken cancellationToken = default) =>
         _transport.GetAsync<CurrentKey>("/v1/keys/current", cancellationToken);
 
-    /// <summary>Returns a new key for a new client. The old one works for another 24 hours. Needs <c>keys.rotate</c>.</summary>
+    /// <summary>
+    /// Returns a new key for a new client. The old one works for another 24 hours. Needs <c>keys.rotate</c>.
+    /// </summary>
     public async Task<string> RotateAsync(
         string id,
         string? idempotencyKey = null,

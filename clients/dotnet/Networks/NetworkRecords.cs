@@ -1,6 +1,8 @@
 namespace NetworkBackend.ApiClient;
 
-/// <summary><c>Kind</c> is <c>national</c>, <c>regional</c> or <c>learning</c>; <c>State</c> is <c>active</c> or <c>closed</c>.</summary>
+/// <summary>
+/// <c>Kind</c> is <c>national</c>, <c>regional</c> or <c>learning</c>; <c>State</c> is <c>active</c> or <c>closed</c>.
+/// </summary>
 public sealed record NetworkProfile(
     string Id,
     string Kind,
@@ -33,7 +35,9 @@ public sealed record NewNetwork(string Kind, string Name) : NetworkFields;
 
 public sealed record NetworkChange(string? Name = null) : NetworkFields;
 
-/// <summary><c>Role</c> is <c>member</c>, which is the default, <c>coordinator</c>, <c>observer</c> or <c>supporter</c>.</summary>
+/// <summary>
+/// <c>Role</c> is <c>member</c>, which is the default, <c>coordinator</c>, <c>observer</c> or <c>supporter</c>.
+/// </summary>
 public sealed record NewMembership(string Member, string? Role = null) : ApiObject;
 
 /// <summary><c>State</c> is <c>invited</c>, <c>applied</c>, <c>active</c> or <c>left</c>.</summary>

@@ -70,7 +70,9 @@ public sealed class NetworksClient
         CancellationToken cancellationToken = default
     ) => PostAsync($"{PathOf(id)}/members/{Urls.Segment(member)}/leave", body: null, idempotencyKey, cancellationToken);
 
-    /// <summary>Invites several organisations, or changes their roles. Those that you leave out stay. Check each result.</summary>
+    /// <summary>
+    /// Invites several organisations, or changes their roles. Those that you leave out stay. Check each result.
+    /// </summary>
     public async Task<IReadOnlyList<SyncedMember>> SyncMembersAsync(
         string id,
         IReadOnlyList<MemberRole> members,

@@ -1,6 +1,8 @@
 namespace NetworkBackend.ApiClient;
 
-/// <summary>The participants of activities. That somebody takes part is health information: keep it out of logs.</summary>
+/// <summary>
+/// The participants of activities. That somebody takes part is health information: keep it out of logs.
+/// </summary>
 public sealed class RegistrationsClient
 {
     private readonly Transport _transport;
@@ -19,7 +21,9 @@ public sealed class RegistrationsClient
             cancellationToken
         );
 
-    /// <summary>Registers up to 100 people. A row that is refused throws nothing: check the status of each result.</summary>
+    /// <summary>
+    /// Registers up to 100 people. A row that is refused throws nothing: check the status of each result.
+    /// </summary>
     public async Task<IReadOnlyList<RegistrationResult>> CreateManyAsync(
         string activity,
         IEnumerable<NewRegistration> registrations,

@@ -1,6 +1,8 @@
 namespace NetworkBackend.ApiClient;
 
-/// <summary>A response that was sent. <c>Signatories</c> has all that answered, also those that dissented or abstained.</summary>
+/// <summary>
+/// A response that was sent. <c>Signatories</c> has all that answered, also those that dissented or abstained.
+/// </summary>
 public sealed record Submission(
     string Consultation,
     DateTimeOffset At,

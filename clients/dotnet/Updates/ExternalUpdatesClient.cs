@@ -7,7 +7,9 @@ public sealed class ExternalUpdatesClient
 
     internal ExternalUpdatesClient(Transport transport) => _transport = transport;
 
-    /// <summary>Creates or corrects the update. The result is <c>ignored</c> once staff have edited, withdrawn or erased it.</summary>
+    /// <summary>
+    /// Creates or corrects the update. The result is <c>ignored</c> once staff have edited, withdrawn or erased it.
+    /// </summary>
     public Task<Update> PutAsync(
         string owner,
         string externalId,

@@ -61,7 +61,9 @@ public record UpdateText(string Language, string Title, string Body) : ApiObject
 public sealed record RenderedText(string Language, string Title, string Body, string Html)
     : UpdateText(Language, Title, Body);
 
-/// <summary><c>Consent</c> is <c>owner</c>, <c>invited</c>, <c>accepted</c>, <c>declined</c> or <c>withdrawn</c>.</summary>
+/// <summary>
+/// <c>Consent</c> is <c>owner</c>, <c>invited</c>, <c>accepted</c>, <c>declined</c> or <c>withdrawn</c>.
+/// </summary>
 public sealed record CentreConsent(string Id, string Consent, string? Comment) : ApiObject;
 
 public sealed record AttachedFile(string Id, string Name, string MediaType, long Bytes, string Url) : ApiObject;
@@ -145,7 +147,9 @@ public sealed record ExternalUpdateSummary(string ExternalId, string Id, string 
 
 /// <param name="Title">Plain text.</param>
 /// <param name="Body">Plain text or Markdown.</param>
-/// <param name="NewContent">True if it says something else than before, so that the other centres have to accept it again.</param>
+/// <param name="NewContent">
+/// True if it says something else than before, so that the other centres have to accept it again.
+/// </param>
 public sealed record TextChange(string Title, string Body, bool NewContent = false) : ApiObject;
 
 /// <summary>A centre's answer to an invitation. The comment is for the owner only.</summary>

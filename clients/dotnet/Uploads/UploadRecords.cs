@@ -1,6 +1,9 @@
 namespace NetworkBackend.ApiClient;
 
-/// <summary>With an external id, such as the original's URL, a repeat adds nothing. <c>Alt</c> is empty for a decorative picture.</summary>
+/// <summary>
+/// With an external id, such as the original's URL, a repeat adds nothing. <c>Alt</c> is empty for a decorative
+/// picture.
+/// </summary>
 public sealed record NewPicture(
     string Owner,
     string Alt,

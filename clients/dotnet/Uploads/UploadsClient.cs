@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace NetworkBackend.ApiClient;
 
-/// <summary>Pictures and files. An upload gives null if the one with its external id was erased: go on without it.</summary>
+/// <summary>
+/// Pictures and files. An upload gives null if the one with its external id was erased: go on without it.
+/// </summary>
 public sealed class UploadsClient
 {
     private readonly Transport _transport;

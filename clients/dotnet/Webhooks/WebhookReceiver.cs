@@ -27,7 +27,8 @@ public static partial class WebhookReceiver
         };
         WebhookVerificationException failure = new("The request has no signature.");
 
-        // One by one: the library matches only the first of several, which a rotated secret brings, and crashes on an empty one.
+        // One by one: the library matches only the first of several, which a rotated secret brings, and crashes on an
+        // empty one.
         foreach (
             var signature in headers["webhook-signature"].ToString().Split(' ').Where(it => Signature().IsMatch(it))
         )

@@ -13,7 +13,9 @@ public sealed record WebhookChange(
     bool? Disabled = null
 ) : ApiObject;
 
-/// <summary><c>State</c> is <c>active</c> or <c>disabled</c>. Only a new or rotated webhook has its <c>Secret</c>.</summary>
+/// <summary>
+/// <c>State</c> is <c>active</c> or <c>disabled</c>. Only a new or rotated webhook has its <c>Secret</c>.
+/// </summary>
 public sealed record Webhook(
     string Id,
     string Url,
@@ -28,7 +30,9 @@ public sealed record Webhook(
     public override string ToString() => $"Webhook {Id} ({State})";
 }
 
-/// <summary><c>State</c> is <c>pending</c>, <c>delivered</c> or <c>failed</c>. <c>Status</c> is the receiver's.</summary>
+/// <summary>
+/// <c>State</c> is <c>pending</c>, <c>delivered</c> or <c>failed</c>. <c>Status</c> is the receiver's.
+/// </summary>
 public sealed record Delivery(string Id, string State, int? Status, string? Error) : ApiObject;
 
 /// <summary>A verified delivery. A change can arrive more than once, with the same <c>Id</c>.</summary>

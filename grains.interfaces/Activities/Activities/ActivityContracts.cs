@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Pictures;
@@ -125,7 +123,9 @@ public enum FundingStatus
     Refused,
 }
 
-/// <summary>An organisation that contributes to an activity. Unlike an organiser, it does not have to accept first.</summary>
+/// <summary>
+/// An organisation that contributes to an activity. Unlike an organiser, it does not have to accept first.
+/// </summary>
 /// <param name="Id">The organisation.</param>
 /// <param name="Role">Its contribution.</param>
 [GenerateSerializer, Immutable, Alias("activity-partner")]
@@ -158,7 +158,9 @@ public sealed partial record ProgrammeSession(
 /// <summary>When an activity takes place: a start and an end or, while these are not known, a period.</summary>
 /// <param name="Starts">Start time; null while only the period is known.</param>
 /// <param name="Ends">End time.</param>
-/// <param name="Period">ISO 8601: a year, a month, a day, or two days separated by a slash. Null when the exact times are known.</param>
+/// <param name="Period">
+/// ISO 8601: a year, a month, a day, or two days separated by a slash. Null when the exact times are known.
+/// </param>
 [GenerateSerializer, Immutable, Alias("activity-time")]
 public sealed partial record ActivityTime(Moment? Starts, Moment? Ends, string? Period);
 
@@ -167,18 +169,27 @@ public sealed partial record ActivityTime(Moment? Starts, Moment? Ends, string? 
 /// <param name="Title">The title in one line.</param>
 /// <param name="Language">The language of title and summary: <c>nb</c>, <c>nn</c>, <c>se</c> or <c>en</c>.</param>
 /// <param name="Summary">A description.</param>
-/// <param name="Series">The key of the series that it belongs to, e.g. a yearly conference. Same format as an id.</param>
+/// <param name="Series">
+/// The key of the series that it belongs to, e.g. a yearly conference. Same format as an id.
+/// </param>
 /// <param name="Network">The network that it belongs to.</param>
 /// <param name="Place">The venue, in one line.</param>
 /// <param name="Url">A page with more information: an absolute http or https URL.</param>
 /// <param name="Funding">The status of its funding.</param>
 /// <param name="Topics">Keys of the recovery topics.</param>
 /// <param name="Partners">Contributing organisations.</param>
-/// <param name="Picture">A picture that one of its organisers uploaded. In a change, null keeps the current one and an empty id removes it.</param>
+/// <param name="Picture">
+/// A picture that one of its organisers uploaded. In a change, null keeps the current one and an empty id removes it.
+/// </param>
 /// <param name="Offering">The offering of which it is one date, with seats.</param>
-/// <param name="Questions">What people are asked when they sign up, or null. In a change, null keeps the questions and an empty list removes them.</param>
+/// <param name="Questions">
+/// What people are asked when they sign up, or null. In a change, null keeps the questions and an empty list removes
+/// them.
+/// </param>
 /// <param name="Tags">Free tags, which lists can be filtered by.</param>
-/// <param name="Location">Whether it is in a centre's house; null if nobody has said. In a change, null keeps it.</param>
+/// <param name="Location">
+/// Whether it is in a centre's house; null if nobody has said. In a change, null keeps it.
+/// </param>
 /// <param name="Access">How people come; null if nobody has said. In a change, null keeps it.</param>
 /// <param name="Price">What it costs, in one line.</param>
 /// <param name="SignUpUrl">The absolute http or https URL where people sign up, if that is on another website.</param>

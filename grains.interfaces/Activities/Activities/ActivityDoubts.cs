@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Activities;
 
 /// <summary>A day that takes place although this house is closed, or has shorter hours.</summary>

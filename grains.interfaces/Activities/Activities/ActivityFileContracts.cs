@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Activities;
 
 /// <summary>The file format of a document about an activity.</summary>

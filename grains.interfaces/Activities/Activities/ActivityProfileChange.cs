@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
@@ -7,7 +6,10 @@ using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Changes to single fields of an activity's description. Null fields stay unchanged; an empty text removes what may be missing.</summary>
+/// <summary>
+/// Changes to single fields of an activity's description. Null fields stay unchanged; an empty text removes what may be
+/// missing.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("activity-profile-change")]
 public sealed partial record ActivityProfileChange(
     ActivityKind? Kind,

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Activities;
 
@@ -27,7 +25,9 @@ public enum ActivityStep
 /// <param name="Organisers">Other centres to invite as co-organisers.</param>
 /// <param name="Pools">Its seats, by attendance mode.</param>
 /// <param name="Rules">How seats are assigned.</param>
-/// <param name="Meeting">The online meeting: an absolute http or https URL. Visible only to organisers and to participants who attend online.</param>
+/// <param name="Meeting">
+/// The online meeting: an absolute http or https URL. Visible only to organisers and to participants who attend online.
+/// </param>
 [GenerateSerializer, Immutable, Alias("new-activity")]
 public sealed partial record NewActivity(
     OrganisationId Owner,
@@ -41,7 +41,9 @@ public sealed partial record NewActivity(
     [Text(2000, ErasedBy.Redaction, Kind = TextKind.Url)] string? Meeting = null
 )
 {
-    /// <summary>True if only people with its link may find it: no list, feed, calendar, search or change has it.</summary>
+    /// <summary>
+    /// True if only people with its link may find it: no list, feed, calendar, search or change has it.
+    /// </summary>
     [Id(0)]
     public bool IsUnlisted { get; init; }
 
@@ -80,7 +82,9 @@ public sealed partial record ActivityAgain(Moment Starts, Moment? Ends = null, O
 
 /// <summary>Changes to an activity. Null fields stay unchanged.</summary>
 /// <param name="Profile">Its description.</param>
-/// <param name="Time">When it takes place. Once that is public, it changes with <see cref="IActivityGrain.Reshape"/> instead.</param>
+/// <param name="Time">
+/// When it takes place. Once that is public, it changes with <see cref="IActivityGrain.Reshape"/> instead.
+/// </param>
 /// <param name="Programme">All sessions; replaces the programme.</param>
 /// <param name="Organisers">Additional centres to invite as co-organisers.</param>
 /// <param name="Pools">Its seats. Capacity can only grow here; <see cref="IActivityGrain.Reshape"/> reduces it.</param>
@@ -143,8 +147,8 @@ public sealed partial record ActivityChange(
     public ActivityStep Then { get; init; }
 
     /// <summary>
-    /// True to erase in the same transaction what <see cref="IActivityGrain.Redact"/> erases. Texts can then be corrected
-    /// after the activity was held, too.
+    /// True to erase in the same transaction what <see cref="IActivityGrain.Redact"/> erases. Texts can then be
+    /// corrected after the activity was held, too.
     /// </summary>
     [Id(7)]
     public bool ErasesEarlier { get; init; }

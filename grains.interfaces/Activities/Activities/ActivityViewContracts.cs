@@ -1,15 +1,14 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>An activity as returned to a caller.</summary>
-/// <param name="Revision">Increases when the activity changes, but not with registrations. Edits are based on it.</param>
+/// <param name="Revision">
+/// Increases when the activity changes, but not with registrations. Edits are based on it.
+/// </param>
 /// <param name="State">Its lifecycle state.</param>
 /// <param name="Owner">The centre that proposed it.</param>
 /// <param name="Profile">Its description.</param>
@@ -24,7 +23,9 @@ namespace NetworkBackend.Activities;
 /// <param name="Reason">The reason for its last format or schedule change.</param>
 /// <param name="Created">When it was created.</param>
 /// <param name="Changed">When it was last changed, not counting registrations.</param>
-/// <param name="Sequence">The number of changes to time, place or format since it was confirmed: iCalendar's SEQUENCE (RFC 5545).</param>
+/// <param name="Sequence">
+/// The number of changes to time, place or format since it was confirmed: iCalendar's SEQUENCE (RFC 5545).
+/// </param>
 /// <param name="Dated">The start time, or the start of the period; the sort key of lists.</param>
 /// <param name="IsFull">True if the view includes the fields that only organisers see.</param>
 /// <param name="Meeting">The URL of the online meeting, for organisers.</param>
@@ -123,7 +124,8 @@ public sealed partial record ActivityView(
     public DateOnly DayAt(DateTime local) => DayAt(Days, local);
 
     /// <summary>
-    /// The day that it is: the last one that has begun or, before the activity, the first. Until five in the morning it is still the day before.
+    /// The day that it is: the last one that has begun or, before the activity, the first. Until five in the morning it
+    /// is still the day before.
     /// </summary>
     /// <param name="days">The days, at least one.</param>
     /// <param name="local">The local time in Norway.</param>
@@ -136,7 +138,9 @@ public sealed partial record ActivityView(
     /// <summary>How long before the start the first people come.</summary>
     public static TimeSpan Arrival { get; } = TimeSpan.FromHours(3);
 
-    /// <summary>The member organisations that own it or have accepted; for those concerned, all that were invited.</summary>
+    /// <summary>
+    /// The member organisations that own it or have accepted; for those concerned, all that were invited.
+    /// </summary>
     [Id(10)]
     public ImmutableArray<CentreConsent> Members { get; init; } = [];
 
@@ -262,7 +266,9 @@ public sealed partial record ActivityStanding(
     [Id(1)]
     public bool IsCommissioned { get; init; }
 
-    /// <summary>The other sign-ups of the person who has <see cref="Seat"/>. Never shown: others can have made them.</summary>
+    /// <summary>
+    /// The other sign-ups of the person who has <see cref="Seat"/>. Never shown: others can have made them.
+    /// </summary>
     [Id(2)]
     public ImmutableArray<RegistrationId> OtherSignUps { get; init; } = [];
 
@@ -272,6 +278,8 @@ public sealed partial record ActivityStanding(
     /// <summary>True when its minutes are public.</summary>
     public bool IsReported => State == ActivityState.Reported;
 
-    /// <summary>True if the caller may see unpublished minutes: organisers, and participants from the start time on.</summary>
+    /// <summary>
+    /// True if the caller may see unpublished minutes: organisers, and participants from the start time on.
+    /// </summary>
     public bool SeesAll => IsOrganiser || (Seat is not null && HasBegun);
 }

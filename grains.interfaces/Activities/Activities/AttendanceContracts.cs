@@ -1,4 +1,3 @@
-using NetworkBackend.Members;
 using NetworkBackend.Selections;
 
 namespace NetworkBackend.Activities;
@@ -9,7 +8,10 @@ namespace NetworkBackend.Activities;
 [GenerateSerializer, Immutable, Alias("attendance-filter")]
 public sealed partial record AttendanceFilter(Selection Selection, int? Year = null);
 
-/// <summary>Attendance at one centre's activities of one kind in one year. Activities with several organisers count for each of them.</summary>
+/// <summary>
+/// Attendance at one centre's activities of one kind in one year. Activities with several organisers count for each of
+/// them.
+/// </summary>
 /// <param name="Centre">The centre.</param>
 /// <param name="Name">Its current name.</param>
 /// <param name="Year">The year in Europe/Oslo.</param>

@@ -1,10 +1,12 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Activities;
 
-/// <summary>The link with which volunteers at the door record who comes to one activity. It gives no other access.</summary>
+/// <summary>
+/// The link with which volunteers at the door record who comes to one activity. It gives no other access.
+/// </summary>
 /// <param name="Code">The secret code in it.</param>
-/// <param name="Until">When it ends; null while the activity is postponed or cancelled. It works again on a new date.</param>
+/// <param name="Until">
+/// When it ends; null while the activity is postponed or cancelled. It works again on a new date.
+/// </param>
 [GenerateSerializer, Immutable, Alias("door-link")]
 public sealed partial record DoorLink(string Code, DateTimeOffset? Until)
 {

@@ -1,18 +1,15 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// An activity that centres organise together, and its registrations. Keyed by <see cref="ActivityId"/>. The journal has no personal data: who a registration
-/// belongs to is stored outside of it, and what participants do with their own registration is recorded without their identity.
+/// An activity that centres organise together, and its registrations. Keyed by <see cref="ActivityId"/>. The journal
+/// has no personal data: who a registration belongs to is stored outside of it, and what participants do with their own
+/// registration is recorded without their identity.
 /// </summary>
 [Alias("activity"), GrainKey<ActivityId>('a')]
 public interface IActivityGrain : ITells, IActsWhenDue
@@ -22,8 +19,8 @@ public interface IActivityGrain : ITells, IActsWhenDue
     Task<Outcome<ActivityView>> Propose(Command command, NewActivity activity, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns the plan of the same activity at another time, for <see cref="Propose"/>: its texts, programme, seats and rules, without any people. For
-    /// organisers.
+    /// Returns the plan of the same activity at another time, for <see cref="Propose"/>: its texts, programme, seats
+    /// and rules, without any people. For organisers.
     /// </summary>
     [Alias("again")]
     Task<Outcome<NewActivity>> Again(Caller by, ActivityAgain again, CancellationToken cancellation);
@@ -32,7 +29,10 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("get")]
     Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation);
 
-    /// <summary>Gives the announcement the organisers' current names, unless staff have edited its text. False if it has to be tried again.</summary>
+    /// <summary>
+    /// Gives the announcement the organisers' current names, unless staff have edited its text. False if it has to be
+    /// tried again.
+    /// </summary>
     [Alias("refresh-announcement")]
     Task<bool> RefreshAnnouncement(CancellationToken cancellation);
 
@@ -45,12 +45,15 @@ public interface IActivityGrain : ITells, IActsWhenDue
     Task<Outcome<ActivityAccount>> Account(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns its state and the caller's relation to it, for its minutes and evaluation; <c>activity.not_found</c> if the caller may not see it yet.
+    /// Returns its state and the caller's relation to it, for its minutes and evaluation; <c>activity.not_found</c> if
+    /// the caller may not see it yet.
     /// </summary>
     [Alias("standing")]
     Task<Outcome<ActivityStanding>> Standing(Caller by, CancellationToken cancellation);
 
-    /// <summary>Changes the activity. <paramref name="basedOn"/> is its expected revision, or null for any. For organisers.</summary>
+    /// <summary>
+    /// Changes the activity. <paramref name="basedOn"/> is its expected revision, or null for any. For organisers.
+    /// </summary>
     [Alias("change")]
     Task<Outcome<ActivityView>> Change(
         Command command,
@@ -81,7 +84,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Returns the participants who would be told of a change, and changes nothing. Empty if it would be refused.</summary>
+    /// <summary>
+    /// Returns the participants who would be told of a change, and changes nothing. Empty if it would be refused.
+    /// </summary>
     [Alias("affected-by")]
     Task<ImmutableArray<AffectedParticipant>> AffectedBy(
         Caller by,
@@ -97,7 +102,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("preview-follow")]
     Task<AffectedActivity> PreviewFollow(Caller by, WatchedChange change, CancellationToken cancellation);
 
-    /// <summary>Returns the participants whom the caller should contact. Empty for callers who may not see them.</summary>
+    /// <summary>
+    /// Returns the participants whom the caller should contact. Empty for callers who may not see them.
+    /// </summary>
     /// <param name="hasMail">False if the installation sends no e-mail.</param>
     [Alias("follow-ups")]
     Task<ImmutableArray<ParticipantFollowUp>> FollowUps(Caller by, bool hasMail, CancellationToken cancellation);
@@ -114,7 +121,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Sends an address its private links in one e-mail, at most once in 24 hours. Nothing tells whether it has any.</summary>
+    /// <summary>
+    /// Sends an address its private links in one e-mail, at most once in 24 hours. Nothing tells whether it has any.
+    /// </summary>
     [Alias("resend-link")]
     Task ResendLink(string email, CancellationToken cancellation);
 
@@ -135,7 +144,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Records that an organiser has seen a change of format or schedule. Does nothing for an older revision.</summary>
+    /// <summary>
+    /// Records that an organiser has seen a change of format or schedule. Does nothing for an older revision.
+    /// </summary>
     [Alias("acknowledge")]
     Task<Outcome<ActivityView>> Acknowledge(
         Command command,
@@ -144,15 +155,21 @@ public interface IActivityGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Proposes one more date, up to 20. For organisers, until the activity is confirmed. Idempotent.</summary>
+    /// <summary>
+    /// Proposes one more date, up to 20. For organisers, until the activity is confirmed. Idempotent.
+    /// </summary>
     [Alias("add-date")]
     Task<Outcome<ActivityView>> AddDate(Command command, ActivityTime time, CancellationToken cancellation);
 
-    /// <summary>Moves the activity and its programme to the proposed date with this start. For organisers. Idempotent.</summary>
+    /// <summary>
+    /// Moves the activity and its programme to the proposed date with this start. For organisers. Idempotent.
+    /// </summary>
     [Alias("choose-date")]
     Task<Outcome<ActivityView>> ChooseDate(Command command, DateTimeOffset starts, CancellationToken cancellation);
 
-    /// <summary>Records which of the proposed dates suit a centre, by their start times. For organisers and invited centres.</summary>
+    /// <summary>
+    /// Records which of the proposed dates suit a centre, by their start times. For organisers and invited centres.
+    /// </summary>
     [Alias("answer-dates")]
     Task<Outcome<ActivityView>> AnswerDates(
         Command command,
@@ -161,7 +178,10 @@ public interface IActivityGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Confirms and publishes the activity. A joint update announces it, unless the caller's scopes lack <c>updates.publish</c>.</summary>
+    /// <summary>
+    /// Confirms and publishes the activity. A joint update announces it, unless the caller's scopes lack
+    /// <c>updates.publish</c>.
+    /// </summary>
     [Alias("confirm")]
     Task<Outcome<ActivityView>> Confirm(Command command, long? basedOn, CancellationToken cancellation);
 
@@ -195,8 +215,8 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Marks the activity as held, and opens the usual evaluation if it has none and enough people attended for answers to
-    /// be anonymous; also after a crash.
+    /// Marks the activity as held, and opens the usual evaluation if it has none and enough people attended for answers
+    /// to be anonymous; also after a crash.
     /// </summary>
     [Alias("hold-and-ask")]
     Task<Outcome<ActivityView>> HoldAndAsk(
@@ -210,20 +230,24 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("report")]
     Task<Outcome<ActivityView>> Report(Command command, long? basedOn, CancellationToken cancellation);
 
-    /// <summary>Sends an e-mail to everybody who has a seat. Those without an address have to be called. For organisers.</summary>
+    /// <summary>
+    /// Sends an e-mail to everybody who has a seat. Those without an address have to be called. For organisers.
+    /// </summary>
     [Alias("send-message")]
     Task<Outcome<ActivityView>> SendMessage(Command command, string text, CancellationToken cancellation);
 
     /// <summary>
-    /// Erases all earlier descriptions, programmes and reasons, the messages that were sent to participants, and earlier versions of the announcement, with a
-    /// reason for the audit log. The current texts stay, so correct them first. For the organisers' editors. Idempotent.
+    /// Erases all earlier descriptions, programmes and reasons, the messages that were sent to participants, and
+    /// earlier versions of the announcement, with a reason for the audit log. The current texts stay, so correct them
+    /// first. For the organisers' editors. Idempotent.
     /// </summary>
     [Alias("redact")]
     Task<Outcome<ActivityView>> Redact(Command command, string reason, CancellationToken cancellation);
 
     /// <summary>
-    /// Changes format, date or capacity, or postpones or cancels it, together with all registrations, atomically. A dry run returns the consequences and
-    /// changes nothing. The current format or state with another reason only corrects the reason.
+    /// Changes format, date or capacity, or postpones or cancels it, together with all registrations, atomically. A dry
+    /// run returns the consequences and changes nothing. The current format or state with another reason only corrects
+    /// the reason.
     /// </summary>
     [Alias("reshape")]
     Task<Outcome<ShapeOutcome>> Reshape(
@@ -234,7 +258,10 @@ public interface IActivityGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Registers the caller or, for organisers, another person. Each person has one registration; seats are assigned in order of arrival.</summary>
+    /// <summary>
+    /// Registers the caller or, for organisers, another person. Each person has one registration; seats are assigned in
+    /// order of arrival.
+    /// </summary>
     [Alias("register")]
     Task<Outcome<RegistrationView>> Register(
         Command command,
@@ -243,8 +270,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Registers a participant without an API key, by name. For organisers, and for partners that co-organise. A participant already registered under the same
-    /// <see cref="RegistrantDetails.ExternalId"/> is corrected, or refused together with that registration if the name is another.
+    /// Registers a participant without an API key, by name. For organisers, and for partners that co-organise. A
+    /// participant already registered under the same <see cref="RegistrantDetails.ExternalId"/> is corrected, or
+    /// refused together with that registration if the name is another.
     /// </summary>
     [Alias("enter")]
     Task<Outcome<RegistrationView>> Enter(
@@ -255,7 +283,8 @@ public interface IActivityGrain : ITells, IActsWhenDue
 
     /// <summary>
     /// The same for somebody who may stand at the door, on a seat reserved for <paramref name="centre"/> if it has any.
-    /// If attendance can be recorded for the day, it is, also if it is full. A repeated command completes an interrupted one.
+    /// If attendance can be recorded for the day, it is, also if it is full. A repeated command completes an
+    /// interrupted one.
     /// </summary>
     [Alias("admit")]
     Task<Outcome<RegistrationView>> Admit(
@@ -268,15 +297,16 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Begins a list of participants, whose rows follow as commands of their own. Refused for callers who may not register others by name, and if the command
-    /// belongs to another list. A repeated list is <c>Replayed</c>.
+    /// Begins a list of participants, whose rows follow as commands of their own. Refused for callers who may not
+    /// register others by name, and if the command belongs to another list. A repeated list is <c>Replayed</c>.
     /// </summary>
     [Alias("begin-list")]
     Task<Outcome<bool>> BeginList(Command command, CancellationToken cancellation);
 
     /// <summary>
-    /// Registers a participant who signs up without an API key, by name and e-mail address or telephone number. The response has the code of their
-    /// <see cref="PrivateLink"/>; repeating the command returns the same code. Every other sign-up takes a seat of its own, or waits.
+    /// Registers a participant who signs up without an API key, by name and e-mail address or telephone number. The
+    /// response has the code of their <see cref="PrivateLink"/>; repeating the command returns the same code. Every
+    /// other sign-up takes a seat of its own, or waits.
     /// </summary>
     [Alias("sign-up")]
     Task<Outcome<RegistrationView>> SignUp(
@@ -286,8 +316,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Corrects the details of a participant without an API key. Null fields stay unchanged; an empty string clears a field. For organisers, and for the
-    /// participant with their own link, who must stay reachable. Another address or number replaces the private links.
+    /// Corrects the details of a participant without an API key. Null fields stay unchanged; an empty string clears a
+    /// field. For organisers, and for the participant with their own link, who must stay reachable. Another address or
+    /// number replaces the private links.
     /// </summary>
     [Alias("correct-entry")]
     Task<Outcome<RegistrationView>> Correct(
@@ -311,19 +342,22 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Erases the details of a participant, and releases the seat while a day remains. For organisers if the participant has no API key, and for the
-    /// participant. Idempotent.
+    /// Erases the details of a participant, and releases the seat while a day remains. For organisers if the
+    /// participant has no API key, and for the participant. Idempotent.
     /// </summary>
     [Alias("erase-entry")]
     Task<Outcome<RegistrationView>> EraseEntry(Command command, RegistrationId id, CancellationToken cancellation);
 
-    /// <summary>Returns the code of a participant's seat link, and records who saw it. For organisers who see the participant's details.</summary>
+    /// <summary>
+    /// Returns the code of a participant's seat link, and records who saw it. For organisers who see the participant's
+    /// details.
+    /// </summary>
     [Alias("show-private-link")]
     Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation);
 
     /// <summary>
-    /// Ends the private links of a registration, and returns it with the code of a new one. The participant gets a new link by e-mail. For all who may erase
-    /// the registration; whoever has only the seat link replaces only that.
+    /// Ends the private links of a registration, and returns it with the code of a new one. The participant gets a new
+    /// link by e-mail. For all who may erase the registration; whoever has only the seat link replaces only that.
     /// </summary>
     [Alias("replace-private-link")]
     Task<Outcome<RegistrationView>> ReplacePrivateLink(
@@ -333,20 +367,27 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Returns the code of the link with which this very command replaced the caller's; null if it did not. A form that is sent twice has the old link.
+    /// Returns the code of the link with which this very command replaced the caller's; null if it did not. A form that
+    /// is sent twice has the old link.
     /// </summary>
     [Alias("private-link-made-by")]
     Task<string?> PrivateLinkMadeBy(Command command, CancellationToken cancellation);
 
-    /// <summary>Returns the number of participants from each organisation, until that is erased. For organisers.</summary>
+    /// <summary>
+    /// Returns the number of participants from each organisation, until that is erased. For organisers.
+    /// </summary>
     [Alias("origins")]
     Task<Outcome<ImmutableArray<OriginCount>>> Origins(Caller by, CancellationToken cancellation);
 
-    /// <summary>Returns the caller's own registration or, for organisers, any; <c>registration.not_found</c> for other callers.</summary>
+    /// <summary>
+    /// Returns the caller's own registration or, for organisers, any; <c>registration.not_found</c> for other callers.
+    /// </summary>
     [Alias("registration")]
     Task<Outcome<RegistrationView>> Registration(Caller by, RegistrationId id, CancellationToken cancellation);
 
-    /// <summary>Returns registrations in order of arrival, after a cursor, at most <paramref name="limit"/>. For organisers.</summary>
+    /// <summary>
+    /// Returns registrations in order of arrival, after a cursor, at most <paramref name="limit"/>. For organisers.
+    /// </summary>
     [Alias("registrations")]
     Task<Outcome<ImmutableArray<RegistrationView>>> Registrations(
         Caller by,
@@ -356,7 +397,10 @@ public interface IActivityGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>The same for organisers. Partners that co-organise get those whom they registered with an external id, and only what they sent.</summary>
+    /// <summary>
+    /// The same for organisers. Partners that co-organise get those whom they registered with an external id, and only
+    /// what they sent.
+    /// </summary>
     [Alias("visible-registrations")]
     Task<Outcome<ImmutableArray<RegistrationView>>> VisibleRegistrations(
         Caller by,
@@ -366,11 +410,17 @@ public interface IActivityGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Returns the registrations that were made with the caller's credential, newest first. With their own link, also the stored details.</summary>
+    /// <summary>
+    /// Returns the registrations that were made with the caller's credential, newest first. With their own link, also
+    /// the stored details.
+    /// </summary>
     [Alias("own-registrations")]
     Task<Outcome<ImmutableArray<RegistrationView>>> OwnRegistrations(Caller by, CancellationToken cancellation);
 
-    /// <summary>Cancels the caller's own registration or, for organisers, any. Its note is erased at once, and the other details after seven days.</summary>
+    /// <summary>
+    /// Cancels the caller's own registration or, for organisers, any. Its note is erased at once, and the other details
+    /// after seven days.
+    /// </summary>
     [Alias("cancel")]
     Task<Outcome<RegistrationView>> Cancel(Command command, RegistrationId id, CancellationToken cancellation);
 
@@ -378,7 +428,10 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("accept-offer")]
     Task<Outcome<RegistrationView>> AcceptOffer(Command command, RegistrationId id, CancellationToken cancellation);
 
-    /// <summary>Chooses the attendance mode after a format change, or switches to the other mode, at the end of its waiting list.</summary>
+    /// <summary>
+    /// Chooses the attendance mode after a format change, or switches to the other mode, at the end of its waiting
+    /// list.
+    /// </summary>
     [Alias("choose")]
     Task<Outcome<RegistrationView>> Choose(
         Command command,
@@ -387,7 +440,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Records that a participant attended, of an activity over several days on the day that it is. For organisers.</summary>
+    /// <summary>
+    /// Records that a participant attended, of an activity over several days on the day that it is. For organisers.
+    /// </summary>
     [Alias("attend")]
     Task<Outcome<RegistrationView>> Attend(Command command, RegistrationId id, CancellationToken cancellation);
 
@@ -401,8 +456,8 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Reverts <see cref="Attend"/>, until the activity is reported; of several days, the last one. Has no effect on a registration without attendance. For
-    /// organisers.
+    /// Reverts <see cref="Attend"/>, until the activity is reported; of several days, the last one. Has no effect on a
+    /// registration without attendance. For organisers.
     /// </summary>
     [Alias("take-back-attendance")]
     Task<Outcome<RegistrationView>> TakeBackAttendance(
@@ -421,8 +476,8 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Makes the link for the door, which replaces an earlier one. For organisers. The link ends with the role of whoever made it, and with the day after the
-    /// activity.
+    /// Makes the link for the door, which replaces an earlier one. For organisers. The link ends with the role of
+    /// whoever made it, and with the day after the activity.
     /// </summary>
     [Alias("make-door-link")]
     Task<Outcome<DoorLink>> MakeDoorLink(Command command, CancellationToken cancellation);
@@ -435,11 +490,17 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("door-link")]
     Task<DoorLink?> DoorLink(Caller by, CancellationToken cancellation);
 
-    /// <summary>Returns who comes to the door, to whoever has the code of the link; <c>activity.no_door_link</c> if it does not work.</summary>
+    /// <summary>
+    /// Returns who comes to the door, to whoever has the code of the link; <c>activity.no_door_link</c> if it does not
+    /// work.
+    /// </summary>
     [Alias("door")]
     Task<Outcome<DoorView>> Door(string code, CancellationToken cancellation);
 
-    /// <summary>Records that a participant came, or reverts it, with the code of the link for the door. The caller is not recorded.</summary>
+    /// <summary>
+    /// Records that a participant came, or reverts it, with the code of the link for the door. The caller is not
+    /// recorded.
+    /// </summary>
     [Alias("tick-off")]
     Task<Refusal?> TickOff(
         Command command,
@@ -450,8 +511,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Returns the certificate of attendance, for the participant and for organisers. Available once an organiser has recorded the attendance, until the
-    /// participant's identity is erased. Other callers get <c>registration.not_found</c>.
+    /// Returns the certificate of attendance, for the participant and for organisers. Available once an organiser has
+    /// recorded the attendance, until the participant's identity is erased. Other callers get
+    /// <c>registration.not_found</c>.
     /// </summary>
     [Alias("certificate")]
     Task<Outcome<ActivityFile>> Certificate(
@@ -462,7 +524,8 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Returns a certificate for one person of a group that signed up together. The name is only printed, because names of others are not stored.
+    /// Returns a certificate for one person of a group that signed up together. The name is only printed, because names
+    /// of others are not stored.
     /// </summary>
     [Alias("companion-certificate")]
     Task<Outcome<ActivityFile>> CompanionCertificate(
@@ -474,7 +537,8 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Returns the notifications of a registration, oldest first, after a cursor, at most <paramref name="limit"/>. For the participant and organisers.
+    /// Returns the notifications of a registration, oldest first, after a cursor, at most <paramref name="limit"/>. For
+    /// the participant and organisers.
     /// </summary>
     [Alias("notices")]
     Task<Outcome<ImmutableArray<RegistrationNotice>>> Notices(
@@ -486,7 +550,8 @@ public interface IActivityGrain : ITells, IActsWhenDue
     );
 
     /// <summary>
-    /// Returns the log of seat assignments with their causes, oldest first, after a cursor, at most <paramref name="limit"/>. For organisers.
+    /// Returns the log of seat assignments with their causes, oldest first, after a cursor, at most
+    /// <paramref name="limit"/>. For organisers.
     /// </summary>
     [Alias("waitlist-journal")]
     Task<Outcome<ImmutableArray<SeatEntry>>> WaitlistJournal(
@@ -496,15 +561,23 @@ public interface IActivityGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>When an offer would expire if its time to answer began now; null without an offer. For the mailer. It changes nothing.</summary>
+    /// <summary>
+    /// When an offer would expire if its time to answer began now; null without an offer. For the mailer. It changes
+    /// nothing.
+    /// </summary>
     [Alias("restarted-offer-deadline")]
     Task<DateTimeOffset?> RestartedOfferDeadline(RegistrationId id, CancellationToken cancellation);
 
-    /// <summary>Called by the mailer when an offer's delayed e-mail has left. Gives the offer the deadline that it states. Safe to repeat.</summary>
+    /// <summary>
+    /// Called by the mailer when an offer's delayed e-mail has left. Gives the offer the deadline that it states. Safe
+    /// to repeat.
+    /// </summary>
     [Alias("extend-offer")]
     Task ExtendOffer(MailedOffer offer, CancellationToken cancellation);
 
-    /// <summary>Removes its network for good. Page and participants stay. For leaders of the network's coordinators. Idempotent.</summary>
+    /// <summary>
+    /// Removes its network for good. Page and participants stay. For leaders of the network's coordinators. Idempotent.
+    /// </summary>
     [Alias("remove-network")]
     Task<Outcome<NetworkRemoval>> RemoveNetwork(
         Command command,

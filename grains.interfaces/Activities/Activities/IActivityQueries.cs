@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Selections;
@@ -11,7 +8,9 @@ namespace NetworkBackend.Activities;
 [Alias("activity-queries"), GrainKey('q', "activities")]
 public interface IActivityQueries : IGrainWithStringKey
 {
-    /// <summary>Returns activities by start time, latest first by default, after a cursor, at most <paramref name="limit"/>.</summary>
+    /// <summary>
+    /// Returns activities by start time, latest first by default, after a cursor, at most <paramref name="limit"/>.
+    /// </summary>
     [Alias("list")]
     Task<ImmutableArray<ActivityView>> List(
         Caller by,

@@ -1,13 +1,13 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Callers;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// Authenticates participants without an API key. The code in a private link gives access to one registration and to nothing else. The participant's own link
-/// shows everything that is stored. The seat link, which staff, partners and programs get to pass on, shows nothing about the person.
+/// Authenticates participants without an API key. The code in a private link gives access to one registration and to
+/// nothing else. The participant's own link shows everything that is stored. The seat link, which staff, partners and
+/// programs get to pass on, shows nothing about the person.
 /// </summary>
 public static class PrivateLink
 {

@@ -1,9 +1,11 @@
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Contact details of a participant, for organisers. Stored outside of the journal, and erased with the participant's identity.</summary>
+/// <summary>
+/// Contact details of a participant, for organisers. Stored outside of the journal, and erased with the participant's
+/// identity.
+/// </summary>
 /// <param name="Email">E-mail address.</param>
 /// <param name="Phone">Telephone number.</param>
 /// <param name="Note">A note for the organisers, e.g. about wheelchair access.</param>

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Activities;
@@ -87,19 +85,28 @@ public sealed partial record NewRegistration(
     [Id(0)]
     public bool Again { get; init; }
 
-    /// <summary>True if another participant of the same list had an external id that belongs to somebody else.</summary>
+    /// <summary>
+    /// True if another participant of the same list had an external id that belongs to somebody else.
+    /// </summary>
     [Id(1)]
     public bool IdsMoved { get; init; }
 
-    /// <summary>True if the participant is somebody else than a registered one with the same name and contact.</summary>
+    /// <summary>
+    /// True if the participant is somebody else than a registered one with the same name and contact.
+    /// </summary>
     [Id(2)]
     public bool IsNamesake { get; init; }
 
-    /// <summary>True for a row of a list, which can be sent again. Whoever cancelled since then stays away, also without an external id.</summary>
+    /// <summary>
+    /// True for a row of a list, which can be sent again. Whoever cancelled since then stays away, also without an
+    /// external id.
+    /// </summary>
     [Id(3)]
     public bool IsListed { get; init; }
 
-    /// <summary>The language of the sign-up page, for e-mails and the certificate; null for that of the activity.</summary>
+    /// <summary>
+    /// The language of the sign-up page, for e-mails and the certificate; null for that of the activity.
+    /// </summary>
     [Id(4)]
     public string? Language { get; init; }
 }
@@ -117,11 +124,15 @@ public sealed partial record NewRegistration(
 /// <param name="Person">The participant, for organisers, until it is erased.</param>
 /// <param name="Organisation">The organisation that they come from, for organisers, until it is erased.</param>
 /// <param name="Details">Contact details, for organisers and with the private link, until they are erased.</param>
-/// <param name="PrivateCode">The code of a link that this request has made: the participant's own link for the participant, else the seat link.</param>
+/// <param name="PrivateCode">
+/// The code of a link that this request has made: the participant's own link for the participant, else the seat link.
+/// </param>
 /// <param name="Meeting">The URL of the online meeting, for participants with an online seat.</param>
-/// <param name="DetailsUntil">When the name and contact details are erased; null if they are, or if the activity has no end.</param>
-/// <param name="IsFromBefore">For organisers: true if the participant registered before the caller's centre joined. It sees only the name, from the day of the
-/// activity on.</param>
+/// <param name="DetailsUntil">
+/// When the name and contact details are erased; null if they are, or if the activity has no end.
+/// </param>
+/// <param name="IsFromBefore">For organisers: true if the participant registered before the caller's centre joined. It
+/// sees only the name, from the day of the activity on.</param>
 [GenerateSerializer, Immutable, Alias("registration-view")]
 public sealed partial record RegistrationView(
     RegistrationId Id,
@@ -155,7 +166,10 @@ public sealed partial record RegistrationView(
     [Id(2)]
     public bool IsMuted { get; init; }
 
-    /// <summary>With a refusal: true if the external id seems to belong to somebody else. Other ids of the same list have probably moved too.</summary>
+    /// <summary>
+    /// With a refusal: true if the external id seems to belong to somebody else. Other ids of the same list have
+    /// probably moved too.
+    /// </summary>
     [Id(3)]
     public bool HasOtherId { get; init; }
 
@@ -183,7 +197,9 @@ public sealed partial record RegistrationView(
     [Id(9)]
     public ParticipantChanges? Changed { get; init; }
 
-    /// <summary>For the holder of a private link: true if replacing that link queues an e-mail with the new one.</summary>
+    /// <summary>
+    /// For the holder of a private link: true if replacing that link queues an e-mail with the new one.
+    /// </summary>
     [Id(10)]
     public bool MailsNewLink { get; init; }
 
@@ -211,7 +227,9 @@ public sealed partial record RegistrationView(
 /// <summary>What somebody sent who signed up again.</summary>
 /// <param name="Party">The number of people.</param>
 /// <param name="Note">The note for the organisers.</param>
-/// <param name="IsCancelled">True if they cancelled this registration, and not the first one. They may not come.</param>
+/// <param name="IsCancelled">
+/// True if they cancelled this registration, and not the first one. They may not come.
+/// </param>
 [GenerateSerializer, Immutable, Alias("repeated-sign-up")]
 public sealed partial record RepeatedSignUp(int Party, string? Note, bool IsCancelled)
 {
@@ -220,7 +238,8 @@ public sealed partial record RepeatedSignUp(int Party, string? Note, bool IsCanc
     public SignUpAnswers? Answers { get; init; }
 
     /// <summary>
-    /// Whom to ask, if this sign-up goes on although the first one has ended; else null. It has no seat, but its private page still says what it said.
+    /// Whom to ask, if this sign-up goes on although the first one has ended; else null. It has no seat, but its
+    /// private page still says what it said.
     /// </summary>
     [Id(1)]
     public RegistrantDetails? LeftOver { get; init; }
@@ -252,7 +271,9 @@ public sealed partial record SeatEntry(
 
 /// <summary>A notification for a participant.</summary>
 /// <param name="Seq">The position in the global sequence of changes.</param>
-/// <param name="Type"><c>activity.reshaped</c>, <c>registration.offered</c>, <c>registration.seated</c> or <c>registration.cancelled</c>.</param>
+/// <param name="Type">
+/// <c>activity.reshaped</c>, <c>registration.offered</c>, <c>registration.seated</c> or <c>registration.cancelled</c>.
+/// </param>
 /// <param name="At">When it happened.</param>
 [GenerateSerializer, Immutable, Alias("registration-notice")]
 public sealed partial record RegistrationNotice(long Seq, string Type, DateTimeOffset At);

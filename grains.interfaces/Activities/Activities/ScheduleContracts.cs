@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 
@@ -91,7 +90,9 @@ public sealed partial record DroppedDate(DateOnly Day, DateTimeOffset Starts, Da
 /// <summary>What a course's current plan no longer says.</summary>
 /// <param name="Held">The days that were held before it changed.</param>
 /// <param name="Dropped">The coming days that have left it.</param>
-/// <param name="DroppedFirstDay">Its first day, if that was dropped. It keeps the activity's own id, so that the others keep theirs.</param>
+/// <param name="DroppedFirstDay">
+/// Its first day, if that was dropped. It keeps the activity's own id, so that the others keep theirs.
+/// </param>
 [GenerateSerializer, Immutable, Alias("course-history")]
 public sealed partial record CourseHistory(
     ImmutableArray<HeldDay> Held,

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Text.Json.Serialization;
 using NetworkBackend.Calendars;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Activities;
 
@@ -31,9 +29,13 @@ public sealed partial record SeatPlan(PoolPlan? Physical, PoolPlan? Digital, Mom
 
 /// <summary>How seats are assigned.</summary>
 /// <param name="LargestParty">The maximum number of people in one registration, from 1.</param>
-/// <param name="OfferHours">For how many hours a freed seat is held for the next on the waiting list; 0 assigns it immediately.</param>
+/// <param name="OfferHours">
+/// For how many hours a freed seat is held for the next on the waiting list; 0 assigns it immediately.
+/// </param>
 /// <param name="MostPasses">How often smaller parties may skip a party that is too large for the free seats.</param>
-/// <param name="ChoiceDays">For how many days participants can choose after a format change took their mode or seat.</param>
+/// <param name="ChoiceDays">
+/// For how many days participants can choose after a format change took their mode or seat.
+/// </param>
 /// <param name="RetentionDays">For how many days after the activity the participants' identities are kept.</param>
 [GenerateSerializer, Immutable, Alias("seat-rules")]
 public sealed partial record SeatRules(
@@ -44,7 +46,10 @@ public sealed partial record SeatRules(
     int RetentionDays
 )
 {
-    /// <summary>The defaults: parties of up to 10, offers held for 48 hours, 3 skips, 7 days to choose, 90 days until identities are erased.</summary>
+    /// <summary>
+    /// The defaults: parties of up to 10, offers held for 48 hours, 3 skips, 7 days to choose, 90 days until identities
+    /// are erased.
+    /// </summary>
     public static SeatRules Usual { get; } = new(10, 48, 3, 7, 90);
 }
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 using NetworkBackend.DeclaredTexts;
@@ -53,7 +52,9 @@ public sealed partial record ShapeChange(
     [Text(2000, ErasedBy.Redaction, Public = true)] string Reason
 )
 {
-    /// <summary>The URL of the online meeting, saved before anybody is told. Null keeps it, and an empty text removes it.</summary>
+    /// <summary>
+    /// The URL of the online meeting, saved before anybody is told. Null keeps it, and an empty text removes it.
+    /// </summary>
     [Id(0)]
     public string? Meeting { get; init; }
 

@@ -15,9 +15,15 @@ public enum SignUpQuestion
     Transport,
 }
 
-/// <summary>What a participant answered. It can be about their health, and is stored and erased with their note.</summary>
-/// <param name="Food">Allergies and diet. Null if not answered; in a correction, null keeps the answer and an empty text removes it.</param>
-/// <param name="Overnight">Whether they need a bed. Null if not answered; in a correction, null keeps the answer.</param>
+/// <summary>
+/// What a participant answered. It can be about their health, and is stored and erased with their note.
+/// </summary>
+/// <param name="Food">
+/// Allergies and diet. Null if not answered; in a correction, null keeps the answer and an empty text removes it.
+/// </param>
+/// <param name="Overnight">
+/// Whether they need a bed. Null if not answered; in a correction, null keeps the answer.
+/// </param>
 /// <param name="Transport">What help they need to get there. Null and empty as for <paramref name="Food"/>.</param>
 [GenerateSerializer, Immutable, Alias("sign-up-answers")]
 public sealed partial record SignUpAnswers(

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
 using NetworkBackend.Weekly;
 
@@ -31,7 +27,10 @@ public enum Sought
     Relatives,
 }
 
-/// <summary>Selects the occurrences that touch a period. Offerings that nobody has confirmed for half a year are left out, unless one is named.</summary>
+/// <summary>
+/// Selects the occurrences that touch a period. Offerings that nobody has confirmed for half a year are left out,
+/// unless one is named.
+/// </summary>
 /// <param name="From">The first day, in Norway.</param>
 /// <param name="Until">The last day, inclusive.</param>
 [GenerateSerializer, Immutable, Alias("agenda-selection")]
@@ -51,7 +50,9 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     [Id(1)]
     public Selection Selection { get; init; } = Selection.All;
 
-    /// <summary>The selection's place: what is within 60 kilometres, and what is online. An unknown one selects everything.</summary>
+    /// <summary>
+    /// The selection's place: what is within 60 kilometres, and what is online. An unknown one selects everything.
+    /// </summary>
     public string? Place
     {
         get => Selection.Place;
@@ -105,7 +106,9 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     [Id(11)]
     public bool WithAnyTime { get; init; }
 
-    /// <summary>True to add dates that have left the schedule, as cancelled, for readers that keep what they once saw.</summary>
+    /// <summary>
+    /// True to add dates that have left the schedule, as cancelled, for readers that keep what they once saw.
+    /// </summary>
     [Id(12)]
     public bool WithDropped { get; init; }
 
@@ -123,7 +126,9 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
             Selection = selection,
         };
 
-    /// <summary>What feeds show: the first date of each offering and activity in the period, by default from now on.</summary>
+    /// <summary>
+    /// What feeds show: the first date of each offering and activity in the period, by default from now on.
+    /// </summary>
     public static AgendaSelection NextOfEach(Selection selection, DateOnly today) =>
         Of(selection, today) with
         {
@@ -193,13 +198,21 @@ public sealed partial record AgendaPage(
     ImmutableArray<OfferingView> AnyTime
 );
 
-/// <summary>A time that returns, as calendars have it: a first date with a rule, and the dates on which the agenda says something else.</summary>
+/// <summary>
+/// A time that returns, as calendars have it: a first date with a rule, and the dates on which the agenda says
+/// something else.
+/// </summary>
 /// <param name="Number">Its position among the times of the offering.</param>
 /// <param name="Time">The rule.</param>
 /// <param name="Starts">The start of the first date.</param>
 /// <param name="Ends">The end of the first date.</param>
-/// <param name="Until">The end of the day of the last date; null if there is no last one. Some programs lose the last date if this is its start.</param>
-/// <param name="Without">Starts of the rule for which the agenda has no occurrence: public holidays, and days with other times.</param>
+/// <param name="Until">
+/// The end of the day of the last date; null if there is no last one. Some programs lose the last date if this is its
+/// start.
+/// </param>
+/// <param name="Without">
+/// Starts of the rule for which the agenda has no occurrence: public holidays, and days with other times.
+/// </param>
 /// <param name="Differing">Occurrences of the rule with another state than the series.</param>
 [GenerateSerializer, Immutable, Alias("offering-series")]
 public sealed partial record OfferingSeries(
@@ -243,11 +256,16 @@ public sealed partial record UnclearItems(
 [Alias("agenda-queries"), GrainKey('q', "agenda")]
 public interface IAgendaQueries : IGrainWithStringKey
 {
-    /// <summary>Returns the public occurrences of a selection after a cursor, earliest first, at most <paramref name="limit"/>.</summary>
+    /// <summary>
+    /// Returns the public occurrences of a selection after a cursor, earliest first, at most <paramref name="limit"/>.
+    /// </summary>
     [Alias("read")]
     Task<AgendaPage> Read(AgendaSelection selection, AgendaCursor? after, int limit, CancellationToken cancellation);
 
-    /// <summary>Returns the activities that were held, each once, latest first. Of the selection, only its centres and its venue count.</summary>
+    /// <summary>
+    /// Returns the activities that were held, each once, latest first. Of the selection, only its centres and its venue
+    /// count.
+    /// </summary>
     [Alias("held")]
     Task<AgendaPage> Held(AgendaSelection selection, AgendaCursor? before, int limit, CancellationToken cancellation);
 
@@ -255,7 +273,9 @@ public interface IAgendaQueries : IGrainWithStringKey
     [Alias("venues")]
     Task<ImmutableArray<string>> Venues(CancellationToken cancellation);
 
-    /// <summary>Returns all occurrences of an activity, at least one, also of an unlisted one; or <c>activity.not_found</c>.</summary>
+    /// <summary>
+    /// Returns all occurrences of an activity, at least one, also of an unlisted one; or <c>activity.not_found</c>.
+    /// </summary>
     [Alias("of-activity")]
     Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation);
 
@@ -263,7 +283,10 @@ public interface IAgendaQueries : IGrainWithStringKey
     [Alias("in-doubt")]
     Task<ImmutableArray<Occurrence>> InDoubt(ImmutableArray<ActivityView> activities, CancellationToken cancellation);
 
-    /// <summary>Returns what a centre has during some days as its staff see it: also what is unchecked, unlisted or for members. Empty for others.</summary>
+    /// <summary>
+    /// Returns what a centre has during some days as its staff see it: also what is unchecked, unlisted or for members.
+    /// Empty for others.
+    /// </summary>
     [Alias("of-staff")]
     Task<ImmutableArray<Occurrence>> OfStaff(
         Caller by,
@@ -289,7 +312,9 @@ public interface IAgendaQueries : IGrainWithStringKey
     [Alias("unclear")]
     Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation);
 
-    /// <summary>Returns whom a change would touch, earliest activity first. Empty for others than the centre's editors.</summary>
+    /// <summary>
+    /// Returns whom a change would touch, earliest activity first. Empty for others than the centre's editors.
+    /// </summary>
     [Alias("affected-by")]
     Task<ImmutableArray<AffectedActivity>> AffectedBy(Caller by, PlannedChange planned, CancellationToken cancellation);
 }

@@ -1,11 +1,11 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>What the dates of others depend on, of a centre's house or of an offering. It has no reasons or titles.</summary>
+/// <summary>
+/// What the dates of others depend on, of a centre's house or of an offering. It has no reasons or titles.
+/// </summary>
 /// <param name="Centre">The centre, or the offering's owner.</param>
 /// <param name="Times">The opening hours or the offering's times, with the days that differ.</param>
 /// <param name="Town">The centre's town.</param>
@@ -47,13 +47,15 @@ public interface IHouseWatchGrain : IGrainWithStringKey
     [Alias("look-now")]
     Task LookNow(CancellationToken cancellation);
 
-    /// <summary>Returns when all changes so far are passed on. Grains must not wait for this, because it calls them.</summary>
+    /// <summary>
+    /// Returns when all changes so far are passed on. Grains must not wait for this, because it calls them.
+    /// </summary>
     [Alias("catch-up")]
     Task CatchUp(CancellationToken cancellation);
 
     /// <summary>
-    /// Says, before a change is saved, whether its address is only a new spelling, of which nobody is told. The last answer counts.
-    /// Does nothing for others than the centre's editors.
+    /// Says, before a change is saved, whether its address is only a new spelling, of which nobody is told. The last
+    /// answer counts. Does nothing for others than the centre's editors.
     /// </summary>
     [Alias("mark-correction")]
     Task MarkCorrection(Caller by, PlannedChange planned, bool isCorrection, CancellationToken cancellation);

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;

@@ -1,5 +1,3 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Agendas;
 
 /// <summary>Whether something is in a centre's house.</summary>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
@@ -23,7 +21,10 @@ public enum OccurrenceState
 /// <summary>Why an occurrence is cancelled or in doubt.</summary>
 public enum OccurrenceCause
 {
-    /// <summary>Its organisers have cancelled it. An activity is in doubt if they have only cancelled the date of the offering that it stands for.</summary>
+    /// <summary>
+    /// Its organisers have cancelled it. An activity is in doubt if they have only cancelled the date of the offering
+    /// that it stands for.
+    /// </summary>
     CalledOff,
 
     /// <summary>Its organisers have postponed it, and there is no new date yet.</summary>
@@ -91,7 +92,9 @@ public enum TimePrecision
 /// <param name="Venue">The house or room; of an activity, its whole place as its organisers wrote it.</param>
 /// <param name="Address">The street address; null if it is not public or not known.</param>
 /// <param name="IsOnline">True if people can take part from wherever they are.</param>
-/// <param name="IsNamed">True if the venue says by itself where it is, so that a map finds it. A room's name does not.</param>
+/// <param name="IsNamed">
+/// True if the venue says by itself where it is, so that a map finds it. A room's name does not.
+/// </param>
 /// <param name="IsElsewhere">True for an offering whose address is another than its centre's.</param>
 [GenerateSerializer, Immutable, Alias("occurrence-place")]
 public sealed partial record OccurrencePlace(
@@ -103,7 +106,9 @@ public sealed partial record OccurrencePlace(
     bool IsElsewhere = false
 )
 {
-    /// <summary>The centre in whose house an activity is; null if it is elsewhere, or if that would be a guess.</summary>
+    /// <summary>
+    /// The centre in whose house an activity is; null if it is elsewhere, or if that would be a guess.
+    /// </summary>
     [Id(0)]
     public OrganisationId? House { get; init; }
 
@@ -111,8 +116,13 @@ public sealed partial record OccurrencePlace(
     public string? Line => Venue is not null && Address is not null ? $"{Venue}, {Address}" : Venue ?? Address;
 }
 
-/// <summary>One date of an offering, or an activity or one of its days. An activity that gives seats to a date of an offering is both.</summary>
-/// <param name="Id">Stays the same when its time of day or its state changes. Several on one day are numbered in their order.</param>
+/// <summary>
+/// One date of an offering, or an activity or one of its days. An activity that gives seats to a date of an offering is
+/// both.
+/// </summary>
+/// <param name="Id">
+/// Stays the same when its time of day or its state changes. Several on one day are numbered in their order.
+/// </param>
 /// <param name="Starts">The start.</param>
 /// <param name="Ends">The end.</param>
 /// <param name="Centres">The centres behind it, its owner first.</param>
@@ -156,7 +166,9 @@ public sealed partial record Occurrence(
     [Id(6)]
     public DateOnly Day { get; init; }
 
-    /// <summary>True if a place was asked for, and people there can only take part online or on the telephone.</summary>
+    /// <summary>
+    /// True if a place was asked for, and people there can only take part online or on the telephone.
+    /// </summary>
     [Id(7)]
     public bool IsRemote { get; init; }
 
@@ -188,7 +200,9 @@ public sealed partial record Occurrence(
         return [.. (Offering?.ForWhom() ?? []).Union(ofActivity).Order()];
     }
 
-    /// <summary>The member organisations that organise it. One that owns it is the first of <see cref="Centres"/>, too.</summary>
+    /// <summary>
+    /// The member organisations that organise it. One that owns it is the first of <see cref="Centres"/>, too.
+    /// </summary>
     public ImmutableArray<OrganisationId> Members() =>
         [
             .. (Activity?.Members ?? [])

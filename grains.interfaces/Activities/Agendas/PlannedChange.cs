@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;
 

@@ -1,8 +1,9 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Evaluations;
 
-/// <summary>A standard question that all activities can use with the same wording, so that results are comparable across years and centres.</summary>
+/// <summary>
+/// A standard question that all activities can use with the same wording, so that results are comparable across years
+/// and centres.
+/// </summary>
 /// <param name="Key">A unique key that is never reused.</param>
 /// <param name="Kind">The type of answer.</param>
 /// <param name="Nb">The text in Bokmål; the fallback for other languages.</param>
@@ -21,7 +22,10 @@ public sealed partial record CommonQuestion(string Key, QuestionKind Kind, strin
         };
 }
 
-/// <summary>The bank of standard questions. Edits may improve the wording but never the meaning; a question with another meaning gets a new key.</summary>
+/// <summary>
+/// The bank of standard questions. Edits may improve the wording but never the meaning; a question with another meaning
+/// gets a new key.
+/// </summary>
 public static class CommonQuestions
 {
     /// <summary>All standard questions, in their usual order.</summary>

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Calendars;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Selections;
 
@@ -67,7 +65,9 @@ public sealed partial record PlannedQuestion(
 /// <summary>The request to set up an evaluation.</summary>
 /// <param name="Questions">1 to 50 questions with unique keys.</param>
 /// <param name="Until">The deadline for answers.</param>
-/// <param name="HiddenBelow">The anonymity threshold k, 3 to 100: results of a question are hidden if fewer people answered it.</param>
+/// <param name="HiddenBelow">
+/// The anonymity threshold k, 3 to 100: results of a question are hidden if fewer people answered it.
+/// </param>
 [GenerateSerializer, Immutable, Alias("evaluation-plan")]
 public sealed partial record EvaluationPlan(ImmutableArray<PlannedQuestion> Questions, Moment Until, int HiddenBelow);
 

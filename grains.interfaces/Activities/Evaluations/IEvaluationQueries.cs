@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 
 namespace NetworkBackend.Evaluations;
@@ -7,7 +6,9 @@ namespace NetworkBackend.Evaluations;
 [Alias("evaluation-queries"), GrainKey('q', "evaluations")]
 public interface IEvaluationQueries : IGrainWithStringKey
 {
-    /// <summary>Returns the results of one question for reported activities, latest activity first, after a cursor.</summary>
+    /// <summary>
+    /// Returns the results of one question for reported activities, latest activity first, after a cursor.
+    /// </summary>
     [Alias("compare")]
     Task<ImmutableArray<ComparedResult>> Compare(
         ComparisonFilter filter,

@@ -1,15 +1,13 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
 
-/// <summary>Something that takes place at a centre every week, or that people can ask for. Keyed by <see cref="OfferingId"/>.</summary>
+/// <summary>
+/// Something that takes place at a centre every week, or that people can ask for. Keyed by <see cref="OfferingId"/>.
+/// </summary>
 [Alias("offering"), GrainKey<OfferingId>('v')]
 public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 {
@@ -23,7 +21,10 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
         CancellationToken cancellation
     );
 
-    /// <summary>Replaces what is said about it, with the dates that differ. A date with its own times does not outlive its series. Idempotent.</summary>
+    /// <summary>
+    /// Replaces what is said about it, with the dates that differ. A date with its own times does not outlive its
+    /// series. Idempotent.
+    /// </summary>
     [Alias("change")]
     Task<Outcome<OfferingView>> Change(Command command, OfferingFacts facts, CancellationToken cancellation);
 
@@ -58,7 +59,9 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
     [Alias("change-date")]
     Task<Outcome<OfferingView>> ChangeDate(Command command, WeeklyException date, CancellationToken cancellation);
 
-    /// <summary>Says whether it goes on during these days although its centre is closed. Their times stay. Idempotent.</summary>
+    /// <summary>
+    /// Says whether it goes on during these days although its centre is closed. Their times stay. Idempotent.
+    /// </summary>
     [Alias("go-on")]
     Task<Outcome<OfferingView>> GoOn(
         Command command,

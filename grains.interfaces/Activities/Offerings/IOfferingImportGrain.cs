@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Offerings;
@@ -51,7 +47,9 @@ public interface IOfferingImportGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Compares a list with the offerings that the caller may see. It only reads, so it waits for no import.</summary>
+    /// <summary>
+    /// Compares a list with the offerings that the caller may see. It only reads, so it waits for no import.
+    /// </summary>
     [Alias("compare"), AlwaysInterleave]
     Task<ImmutableArray<OfferingMatch>> Compare(
         Caller by,

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Selections;
 
 namespace NetworkBackend.Offerings;
@@ -9,7 +6,9 @@ namespace NetworkBackend.Offerings;
 [Alias("offering-queries"), GrainKey('q', "offerings")]
 public interface IOfferingQueries : IGrainWithStringKey
 {
-    /// <summary>Returns offerings by id, after a cursor: published and paused ones, and all of the caller's own centre.</summary>
+    /// <summary>
+    /// Returns offerings by id, after a cursor: published and paused ones, and all of the caller's own centre.
+    /// </summary>
     /// <param name="centre">Only those of this centre.</param>
     /// <param name="after">The cursor; null for the first page.</param>
     /// <param name="limit">The maximum number.</param>

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
@@ -88,11 +86,17 @@ public enum Facility
 }
 
 /// <summary>Where an offering takes place.</summary>
-/// <param name="Town">A town or municipality of the public register, e.g. <c>Elverum</c>; null if it is online or on the telephone.</param>
+/// <param name="Town">
+/// A town or municipality of the public register, e.g. <c>Elverum</c>; null if it is online or on the telephone.
+/// </param>
 /// <param name="Venue">The house or room, in one line.</param>
-/// <param name="Address">The street address; null if people get it when they make contact, so that nobody is seen going in.</param>
+/// <param name="Address">
+/// The street address; null if people get it when they make contact, so that nobody is seen going in.
+/// </param>
 /// <param name="Facilities">What makes the place easier to use.</param>
-/// <param name="Location">Whether it is in a centre's house; null if nobody has said. In a change, null keeps it.</param>
+/// <param name="Location">
+/// Whether it is in a centre's house; null if nobody has said. In a change, null keeps it.
+/// </param>
 [GenerateSerializer, Immutable, Alias("offering-place")]
 public sealed partial record OfferingPlace(
     [Text(100, ErasedBy.Nothing, Public = true)] string? Town,
@@ -116,7 +120,9 @@ public sealed partial record OfferingPlace(
 /// <param name="Checked">When somebody last checked all this. In a change, null keeps the current date.</param>
 /// <param name="MembersOf">The networks whose members alone see it; null for everybody.</param>
 /// <param name="Tags">Free tags, which lists can be filtered by.</param>
-/// <param name="ShownIn">The networks on whose pages and in whose agendas it appears. In a change, null keeps them.</param>
+/// <param name="ShownIn">
+/// The networks on whose pages and in whose agendas it appears. In a change, null keeps them.
+/// </param>
 [GenerateSerializer, Immutable, Alias("offering-facts")]
 public sealed partial record OfferingFacts(
     OfferingKind Kind,
@@ -155,8 +161,12 @@ public sealed partial record OfferingYear(int Year, int People, int Days);
 /// <param name="State">Its state.</param>
 /// <param name="Facts">What the centre says about it.</param>
 /// <param name="Changed">When it last changed.</param>
-/// <param name="Years">How many people came in earlier years. Small numbers are left out, because they may tell who.</param>
-/// <param name="Counts">How many people came on each day, earliest first; empty for callers who are not of its centre.</param>
+/// <param name="Years">
+/// How many people came in earlier years. Small numbers are left out, because they may tell who.
+/// </param>
+/// <param name="Counts">
+/// How many people came on each day, earliest first; empty for callers who are not of its centre.
+/// </param>
 [GenerateSerializer, Immutable, Alias("offering-view")]
 public sealed partial record OfferingView(
     OfferingId Id,
@@ -172,7 +182,9 @@ public sealed partial record OfferingView(
     /// <summary>After so many days, the desk asks whether everything is still right.</summary>
     public const int DaysUntilCheck = 90;
 
-    /// <summary>After so many days without an answer, it leaves the lists, and its page says that people should ring first.</summary>
+    /// <summary>
+    /// After so many days without an answer, it leaves the lists, and its page says that people should ring first.
+    /// </summary>
     public const int DaysUntilDoubt = 180;
 
     /// <summary>Its changes, as the API reports them.</summary>

@@ -1,18 +1,18 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Proceedings;
 
 /// <summary>
-/// The minutes and materials of an activity: the questions of its group work, the notes of each table, and the minutes. Keyed by <see cref="ActivityId"/>. For
-/// organisers and participants; public once the activity is reported. Other callers cannot tell whether a text exists.
+/// The minutes and materials of an activity: the questions of its group work, the notes of each table, and the minutes.
+/// Keyed by <see cref="ActivityId"/>. For organisers and participants; public once the activity is reported. Other
+/// callers cannot tell whether a text exists.
 /// </summary>
 [Alias("proceedings"), GrainKey<ActivityId>('a')]
 public interface IProceedingsGrain : IGrainWithStringKey
 {
-    /// <summary>Writes a text. <paramref name="basedOn"/> is its expected version; 0 creates it. For organisers. Idempotent.</summary>
+    /// <summary>
+    /// Writes a text. <paramref name="basedOn"/> is its expected version; 0 creates it. For organisers. Idempotent.
+    /// </summary>
     [Alias("write")]
     Task<Outcome<PartView>> Write(
         Command command,
@@ -22,13 +22,15 @@ public interface IProceedingsGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Erases earlier versions of a text permanently, and returns the current one. For organisers. Idempotent.</summary>
+    /// <summary>
+    /// Erases earlier versions of a text permanently, and returns the current one. For organisers. Idempotent.
+    /// </summary>
     [Alias("redact")]
     Task<Outcome<PartView>> Redact(Command command, PartRedaction redaction, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns one version of a text; the newest by default. Outside the organisers, only the version that the report published and later ones exist, and
-    /// before the report only the newest.
+    /// Returns one version of a text; the newest by default. Outside the organisers, only the version that the report
+    /// published and later ones exist, and before the report only the newest.
     /// </summary>
     [Alias("get")]
     Task<Outcome<PartView>> Get(Caller by, PartId part, int? version, CancellationToken cancellation);
@@ -51,12 +53,18 @@ public interface IProceedingsGrain : IGrainWithStringKey
     [Alias("minutes")]
     Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation);
 
-    /// <summary>Approves the minutes in the version that was read. For participants with a seat, after the activity was held. Idempotent.</summary>
+    /// <summary>
+    /// Approves the minutes in the version that was read. For participants with a seat, after the activity was held.
+    /// Idempotent.
+    /// </summary>
     /// <param name="hash">The hash of the version that was read.</param>
     [Alias("agree")]
     Task<Outcome<MinutesView>> Agree(Command command, string hash, CancellationToken cancellation);
 
-    /// <summary>Returns all texts as one document. For the organisers' staff; public once the activity is reported. Equal state gives equal bytes.</summary>
+    /// <summary>
+    /// Returns all texts as one document. For the organisers' staff; public once the activity is reported. Equal state
+    /// gives equal bytes.
+    /// </summary>
     [Alias("report")]
     Task<Outcome<ActivityFile>> Report(Caller by, ActivityFileFormat format, CancellationToken cancellation);
 

@@ -4,8 +4,8 @@ using NetworkBackend.Ids;
 namespace NetworkBackend.Proceedings;
 
 /// <summary>
-/// The id of a text in the minutes and materials, as at the end of its URL: <c>minutes</c>, <c>groupwork/2</c> for the second question with its summary, or
-/// <c>groupwork/2/tables/3</c> for the notes of the third table.
+/// The id of a text in the minutes and materials, as at the end of its URL: <c>minutes</c>, <c>groupwork/2</c> for the
+/// second question with its summary, or <c>groupwork/2/tables/3</c> for the notes of the third table.
 /// </summary>
 /// <param name="Value">The text form.</param>
 [GenerateSerializer, Immutable, Alias("part-id")]

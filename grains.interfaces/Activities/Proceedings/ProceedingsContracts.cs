@@ -1,7 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Proceedings;
@@ -24,7 +23,10 @@ public sealed partial record PartText(
 /// <summary>A text without its body.</summary>
 /// <param name="Title">Its title.</param>
 /// <param name="Version">Starts at 1 and increases by 1 with every change.</param>
-/// <param name="Hash">The lower-case hexadecimal SHA-256 of the title, an empty line and the text, in UTF-8, as for sections of a response.</param>
+/// <param name="Hash">
+/// The lower-case hexadecimal SHA-256 of the title, an empty line and the text, in UTF-8, as for sections of a
+/// response.
+/// </param>
 /// <param name="Bytes">The size of the text in bytes.</param>
 /// <param name="At">When it was written.</param>
 [GenerateSerializer, Immutable, Alias("part-summary")]

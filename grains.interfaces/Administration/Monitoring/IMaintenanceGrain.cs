@@ -1,13 +1,12 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Monitoring;
 
 /// <summary>What operators tell the installation about itself. Stateless; any key works.</summary>
 [Alias("maintenance"), GrainKey('q', "maintenance")]
 public interface IMaintenanceGrain : IGrainWithStringKey
 {
-    /// <summary>Ends the doubt in the clock. Returns false if the clock no longer shows about the time that the operator saw.</summary>
+    /// <summary>
+    /// Ends the doubt in the clock. Returns false if the clock no longer shows about the time that the operator saw.
+    /// </summary>
     [Alias("confirm-clock")]
     Task<Outcome<bool>> ConfirmClock(Caller by, DateTimeOffset seen, CancellationToken cancellation);
 

@@ -1,14 +1,13 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Monitoring;
 
 /// <summary>Tells operators the state of the installation. Stateless; any key works.</summary>
 [Alias("status-queries"), GrainKey('q', "status")]
 public interface IStatusQueries : IGrainWithStringKey
 {
-    /// <summary>Asks all parts at once, and waits two seconds at most. A part that fails or hangs is reported as such. Only for operators.</summary>
+    /// <summary>
+    /// Asks all parts at once, and waits two seconds at most. A part that fails or hangs is reported as such. Only for
+    /// operators.
+    /// </summary>
     [Alias("read")]
     Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation);
 

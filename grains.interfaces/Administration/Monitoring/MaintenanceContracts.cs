@@ -25,7 +25,9 @@ public enum DiskState
     /// <summary>Less than a tenth, and less than 2 GiB, of the disk with the data folder is free.</summary>
     Low,
 
-    /// <summary>Less than 1 MiB is free, or the database has refused a write for lack of room in the last five minutes.</summary>
+    /// <summary>
+    /// Less than 1 MiB is free, or the database has refused a write for lack of room in the last five minutes.
+    /// </summary>
     Full,
 }
 

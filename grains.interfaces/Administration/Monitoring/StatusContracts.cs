@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Attention;
 using NetworkBackend.Hearings;
 using NetworkBackend.Restores;
@@ -14,7 +13,9 @@ public enum SiloState
     /// <summary>It is starting, and has no grains yet.</summary>
     Joining,
 
-    /// <summary>It is a member of the cluster, but did not respond in time. If that lasts, the others declare it dead.</summary>
+    /// <summary>
+    /// It is a member of the cluster, but did not respond in time. If that lasts, the others declare it dead.
+    /// </summary>
     Unresponsive,
 
     /// <summary>It was told to stop, and hands its grains over.</summary>
@@ -117,7 +118,9 @@ public sealed partial record DatabaseFacts(
 }
 
 /// <summary>The state of the installation. It has no secrets, no ids and nothing about people.</summary>
-/// <param name="Silos">The silos, by address. One that is dead stays for a day, or until another starts at its address.</param>
+/// <param name="Silos">
+/// The silos, by address. One that is dead stays for a day, or until another starts at its address.
+/// </param>
 /// <param name="Grains">The grains in memory, the most frequent type first.</param>
 /// <param name="Engine">The database system.</param>
 /// <param name="Database">Null if the database did not respond in time.</param>
@@ -147,7 +150,9 @@ public sealed partial record InstallationStatus(
     [Id(2)]
     public LostPeriod? LastRestore { get; init; }
 
-    /// <summary>The lists and pages of hearings that cannot be read. Also empty if their silo did not respond in time.</summary>
+    /// <summary>
+    /// The lists and pages of hearings that cannot be read. Also empty if their silo did not respond in time.
+    /// </summary>
     [Id(3)]
     public ImmutableArray<HearingFailure> HearingFailures { get; init; } = [];
 

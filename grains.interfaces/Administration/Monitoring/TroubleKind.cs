@@ -46,7 +46,9 @@ public enum TroubleKind
 /// <summary>Ranks troubles.</summary>
 public static class TroubleKinds
 {
-    /// <summary>False for troubles that can wait for the operator's next visit. Urgent ones fail the overall health check.</summary>
+    /// <summary>
+    /// False for troubles that can wait for the operator's next visit. Urgent ones fail the overall health check.
+    /// </summary>
     public static bool IsUrgent(this TroubleKind trouble) =>
         trouble switch
         {

@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.PersonalData;
 
 /// <summary>Texts that somebody is about to publish.</summary>
 /// <param name="Publisher">The organisation that publishes them.</param>
-/// <param name="Public">What is public in their place now. Its passages were published before, so nobody is asked about them again.</param>
+/// <param name="Public">
+/// What is public in their place now. Its passages were published before, so nobody is asked about them again.
+/// </param>
 /// <param name="Confirmed">The ids of findings that a person has reviewed.</param>
 [GenerateSerializer, Immutable, Alias("publication-texts")]
 public sealed partial record PublicationTexts(
@@ -16,7 +15,10 @@ public sealed partial record PublicationTexts(
 );
 
 /// <summary>A passage that may be personal data, and that a person should review before publication.</summary>
-/// <param name="Id">Equal for the same passage of the same organisation. A statement about somebody's health has another id when its sentence changes.</param>
+/// <param name="Id">
+/// Equal for the same passage of the same organisation. A statement about somebody's health has another id when its
+/// sentence changes.
+/// </param>
 /// <param name="Kind">The kind of personal data.</param>
 /// <param name="Text">The index of the text that it is in.</param>
 /// <param name="From">The start offset, in UTF-16 code units from 0.</param>
@@ -29,8 +31,9 @@ public sealed partial record PublicationFinding(string Id, FindingKind Kind, int
 public interface IPublicationCheck : IGrainWithStringKey
 {
     /// <summary>
-    /// Returns the first findings that a person should review, in order. Leaves out how to reach an organisation, contact details that the publisher has
-    /// published before, passages that are public in the same place, and confirmed findings.
+    /// Returns the first findings that a person should review, in order. Leaves out how to reach an organisation,
+    /// contact details that the publisher has published before, passages that are public in the same place, and
+    /// confirmed findings.
     /// </summary>
     [Alias("find")]
     Task<ImmutableArray<PublicationFinding>> Find(PublicationTexts texts, CancellationToken cancellation);

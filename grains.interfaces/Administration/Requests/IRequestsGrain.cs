@@ -1,18 +1,16 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Requests;
 
 /// <summary>
-/// Answers people who ask what is stored about them, and erases it. Keyed by the centre that was asked, or by the installation. A centre's leaders see their
-/// own participants and colleagues, operators everybody. The audit log says who did what, without the searched words and without names.
+/// Answers people who ask what is stored about them, and erases it. Keyed by the centre that was asked, or by the
+/// installation. A centre's leaders see their own participants and colleagues, operators everybody. The audit log says
+/// who did what, without the searched words and without names.
 /// </summary>
 [Alias("request")]
 public interface IRequestsGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Finds people. For a centre: by parts of the name in any order, or by a complete e-mail address or telephone number. For the installation only by the
-    /// latter, in any way of writing it.
+    /// Finds people. For a centre: by parts of the name in any order, or by a complete e-mail address or telephone
+    /// number. For the installation only by the latter, in any way of writing it.
     /// </summary>
     /// <param name="command">Its id must not be derived from the words, because it is stored.</param>
     /// <param name="words">The name, address or number.</param>
@@ -25,8 +23,8 @@ public interface IRequestsGrain : IGrainWithStringKey
     Task<Outcome<StoredData>> Show(Command command, DataSubject subject, CancellationToken cancellation);
 
     /// <summary>
-    /// Erases everything about somebody, and ends their role. Returns what is left, because another organisation or an operator has to erase it. Safe to
-    /// repeat.
+    /// Erases everything about somebody, and ends their role. Returns what is left, because another organisation or an
+    /// operator has to erase it. Safe to repeat.
     /// </summary>
     [Alias("erase")]
     Task<Outcome<DataSubject>> Erase(Command command, DataSubject subject, CancellationToken cancellation);

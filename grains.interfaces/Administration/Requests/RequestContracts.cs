@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.UnsavedTexts;
 
@@ -13,7 +11,10 @@ namespace NetworkBackend.Requests;
 [GenerateSerializer, Immutable, Alias("registration-place")]
 public sealed partial record RegistrationPlace(ActivityId Activity, RegistrationId Id);
 
-/// <summary>The ids under which data about one human being is stored. Each registration of a participant without an account has an id of its own.</summary>
+/// <summary>
+/// The ids under which data about one human being is stored. Each registration of a participant without an account has
+/// an id of its own.
+/// </summary>
 /// <param name="Person">The person, if they have or had a role.</param>
 [GenerateSerializer, Immutable, Alias("data-subject")]
 public sealed partial record DataSubject(PersonId? Person, ImmutableArray<RegistrationPlace> Registrations);

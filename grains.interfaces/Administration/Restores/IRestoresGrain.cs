@@ -1,15 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Restores;
 
 /// <summary>What people have to know and do after a restore. Stateless; any key works.</summary>
 [Alias("restores"), GrainKey('q', "restores")]
 public interface IRestoresGrain : IGrainWithStringKey
 {
-    /// <summary>Returns what an organisation has yet to look at, in a language. Empty for others than its staff.</summary>
+    /// <summary>
+    /// Returns what an organisation has yet to look at, in a language. Empty for others than its staff.
+    /// </summary>
     [Alias("notes")]
     Task<ImmutableArray<RestoreNote>> Notes(
         Caller by,
@@ -22,7 +19,9 @@ public interface IRestoresGrain : IGrainWithStringKey
     [Alias("answer")]
     Task<Refusal?> Answer(Caller by, OrganisationId organisation, string type, CancellationToken cancellation);
 
-    /// <summary>Returns the steps that the last restore has repeated, in their order. Empty for others than operators.</summary>
+    /// <summary>
+    /// Returns the steps that the last restore has repeated, in their order. Empty for others than operators.
+    /// </summary>
     [Alias("repeated")]
     Task<ImmutableArray<RepeatedStep>> Repeated(Caller by, string language, CancellationToken cancellation);
 }

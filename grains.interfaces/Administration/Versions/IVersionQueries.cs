@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Versions;
@@ -24,12 +20,16 @@ public interface IVersionQueries : IGrainWithStringKey
     [Alias("compare")]
     Task<ImmutableArray<DifferenceRun>> Compare(string before, string after, CancellationToken cancellation);
 
-    /// <summary>Returns who last wrote something. Null if nobody did, and for callers who edit for no organisation.</summary>
+    /// <summary>
+    /// Returns who last wrote something. Null if nobody did, and for callers who edit for no organisation.
+    /// </summary>
     /// <param name="concept">Its grain type, e.g. <c>page</c>.</param>
     [Alias("last-author")]
     Task<Authorship?> LastAuthor(Caller by, string concept, string id, CancellationToken cancellation);
 
-    /// <summary>Returns the versions of an activity's description before a number, newest first. For the organisers' editors.</summary>
+    /// <summary>
+    /// Returns the versions of an activity's description before a number, newest first. For the organisers' editors.
+    /// </summary>
     [Alias("of-activity")]
     Task<Outcome<ImmutableArray<ActivityVersion>>> OfActivity(
         Caller by,
@@ -50,7 +50,8 @@ public interface IVersionQueries : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Returns the versions of an update before a number, newest first, also those from before its publication. For the editors of its owner.
+    /// Returns the versions of an update before a number, newest first, also those from before its publication. For the
+    /// editors of its owner.
     /// </summary>
     [Alias("of-draft")]
     Task<Outcome<ImmutableArray<TextVersion>>> OfDraft(

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Calendars;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Consultations;
@@ -38,11 +36,17 @@ public sealed partial record ConsultationDocument(
     [Text(2000, ErasedBy.Nothing, Kind = TextKind.Url, Public = true)] string Url
 );
 
-/// <summary>Derives the milestones from the deadline: a number of days before it, at the same local time in Europe/Oslo.</summary>
-/// <param name="DraftFreezeDays">When the text is frozen and changes only by amendments; at least <paramref name="CommentStopDays"/>.</param>
+/// <summary>
+/// Derives the milestones from the deadline: a number of days before it, at the same local time in Europe/Oslo.
+/// </summary>
+/// <param name="DraftFreezeDays">
+/// When the text is frozen and changes only by amendments; at least <paramref name="CommentStopDays"/>.
+/// </param>
 /// <param name="CommentStopDays">When comments and amendments end; at least <paramref name="SignOffStopDays"/>.</param>
 /// <param name="SignOffStopDays">When sign-off ends and the quorum rule decides.</param>
-/// <param name="ReminderDays">How many days before the end of sign-off the centres without a verdict are reminded.</param>
+/// <param name="ReminderDays">
+/// How many days before the end of sign-off the centres without a verdict are reminded.
+/// </param>
 [GenerateSerializer, Immutable, Alias("plan-rule")]
 public sealed partial record PlanRule(
     int DraftFreezeDays,
@@ -51,7 +55,9 @@ public sealed partial record PlanRule(
     ImmutableArray<int> ReminderDays
 )
 {
-    /// <summary>The defaults: 21, 10 and 3 days before the deadline; reminders 7, 2 and 1 days before the end of sign-off.</summary>
+    /// <summary>
+    /// The defaults: 21, 10 and 3 days before the deadline; reminders 7, 2 and 1 days before the end of sign-off.
+    /// </summary>
     public static PlanRule Usual { get; } = new(21, 10, 3, [7, 2, 1]);
 }
 
@@ -105,7 +111,9 @@ public sealed partial record ConsultationProfile(
     [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? NotesDue { get; init; }
 
-    /// <summary>When the text has to be ready. The deadline of an oral hearing is only for asking to take part.</summary>
+    /// <summary>
+    /// When the text has to be ready. The deadline of an oral hearing is only for asking to take part.
+    /// </summary>
     public DateTimeOffset ReadyBy(DateTimeOffset deadline) => HeldAt > deadline ? HeldAt.Value : deadline;
 }
 
@@ -181,7 +189,9 @@ public sealed partial record ConsultationChange(
 
 /// <summary>A consultation, as returned to callers.</summary>
 /// <param name="Revision">Increases when the consultation itself changes; the source of its <c>ETag</c>.</param>
-/// <param name="Version">Increases with every change to it or its response; 0 for callers who do not participate.</param>
+/// <param name="Version">
+/// Increases with every change to it or its response; 0 for callers who do not participate.
+/// </param>
 /// <param name="State">Its lifecycle state.</param>
 /// <param name="Owner">The centre that added it.</param>
 /// <param name="Profile">Its description.</param>
@@ -205,7 +215,9 @@ public sealed partial record ConsultationView(
     Forecast? Forecast
 )
 {
-    /// <summary>The centres that do not want to answer; empty for callers without an organisation, and in lists.</summary>
+    /// <summary>
+    /// The centres that do not want to answer; empty for callers without an organisation, and in lists.
+    /// </summary>
     [Id(0)]
     public ImmutableArray<OrganisationId> Declined { get; init; } = [];
 

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Consultations;
@@ -22,7 +19,9 @@ public enum AmendmentState
     Rejected,
 }
 
-/// <summary>A replacement of a range in one version of a section. Offsets count UTF-16 code units, as in .NET and JavaScript.</summary>
+/// <summary>
+/// A replacement of a range in one version of a section. Offsets count UTF-16 code units, as in .NET and JavaScript.
+/// </summary>
 /// <param name="BasedOn">The version that the range refers to.</param>
 /// <param name="From">The start offset, from 0.</param>
 /// <param name="To">The end offset, exclusive.</param>
@@ -79,7 +78,9 @@ public sealed partial record AmendmentView(
 /// <summary>An amendment with its changes.</summary>
 /// <param name="Amendment">The amendment.</param>
 /// <param name="Runs">The changes to the version that it is based on.</param>
-/// <param name="Collision">The conflict of an open amendment with the current section; null if it can be accepted.</param>
+/// <param name="Collision">
+/// The conflict of an open amendment with the current section; null if it can be accepted.
+/// </param>
 [GenerateSerializer, Immutable, Alias("amendment-shown")]
 public sealed partial record AmendmentShown(
     AmendmentView Amendment,

@@ -1,9 +1,13 @@
 namespace NetworkBackend.Consultations;
 
-/// <summary>Every section has a title, so the desk gives a pasted draft this one. A letter of one section leaves it out.</summary>
+/// <summary>
+/// Every section has a title, so the desk gives a pasted draft this one. A letter of one section leaves it out.
+/// </summary>
 public static class DraftTitle
 {
-    /// <summary>The title for a kind of text in <c>nb</c>, <c>nn</c> or <c>en</c>. Stored sections have it, so it never changes.</summary>
+    /// <summary>
+    /// The title for a kind of text in <c>nb</c>, <c>nn</c> or <c>en</c>. Stored sections have it, so it never changes.
+    /// </summary>
     public static string Of(JointTextKind kind, string language) =>
         (kind, language) switch
         {

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>What the lead reads before it finishes a joint text.</summary>

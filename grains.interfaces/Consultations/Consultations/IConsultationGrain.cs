@@ -1,15 +1,16 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>A public consultation, and the joint response that centres write to it. Keyed by <see cref="ConsultationId"/>.</summary>
-/// <remarks>Callers who do not participate in a response get "not found" for it. After submission they can read the submission and the final text.</remarks>
+/// <summary>
+/// A public consultation, and the joint response that centres write to it. Keyed by <see cref="ConsultationId"/>.
+/// </summary>
+/// <remarks>
+/// Callers who do not participate in a response get "not found" for it. After submission they can read the submission
+/// and the final text.
+/// </remarks>
 [Alias("consultation"), GrainKey<ConsultationId>('h')]
 public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwork
 {
@@ -26,8 +27,8 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     Task<Outcome<ConsultationView>> Get(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Changes the consultation. <paramref name="basedOn"/> is the expected revision, or null for any. A new deadline moves the milestones, and reopens what
-    /// the old one had closed. Idempotent.
+    /// Changes the consultation. <paramref name="basedOn"/> is the expected revision, or null for any. A new deadline
+    /// moves the milestones, and reopens what the old one had closed. Idempotent.
     /// </summary>
     [Alias("change")]
     Task<Outcome<ConsultationView>> Change(
@@ -49,7 +50,10 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     [Alias("set-cancelled")]
     Task<Outcome<ConsultationView>> SetCancelled(Command command, bool isCancelled, CancellationToken cancellation);
 
-    /// <summary>Notes that a centre does not want to answer, so that it is not asked again. Others still can. For its editors. Idempotent.</summary>
+    /// <summary>
+    /// Notes that a centre does not want to answer, so that it is not asked again. Others still can. For its editors.
+    /// Idempotent.
+    /// </summary>
     [Alias("decline")]
     Task<Outcome<ConsultationView>> Decline(Command command, OrganisationId centre, CancellationToken cancellation);
 
@@ -58,8 +62,8 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     Task<Outcome<ConsultationView>> Reconsider(Command command, OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>
-    /// Starts the joint response and names its lead centre. For staff of the centre that added the consultation, and of those that coordinate the national
-    /// network.
+    /// Starts the joint response and names its lead centre. For staff of the centre that added the consultation, and of
+    /// those that coordinate the national network.
     /// </summary>
     [Alias("begin-response")]
     Task<Outcome<ResponseView>> BeginResponse(Command command, NewResponse response, CancellationToken cancellation);
@@ -69,8 +73,8 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     Task<Outcome<ResponseView>> AddParty(Command command, OrganisationId party, CancellationToken cancellation);
 
     /// <summary>
-    /// Ends a party's verdict and access. For its own leaders, and for the lead until the party has answered or written anything.
-    /// The quorum stays the same.
+    /// Ends a party's verdict and access. For its own leaders, and for the lead until the party has answered or written
+    /// anything. The quorum stays the same.
     /// </summary>
     [Alias("leave")]
     Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation);
@@ -80,8 +84,8 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Says who leads the response to a public hearing, until it is submitted. For staff of every centre. A refusal does not
-    /// say whether there is a response.
+    /// Says who leads the response to a public hearing, until it is submitted. For staff of every centre. A refusal
+    /// does not say whether there is a response.
     /// </summary>
     [Alias("lead")]
     Task<Outcome<ResponseLead>> Lead(Caller by, CancellationToken cancellation);
@@ -94,7 +98,9 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     [Alias("inherit-lead")]
     Task InheritLead(OrganisationId closed, OrganisationId successor, CancellationToken cancellation);
 
-    /// <summary>Notes that a party has seen the oldest <paramref name="count"/> changes of the parties that were new to it.</summary>
+    /// <summary>
+    /// Notes that a party has seen the oldest <paramref name="count"/> changes of the parties that were new to it.
+    /// </summary>
     [Alias("see-party-changes")]
     Task<Outcome<ResponseView>> SeePartyChanges(
         Command command,
@@ -116,8 +122,8 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     Task<Outcome<ResponseView>> Response(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Writes a section. <paramref name="basedOn"/> is its expected version; 0 creates it. An outdated version is refused with the differences, and nothing is
-    /// overwritten. Writing the same text again changes nothing.
+    /// Writes a section. <paramref name="basedOn"/> is its expected version; 0 creates it. An outdated version is
+    /// refused with the differences, and nothing is overwritten. Writing the same text again changes nothing.
     /// </summary>
     [Alias("write-section")]
     Task<Outcome<SectionView>> WriteSection(
@@ -129,12 +135,15 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     );
 
     /// <summary>
-    /// Moves a section before another one, or to the end. A deleted one comes back. Numbers stay the same. For the lead, while the text is drafted. Idempotent.
+    /// Moves a section before another one, or to the end. A deleted one comes back. Numbers stay the same. For the
+    /// lead, while the text is drafted. Idempotent.
     /// </summary>
     [Alias("move-section")]
     Task<Outcome<ResponseView>> MoveSection(Command command, int number, int? before, CancellationToken cancellation);
 
-    /// <summary>Deletes a section from the text. Its versions stay. For the lead, while the text is drafted. Idempotent.</summary>
+    /// <summary>
+    /// Deletes a section from the text. Its versions stay. For the lead, while the text is drafted. Idempotent.
+    /// </summary>
     [Alias("delete-section")]
     Task<Outcome<ResponseView>> DeleteSection(Command command, int number, CancellationToken cancellation);
 
@@ -144,7 +153,9 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     [Alias("mentions")]
     Task<bool> Mentions(Caller by, string words, CancellationToken cancellation);
 
-    /// <summary>The parts that the caller may search and that have all these words; without words, all of them.</summary>
+    /// <summary>
+    /// The parts that the caller may search and that have all these words; without words, all of them.
+    /// </summary>
     [Alias("parts")]
     Task<ImmutableArray<TextPart>> Parts(Caller by, string words, CancellationToken cancellation);
 
@@ -175,17 +186,21 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     Task<Outcome<ResponseView>> BeginSigning(Command command, CancellationToken cancellation);
 
     /// <summary>
-    /// Confirms findings and freezes the text or starts sign-off, in one transaction. While a section has other findings,
-    /// only the confirmations are recorded, and it returns <c>response.findings_open</c>. Idempotent.
+    /// Confirms findings and freezes the text or starts sign-off, in one transaction. While a section has other
+    /// findings, only the confirmations are recorded, and it returns <c>response.findings_open</c>. Idempotent.
     /// </summary>
     [Alias("advance")]
     Task<Outcome<ResponseView>> Advance(Command command, ReviewedStep review, CancellationToken cancellation);
 
-    /// <summary>Ends sign-off when the quorum is reached, without the verdicts that are missing. For the lead. Idempotent.</summary>
+    /// <summary>
+    /// Ends sign-off when the quorum is reached, without the verdicts that are missing. For the lead. Idempotent.
+    /// </summary>
     [Alias("end-signing")]
     Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation);
 
-    /// <summary>Returns the response to drafting, with a reason. Verdicts remain, but a signature lapses when a section changes.</summary>
+    /// <summary>
+    /// Returns the response to drafting, with a reason. Verdicts remain, but a signature lapses when a section changes.
+    /// </summary>
     [Alias("reopen")]
     Task<Outcome<ResponseView>> Reopen(Command command, string reason, CancellationToken cancellation);
 
@@ -202,7 +217,10 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
         CancellationToken cancellation
     );
 
-    /// <summary>Compares two versions of a section, word by word. The defaults are the current version and the one before <paramref name="to"/>.</summary>
+    /// <summary>
+    /// Compares two versions of a section, word by word. The defaults are the current version and the one before
+    /// <paramref name="to"/>.
+    /// </summary>
     [Alias("section-difference")]
     Task<Outcome<VersionDifference>> SectionDifference(
         Caller by,
@@ -213,7 +231,8 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     );
 
     /// <summary>
-    /// Compares the sections that a centre signed with the current ones, to show why its signature lapsed. Empty while the signature is valid.
+    /// Compares the sections that a centre signed with the current ones, to show why its signature lapsed. Empty while
+    /// the signature is valid.
     /// </summary>
     [Alias("difference-since-verdict")]
     Task<Outcome<ImmutableArray<SectionDifference>>> DifferenceSinceVerdict(
@@ -260,8 +279,8 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     );
 
     /// <summary>
-    /// Proposes an amendment that collides again, as a new one on version <paramref name="basedOn"/> of its section, and closes
-    /// the old one. For the organisation that proposed it.
+    /// Proposes an amendment that collides again, as a new one on version <paramref name="basedOn"/> of its section,
+    /// and closes the old one. For the organisation that proposed it.
     /// </summary>
     [Alias("renew-amendment")]
     Task<Outcome<AmendmentShown>> RenewAmendment(Command command, int id, int basedOn, CancellationToken cancellation);
@@ -337,8 +356,9 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     Task<Outcome<ResponseSteps>> WaitingFor(Caller by, OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns findings of possible personal data, first in sections and then in verdicts, after a cursor, at most <paramref name="limit"/>; optionally only
-    /// confirmed or unconfirmed ones. Findings in hidden verdicts are hidden too.
+    /// Returns findings of possible personal data, first in sections and then in verdicts, after a cursor, at most
+    /// <paramref name="limit"/>; optionally only confirmed or unconfirmed ones. Findings in hidden verdicts are hidden
+    /// too.
     /// </summary>
     [Alias("findings")]
     Task<Outcome<ImmutableArray<FindingView>>> Findings(
@@ -372,24 +392,30 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     Task<Outcome<FindingView>> ConfirmFinding(Command command, FindingId finding, CancellationToken cancellation);
 
     /// <summary>
-    /// Renders the text and its signatories as a file. For participants, and for everybody after submission. Equal state gives equal bytes; after submission,
-    /// the submitted file is returned.
+    /// Renders the text and its signatories as a file. For participants, and for everybody after submission. Equal
+    /// state gives equal bytes; after submission, the submitted file is returned.
     /// </summary>
     [Alias("export")]
     Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation);
 
     /// <summary>
-    /// Submits the response and stores permanently the exact bytes, their hash, the time and the channel. A joint update announces it once in the feeds of all
-    /// signatories, also after a crash. A second submission gives <c>response.is_submitted</c>.
+    /// Submits the response and stores permanently the exact bytes, their hash, the time and the channel. A joint
+    /// update announces it once in the feeds of all signatories, also after a crash. A second submission gives
+    /// <c>response.is_submitted</c>.
     /// </summary>
     [Alias("submit")]
     Task<Outcome<SubmissionView>> Submit(Command command, NewSubmission submission, CancellationToken cancellation);
 
-    /// <summary>Deletes the fixed file with its contact person, so that the work goes on. For the lead. Idempotent.</summary>
+    /// <summary>
+    /// Deletes the fixed file with its contact person, so that the work goes on. For the lead. Idempotent.
+    /// </summary>
     [Alias("discard-file")]
     Task<Outcome<ResponseView>> DiscardFile(Command command, CancellationToken cancellation);
 
-    /// <summary>Returns the submission, or <c>submission.not_found</c>. The lead's editors also get a fixed file that waits to be sent.</summary>
+    /// <summary>
+    /// Returns the submission, or <c>submission.not_found</c>. The lead's editors also get a fixed file that waits to
+    /// be sent.
+    /// </summary>
     [Alias("submission")]
     Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation);
 
@@ -398,7 +424,8 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     Task<Outcome<ResponseFile>> SubmittedFile(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Updates the details of how the response was sent and received. <paramref name="basedOn"/> is the consultation's expected revision, or null for any.
+    /// Updates the details of how the response was sent and received. <paramref name="basedOn"/> is the consultation's
+    /// expected revision, or null for any.
     /// </summary>
     [Alias("change-submission")]
     Task<Outcome<SubmissionView>> ChangeSubmission(
@@ -409,8 +436,8 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     );
 
     /// <summary>
-    /// Records which of the response's proposals were adopted; replaces what was recorded before. <paramref name="basedOn"/> is the consultation's expected
-    /// revision, or null for any.
+    /// Records which of the response's proposals were adopted; replaces what was recorded before.
+    /// <paramref name="basedOn"/> is the consultation's expected revision, or null for any.
     /// </summary>
     [Alias("record-outcome")]
     Task<Outcome<SubmissionView>> RecordOutcome(
@@ -421,8 +448,9 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     );
 
     /// <summary>
-    /// Erases texts of the response permanently, everywhere. While it is being written or signed, current texts have to be replaced first
-    /// (<c>response.text_still_stands</c>). With a published text the submitted file is erased too. For editors of the lead. Idempotent.
+    /// Erases texts of the response permanently, everywhere. While it is being written or signed, current texts have to
+    /// be replaced first (<c>response.text_still_stands</c>). With a published text the submitted file is erased too.
+    /// For editors of the lead. Idempotent.
     /// </summary>
     [Alias("redact")]
     Task<Outcome<ResponseView>> Redact(Command command, ResponseRedaction redaction, CancellationToken cancellation);

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
 
 namespace NetworkBackend.Consultations;
@@ -11,9 +7,14 @@ namespace NetworkBackend.Consultations;
 [Alias("consultation-queries"), GrainKey('q', "consultations")]
 public interface IConsultationQueries : IGrainWithStringKey
 {
-    /// <summary>Returns consultations by deadline, latest first, after a cursor, at most <paramref name="limit"/>; without forecasts.</summary>
+    /// <summary>
+    /// Returns consultations by deadline, latest first, after a cursor, at most <paramref name="limit"/>; without
+    /// forecasts.
+    /// </summary>
     /// <param name="state">Only in this state; null for any.</param>
-    /// <param name="centre">Only those that this centre added; its own staff also see those that it responds to. Null for any.</param>
+    /// <param name="centre">
+    /// Only those that this centre added; its own staff also see those that it responds to. Null for any.
+    /// </param>
     /// <param name="before">The cursor: the last consultation of the previous page.</param>
     /// <param name="limit">The maximum number of consultations.</param>
     [Alias("list")]
@@ -26,7 +27,9 @@ public interface IConsultationQueries : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>The same for the centres of a selection, with a deadline in its period. Op-eds come only if it names their kind.</summary>
+    /// <summary>
+    /// The same for the centres of a selection, with a deadline in its period. Op-eds come only if it names their kind.
+    /// </summary>
     [Alias("select")]
     Task<ImmutableArray<ConsultationView>> Select(
         Caller by,
@@ -47,13 +50,15 @@ public interface IConsultationQueries : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Returns the current consultations with this page or this reference, so that nobody registers a hearing twice. Finds a page also by another copy of its
-    /// URL.
+    /// Returns the current consultations with this page or this reference, so that nobody registers a hearing twice.
+    /// Finds a page also by another copy of its URL.
     /// </summary>
     [Alias("same")]
     Task<ImmutableArray<ConsultationView>> Same(string? url, string? reference, CancellationToken cancellation);
 
-    /// <summary>Returns the selected consultations that are not closed, earliest deadline first. Public, so without op-eds.</summary>
+    /// <summary>
+    /// Returns the selected consultations that are not closed, earliest deadline first. Public, so without op-eds.
+    /// </summary>
     [Alias("current")]
     Task<ImmutableArray<CurrentConsultation>> Current(
         Selection selection,
@@ -66,7 +71,9 @@ public interface IConsultationQueries : IGrainWithStringKey
     [Alias("unsubmitted")]
     Task<ImmutableArray<ConsultationId>> Unsubmitted(OrganisationId centre, CancellationToken cancellation);
 
-    /// <summary>Returns the consultation whose response was submitted as this file, or <c>submission.unknown_file</c>.</summary>
+    /// <summary>
+    /// Returns the consultation whose response was submitted as this file, or <c>submission.unknown_file</c>.
+    /// </summary>
     [Alias("of-file")]
     Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation);
 }

@@ -1,5 +1,3 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>What the parties of a joint text are told of.</summary>

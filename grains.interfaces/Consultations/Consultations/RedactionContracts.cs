@@ -1,9 +1,7 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Consultations;
 
-/// <summary>The parts of a response whose texts can be erased. With <c>verdict</c>, a centre's statements; with <c>reason</c>, those of the lead for
-/// reopening and abandoning the response.</summary>
+/// <summary>The parts of a response whose texts can be erased. With <c>verdict</c>, a centre's statements; with
+/// <c>reason</c>, those of the lead for reopening and abandoning the response.</summary>
 public enum ResponsePart
 {
     /// <summary>Unspecified.</summary>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Proceedings;
 
@@ -78,7 +76,9 @@ public sealed partial record Quorum(int AtLeast, ImmutableArray<OrganisationId> 
 /// <param name="Centres">All participating centres. The lead is always included.</param>
 /// <param name="Language">The language of the text: <c>nb</c>, <c>nn</c> or <c>en</c>.</param>
 /// <param name="Quorum">The signatures that it requires.</param>
-/// <param name="HidesVerdicts">True to hide the verdicts of others until all have responded or sign-off has ended.</param>
+/// <param name="HidesVerdicts">
+/// True to hide the verdicts of others until all have responded or sign-off has ended.
+/// </param>
 /// <param name="Sections">The initial sections.</param>
 [GenerateSerializer, Immutable, Alias("new-response")]
 public sealed partial record NewResponse(
@@ -118,10 +118,13 @@ public sealed partial record NewResponse(
 /// <param name="Title">Plain text.</param>
 /// <param name="Text">Markdown, up to 200,000 bytes of UTF-8, with normalised line ends and characters
 /// (docs/design/feeds.md#conflicts-and-signatures). Null to use the text of the source.</param>
-/// <param name="Contributors">The organisations whose staff may edit it, besides the lead. Null keeps them; a new section then gets all participants.</param>
+/// <param name="Contributors">
+/// The organisations whose staff may edit it, besides the lead. Null keeps them; a new section then gets all
+/// participants.
+/// </param>
 /// <param name="Source">The source that the text is taken from; null keeps it.</param>
-/// <param name="Replaces">True if the author saw another text in the current version, and chose this one instead. The other one's organisation is
-/// told.</param>
+/// <param name="Replaces">True if the author saw another text in the current version, and chose this one instead. The
+/// other one's organisation is told.</param>
 [GenerateSerializer, Immutable, Alias("section-text")]
 public sealed partial record SectionText(
     [Text(2000, ErasedBy.Redaction, Public = true)] string Title,
@@ -141,7 +144,9 @@ public sealed partial record SectionText(
 /// <param name="Title">Its title.</param>
 /// <param name="Contributors">The organisations whose staff may edit it, besides the lead.</param>
 /// <param name="Version">Starts at 1 and increases by 1 with every change.</param>
-/// <param name="Hash">The lower-case hexadecimal SHA-256 of the title, an empty line and the text, in UTF-8. Signatures refer to it.</param>
+/// <param name="Hash">
+/// The lower-case hexadecimal SHA-256 of the title, an empty line and the text, in UTF-8. Signatures refer to it.
+/// </param>
 /// <param name="Bytes">The size of the text in bytes.</param>
 /// <param name="Source">The source that the text was taken from.</param>
 [GenerateSerializer, Immutable, Alias("section-summary")]
@@ -226,7 +231,9 @@ public sealed partial record ReadSection(int Number, string Hash);
 /// <param name="At">When it was given.</param>
 /// <param name="Except">The excluded sections.</param>
 /// <param name="Text">The centre's statement.</param>
-/// <param name="LapsedSections">Sections that changed after the signature. The signature does not count while there are any.</param>
+/// <param name="LapsedSections">
+/// Sections that changed after the signature. The signature does not count while there are any.
+/// </param>
 [GenerateSerializer, Immutable, Alias("verdict-view")]
 public sealed partial record VerdictView(
     OrganisationId Centre,
@@ -238,7 +245,9 @@ public sealed partial record VerdictView(
     ImmutableArray<int> LapsedSections
 )
 {
-    /// <summary>True if the text has got another title, issuer or reference since. All sections have then lapsed.</summary>
+    /// <summary>
+    /// True if the text has got another title, issuer or reference since. All sections have then lapsed.
+    /// </summary>
     [Id(0)]
     public bool IsForEarlierHeadline { get; init; }
 }
@@ -251,7 +260,9 @@ public sealed partial record VerdictView(
 /// <param name="Centres">All participating centres, the lead first.</param>
 /// <param name="Language">The language of the text.</param>
 /// <param name="Quorum">The signatures that it requires.</param>
-/// <param name="HidesVerdicts">True if the verdicts of others are hidden until all have responded or sign-off has ended.</param>
+/// <param name="HidesVerdicts">
+/// True if the verdicts of others are hidden until all have responded or sign-off has ended.
+/// </param>
 /// <param name="Sections">Its sections, in the order of the text.</param>
 /// <param name="Verdicts">The verdict of each centre.</param>
 /// <param name="OpenFindings">The number of unconfirmed findings of possible personal data.</param>
@@ -322,7 +333,9 @@ public sealed partial record ResponseView(
     [Id(11)]
     public bool TakesVerdicts { get; init; }
 
-    /// <summary>What neither its state nor the caller's role refuses now. A step that is taken already is left out.</summary>
+    /// <summary>
+    /// What neither its state nor the caller's role refuses now. A step that is taken already is left out.
+    /// </summary>
     [Id(12)]
     public ImmutableArray<ResponseAction> Actions { get; init; } = [];
 
@@ -334,7 +347,9 @@ public sealed partial record ResponseView(
     [Id(14)]
     public bool CallerLeads { get; init; }
 
-    /// <summary>The numbers of the sections that are the caller's to write, also if they are locked or deleted.</summary>
+    /// <summary>
+    /// The numbers of the sections that are the caller's to write, also if they are locked or deleted.
+    /// </summary>
     [Id(15)]
     public ImmutableArray<int> OwnSections { get; init; } = [];
 
@@ -386,7 +401,9 @@ public sealed partial record ResponseStep(
 
 /// <summary>What a response requires from an organisation.</summary>
 /// <param name="Steps">The steps, in order.</param>
-/// <param name="Unanswered">The numbers of sections with amendments or comments by others that it has not responded to.</param>
+/// <param name="Unanswered">
+/// The numbers of sections with amendments or comments by others that it has not responded to.
+/// </param>
 [GenerateSerializer, Immutable, Alias("response-steps")]
 public sealed partial record ResponseSteps(ImmutableArray<ResponseStep> Steps, ImmutableArray<int> Unanswered)
 {

@@ -1,5 +1,3 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>All that a centre may know about a response in which it has no part.</summary>

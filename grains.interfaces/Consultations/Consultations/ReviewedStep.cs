@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>The steps after which a response's text is harder to correct.</summary>

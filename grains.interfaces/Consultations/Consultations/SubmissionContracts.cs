@@ -1,13 +1,14 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.PersonalData;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>The id of a finding in a joint response: possible personal data that a person reviews before publication. E.g. <c>fnd-3f9k…</c>.</summary>
+/// <summary>
+/// The id of a finding in a joint response: possible personal data that a person reviews before publication. E.g.
+/// <c>fnd-3f9k…</c>.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("finding-id"), PrefixedFormat("fnd")]
 public readonly partial record struct FindingId(string Value);
 
@@ -96,12 +97,16 @@ public sealed partial record NewSubmission(
     [Id(1)]
     public string? Previewed { get; init; }
 
-    /// <summary>True to fix the file, and publish nothing until <see cref="SubmissionChange.SentAt"/> confirms it.</summary>
+    /// <summary>
+    /// True to fix the file, and publish nothing until <see cref="SubmissionChange.SentAt"/> confirms it.
+    /// </summary>
     [Id(2)]
     public bool OnlyFixesFile { get; init; }
 }
 
-/// <summary>The contact person in a response. Telephone number and e-mail address are the centre's by default.</summary>
+/// <summary>
+/// The contact person in a response. Telephone number and e-mail address are the centre's by default.
+/// </summary>
 /// <param name="Name">The person's name.</param>
 /// <param name="Telephone">The telephone number.</param>
 /// <param name="Email">The e-mail address.</param>
@@ -133,7 +138,9 @@ public sealed partial record SubmissionChange(
     [Id(1)]
     public ImmutableArray<OutcomePoint>? Outcome { get; init; }
 
-    /// <summary>True to erase all earlier channels, receipts, references and outcomes in the same transaction.</summary>
+    /// <summary>
+    /// True to erase all earlier channels, receipts, references and outcomes in the same transaction.
+    /// </summary>
     [Id(2)]
     public bool ErasesEarlier { get; init; }
 
@@ -186,7 +193,9 @@ public sealed partial record Signatory(
     [Id(0)]
     public bool IsForEarlierDraft { get; init; }
 
-    /// <summary>Its reservation or reasons in Markdown; null if the letter prints none, or if they were erased.</summary>
+    /// <summary>
+    /// Its reservation or reasons in Markdown; null if the letter prints none, or if they were erased.
+    /// </summary>
     [Id(1)]
     public string? Statement { get; init; }
 }
@@ -254,7 +263,9 @@ public sealed partial record SubmissionView(
     [Id(6)]
     public bool PrintsAbstentionAsNo { get; init; }
 
-    /// <summary>True if the file is only fixed: it is not public yet, and can be replaced within one revision.</summary>
+    /// <summary>
+    /// True if the file is only fixed: it is not public yet, and can be replaced within one revision.
+    /// </summary>
     [Id(7)]
     public bool IsFixedFile { get; init; }
 }

@@ -1,5 +1,3 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>The places in a joint text where people write freely.</summary>

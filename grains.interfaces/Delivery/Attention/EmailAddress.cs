@@ -10,8 +10,8 @@ public static partial class EmailAddress
     private const string Scheme = "mailto:";
 
     /// <summary>
-    /// Extracts the address from a link (<c>mailto:</c>), a name with an address (<c>Kari &lt;kari@senteret.example&gt;</c>), a list or a sentence. It never
-    /// guesses: a typing mistake stays.
+    /// Extracts the address from a link (<c>mailto:</c>), a name with an address
+    /// (<c>Kari &lt;kari@senteret.example&gt;</c>), a list or a sentence. It never guesses: a typing mistake stays.
     /// </summary>
     public static string Clean(string text)
     {
@@ -27,12 +27,18 @@ public static partial class EmailAddress
             : bare;
     }
 
-    /// <summary>True if the text is a single address that can exist, and that cannot inject a mail header. Its server is not asked.</summary>
-    public static bool IsPossible(string? text) => text is { Length: <= Longest } && PlausibleAddressPattern().IsMatch(text);
+    /// <summary>
+    /// True if the text is a single address that can exist, and that cannot inject a mail header. Its server is not
+    /// asked.
+    /// </summary>
+    public static bool IsPossible(string? text) =>
+        text is { Length: <= Longest } && PlausibleAddressPattern().IsMatch(text);
 
     private static string TrimTrailingPunctuation(string text) => text.Trim().TrimEnd(',', ';', '.').TrimEnd();
 
-    /// <summary>Angle brackets after an optional name, or quotation marks or parentheses around the whole text.</summary>
+    /// <summary>
+    /// Angle brackets after an optional name, or quotation marks or parentheses around the whole text.
+    /// </summary>
     [GeneratedRegex(
         """\A(?:[^<>]*<(?<address>[^<>]+)>|["'«“(](?<address>[^"«»“”()]+)["'»”)])\z""",
         RegexOptions.CultureInvariant

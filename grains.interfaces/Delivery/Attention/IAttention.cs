@@ -1,12 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Attention;
 
-/// <summary>Tracks which tasks people have seen, their language and their e-mail preferences. Stateless; any key works.</summary>
+/// <summary>
+/// Tracks which tasks people have seen, their language and their e-mail preferences. Stateless; any key works.
+/// </summary>
 [Alias("attention"), GrainKey('q', "attention")]
 public interface IAttention : IGrainWithStringKey
 {
@@ -22,11 +20,15 @@ public interface IAttention : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Returns the language that the caller has chosen at any of their organisations; null if there is none.</summary>
+    /// <summary>
+    /// Returns the language that the caller has chosen at any of their organisations; null if there is none.
+    /// </summary>
     [Alias("language")]
     Task<string?> Language(Caller by, CancellationToken cancellation);
 
-    /// <summary>Sets the language of the caller's desks and e-mails. Nothing is stored without a person and an organisation.</summary>
+    /// <summary>
+    /// Sets the language of the caller's desks and e-mails. Nothing is stored without a person and an organisation.
+    /// </summary>
     [Alias("choose-language")]
     Task ChooseLanguage(Caller by, string language, CancellationToken cancellation);
 
@@ -43,18 +45,26 @@ public interface IAttention : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Returns those of the registrations whose participants may not have an e-mail. For callers who may see the registrations.</summary>
+    /// <summary>
+    /// Returns those of the registrations whose participants may not have an e-mail. For callers who may see the
+    /// registrations.
+    /// </summary>
     [Alias("undelivered")]
     Task<ImmutableArray<UndeliveredMail>> Undelivered(
         ImmutableArray<RegistrationId> among,
         CancellationToken cancellation
     );
 
-    /// <summary>Returns the coming activities of which somebody may not have heard the latest by e-mail. For the organiser's staff.</summary>
+    /// <summary>
+    /// Returns the coming activities of which somebody may not have heard the latest by e-mail. For the organiser's
+    /// staff.
+    /// </summary>
     [Alias("unheard")]
     Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation);
 
-    /// <summary>Returns those of the organisations that no e-mail tells of a request. For the staff who ask them.</summary>
+    /// <summary>
+    /// Returns those of the organisations that no e-mail tells of a request. For the staff who ask them.
+    /// </summary>
     [Alias("without-mail")]
     Task<ImmutableArray<OrganisationId>> WithoutMail(
         ImmutableArray<OrganisationId> among,

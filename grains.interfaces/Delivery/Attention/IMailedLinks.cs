@@ -1,6 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Attention;
 
 /// <summary>What a link of the obsolete <c>IMailedLinks</c> permitted.</summary>

@@ -16,7 +16,9 @@ public interface IMailerGrain : IGrainWithStringKey
     [Alias("trouble")]
     Task<MailServerTrouble?> Trouble(CancellationToken cancellation);
 
-    /// <summary>Returns true if the last attempt to connect and sign in to the mail server succeeded; false before the first.</summary>
+    /// <summary>
+    /// Returns true if the last attempt to connect and sign in to the mail server succeeded; false before the first.
+    /// </summary>
     [Alias("has-connected")]
     Task<bool> HasConnected(CancellationToken cancellation);
 }

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Attention;
@@ -42,7 +38,9 @@ public sealed partial record OwnSignInAddress(
     public string? Usable => IsOffered && Current is { IsPublic: false } ? Current.Address : null;
 }
 
-/// <summary>The e-mail addresses with which staff sign in, one for each person and organisation. Stateless; any key works.</summary>
+/// <summary>
+/// The e-mail addresses with which staff sign in, one for each person and organisation. Stateless; any key works.
+/// </summary>
 [Alias("sign-in-addresses"), GrainKey('q', "sign-in-addresses")]
 public interface ISignInAddresses : IGrainWithStringKey
 {
@@ -53,7 +51,9 @@ public interface ISignInAddresses : IGrainWithStringKey
     [Alias("propose")]
     Task<Outcome<string>> Propose(Caller by, NewSignInAddress proposed, CancellationToken cancellation);
 
-    /// <summary>Confirms and returns the address, within 15 minutes and in the session that proposed it. Idempotent.</summary>
+    /// <summary>
+    /// Confirms and returns the address, within 15 minutes and in the session that proposed it. Idempotent.
+    /// </summary>
     [Alias("confirm")]
     Task<Outcome<string>> Confirm(Command command, string code, CancellationToken cancellation);
 
@@ -75,7 +75,8 @@ public interface ISignInAddresses : IGrainWithStringKey
 
     /// <summary>
     /// Refuses contact details that would newly publish a sign-in address of the organisation's staff, which would then
-    /// get no links (<c>mail.address_signs_in</c>). Always null for callers who cannot <see cref="List"/> the addresses.
+    /// get no links (<c>mail.address_signs_in</c>). Always null for callers who cannot <see cref="List"/> the
+    /// addresses.
     /// </summary>
     [Alias("check-contact")]
     Task<Refusal?> CheckContact(

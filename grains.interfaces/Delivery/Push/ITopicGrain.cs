@@ -5,8 +5,9 @@ namespace NetworkBackend.Push;
 public interface ITopicGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Stores a subscription request; the subscriber's intent is verified afterwards (WebSub, section 5.3). A later request for the same callback replaces an
-    /// earlier one. Returns false and stores nothing if the callback's server has reached the maximum number of subscriptions.
+    /// Stores a subscription request; the subscriber's intent is verified afterwards (WebSub, section 5.3). A later
+    /// request for the same callback replaces an earlier one. Returns false and stores nothing if the callback's server
+    /// has reached the maximum number of subscriptions.
     /// </summary>
     [Alias("ask")]
     Task<bool> Ask(SubscriptionRequest request, CancellationToken cancellation);
@@ -16,13 +17,15 @@ public interface ITopicGrain : IGrainWithStringKey
     Task Verify(string topic, CancellationToken cancellation);
 
     /// <summary>
-    /// Delivers the document concurrently to all subscribers that do not have it yet, and returns after one attempt for each. A version older than the last one
-    /// is ignored.
+    /// Delivers the document concurrently to all subscribers that do not have it yet, and returns after one attempt for
+    /// each. A version older than the last one is ignored.
     /// </summary>
     [Alias("distribute")]
     Task Distribute(string topic, TopicContent content, CancellationToken cancellation);
 
-    /// <summary>Notifies every subscriber once that the document no longer exists, and deletes the subscriptions.</summary>
+    /// <summary>
+    /// Notifies every subscriber once that the document no longer exists, and deletes the subscriptions.
+    /// </summary>
     [Alias("end")]
     Task End(string topic, CancellationToken cancellation);
 }

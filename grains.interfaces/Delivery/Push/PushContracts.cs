@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds;
 
 namespace NetworkBackend.Push;
@@ -9,7 +8,9 @@ namespace NetworkBackend.Push;
 /// <param name="Callback">The URL to deliver to, http or https.</param>
 /// <param name="Subscribes">False to unsubscribe.</param>
 /// <param name="Lease">The requested duration; null for the default.</param>
-/// <param name="Secret">The secret for signing deliveries, at most 199 bytes of UTF-8; null for unsigned deliveries.</param>
+/// <param name="Secret">
+/// The secret for signing deliveries, at most 199 bytes of UTF-8; null for unsigned deliveries.
+/// </param>
 [GenerateSerializer, Immutable, Alias("subscription-request")]
 public sealed partial record SubscriptionRequest(
     string Topic,
@@ -30,7 +31,9 @@ public sealed partial record SubscriptionRequest(
 /// <summary>A document that is due for distribution.</summary>
 /// <param name="Address">Its URL.</param>
 /// <param name="Version">The feed's current version.</param>
-/// <param name="IsChanged">True if the feed changed since the last distribution; false if only failed deliveries are retried.</param>
+/// <param name="IsChanged">
+/// True if the feed changed since the last distribution; false if only failed deliveries are retried.
+/// </param>
 [GenerateSerializer, Immutable, Alias("due-topic")]
 public sealed partial record DueTopic(string Address, long Version, bool IsChanged);
 

@@ -1,15 +1,13 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Waiting;
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>
 [Alias("waiting-queries"), GrainKey('q', "waiting")]
 public interface IWaitingQueries : IGrainWithStringKey
 {
-    /// <summary>Returns a centre's tasks, earliest deadline first, after a cursor, at most <paramref name="limit"/>. For its staff.</summary>
+    /// <summary>
+    /// Returns a centre's tasks, earliest deadline first, after a cursor, at most <paramref name="limit"/>. For its
+    /// staff.
+    /// </summary>
     [Alias("list")]
     Task<Outcome<ImmutableArray<WaitingTask>>> List(
         Caller by,

@@ -1,11 +1,13 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Waiting;
 
-/// <summary>The order of tasks at the desk and in e-mails. The API keeps the order of deadlines, on which its cursors rely.</summary>
+/// <summary>
+/// The order of tasks at the desk and in e-mails. The API keeps the order of deadlines, on which its cursors rely.
+/// </summary>
 public static class TaskOrder
 {
-    /// <summary>Calls to participants, then invitations with the newest update first, the rest as given, and notices.</summary>
+    /// <summary>
+    /// Calls to participants, then invitations with the newest update first, the rest as given, and notices.
+    /// </summary>
     public static ImmutableArray<WaitingTask> Sort(IEnumerable<WaitingTask> tasks) =>
         [.. tasks.OrderBy(PriorityRank).ThenByDescending(it => it.UpdateTime)];
 

@@ -19,7 +19,9 @@ public sealed class TaskPhrases(string language)
         $"{lead} spør. Svar så snart de kan, for dei kan gjere teksten ferdig før fristen.",
         $"{lead} is asking. Answer as soon as you can, because they may finish the text before the deadline."];
 
-    /// <summary>Says what to do, or what has happened. It is also an e-mail's subject, so it must make sense without the title.</summary>
+    /// <summary>
+    /// Says what to do, or what has happened. It is also an e-mail's subject, so it must make sense without the title.
+    /// </summary>
     public string Heading(WaitingTask task) => (task.TextKind, task.Type) switch
     {
         _ when task.IsAskedAgain => this[

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Restores;
@@ -55,7 +53,9 @@ public sealed partial record WaitingTask(
     [Id(5)]
     public JointTextKind TextKind { get; init; }
 
-    /// <summary>The number of the latest change that the task tells of. Each further change makes it a new task.</summary>
+    /// <summary>
+    /// The number of the latest change that the task tells of. Each further change makes it a new task.
+    /// </summary>
     [Id(6)]
     public int? Change { get; init; }
 
@@ -139,7 +139,9 @@ public static class WaitingTypes
     /// <summary>Write an empty section of a joint response.</summary>
     public const string Section = "response.section";
 
-    /// <summary>Look at a section of a joint response, where another organisation chose its own text instead of the centre's.</summary>
+    /// <summary>
+    /// Look at a section of a joint response, where another organisation chose its own text instead of the centre's.
+    /// </summary>
     public const string Replaced = "response.text_replaced";
 
     /// <summary>See who has joined or left a joint text, or leads it now.</summary>
@@ -166,7 +168,9 @@ public static class WaitingTypes
     /// <summary>Respond to amendments or comments by others on a joint response.</summary>
     public const string Discussion = "response.discussion";
 
-    /// <summary>Read the decision on the organisation's amendment, or the end of a thread in which it has written.</summary>
+    /// <summary>
+    /// Read the decision on the organisation's amendment, or the end of a thread in which it has written.
+    /// </summary>
     public const string Decided = "response.decided";
 
     /// <summary>Start sign-off of a joint response whose text is final.</summary>
@@ -226,7 +230,9 @@ public static class WaitingTypes
     /// <summary>Say where coming activities and offerings are, and who may come.</summary>
     public const string Unclear = "agenda.unclear";
 
-    /// <summary>Say whether an activity or offering takes place, because the site asks visitors to ring first.</summary>
+    /// <summary>
+    /// Say whether an activity or offering takes place, because the site asks visitors to ring first.
+    /// </summary>
     public const string RingFirst = "agenda.ring_first";
 
     /// <summary>Agree or say no to being named as a partner of an activity.</summary>

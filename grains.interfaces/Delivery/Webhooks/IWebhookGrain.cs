@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Webhooks;
 
 /// <summary>A webhook: notifies an organisation's server of changes. Keyed by <see cref="WebhookId"/>.</summary>
@@ -29,7 +25,9 @@ public interface IWebhookGrain : IGrainWithStringKey
     [Alias("remove")]
     Task<Outcome<WebhookView>> Remove(Command command, CancellationToken cancellation);
 
-    /// <summary>Sends a test event immediately, also to a disabled webhook, and returns the result. For editors.</summary>
+    /// <summary>
+    /// Sends a test event immediately, also to a disabled webhook, and returns the result. For editors.
+    /// </summary>
     [Alias("test")]
     Task<Outcome<DeliveryView>> Test(Caller by, CancellationToken cancellation);
 
@@ -51,7 +49,9 @@ public interface IWebhookGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Delivers everything that is due. Returns when nothing is left to deliver now, or after some minutes.</summary>
+    /// <summary>
+    /// Delivers everything that is due. Returns when nothing is left to deliver now, or after some minutes.
+    /// </summary>
     [Alias("deliver"), ResponseTimeout("00:20:00")]
     Task Deliver(CancellationToken cancellation);
 }

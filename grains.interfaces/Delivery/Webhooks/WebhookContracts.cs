@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Webhooks;
 
@@ -19,7 +17,9 @@ public enum WebhookState
     /// <summary>Active.</summary>
     Active,
 
-    /// <summary>Disabled by its organisation, by its server (410), or after days without a successful delivery.</summary>
+    /// <summary>
+    /// Disabled by its organisation, by its server (410), or after days without a successful delivery.
+    /// </summary>
     Disabled,
 }
 
@@ -71,10 +71,14 @@ public sealed partial record WebhookChange(
 /// <param name="Address">The URL to call.</param>
 /// <param name="Types">The event types to deliver; empty for all.</param>
 /// <param name="State">Its state.</param>
-/// <param name="Reason">The reason if it was disabled automatically: <c>gone</c> or <c>failing</c>; null otherwise.</param>
+/// <param name="Reason">
+/// The reason if it was disabled automatically: <c>gone</c> or <c>failing</c>; null otherwise.
+/// </param>
 /// <param name="Registered">When it was registered.</param>
 /// <param name="Secret">The secret that signs deliveries; only in the response to the request that created it.</param>
-/// <param name="BothUntil">Until when deliveries are also signed with the previous secret; null if there is none.</param>
+/// <param name="BothUntil">
+/// Until when deliveries are also signed with the previous secret; null if there is none.
+/// </param>
 [GenerateSerializer, Immutable, Alias("webhook-view")]
 public sealed partial record WebhookView(
     WebhookId Id,
@@ -92,11 +96,15 @@ public sealed partial record WebhookView(
     /// <summary>Only test notifications are about a webhook itself.</summary>
     public static ChangedThing Changes { get; } = new("webhook", "/v1/webhooks/{id}") { IsPrivate = true };
 
-    /// <summary>The organisation's other webhooks with the same URL; only in the response to the registration.</summary>
+    /// <summary>
+    /// The organisation's other webhooks with the same URL; only in the response to the registration.
+    /// </summary>
     [Id(0)]
     public ImmutableArray<WebhookId> SameAddress { get; init; } = [];
 
-    /// <summary>Until when deliveries are paused, because its server does not respond or asked for it; null if they are not.</summary>
+    /// <summary>
+    /// Until when deliveries are paused, because its server does not respond or asked for it; null if they are not.
+    /// </summary>
     [Id(1)]
     public DateTimeOffset? PausedUntil { get; init; }
 
@@ -118,10 +126,13 @@ public sealed partial record WebhookView(
 /// <param name="Created">When it was created.</param>
 /// <param name="Attempts">The number of attempts.</param>
 /// <param name="Attempted">When it was last attempted.</param>
-/// <param name="Next">When it is sent next, after a pause of the webhook and earlier deliveries of its resource; null if it is not.</param>
+/// <param name="Next">
+/// When it is sent next, after a pause of the webhook and earlier deliveries of its resource; null if it is not.
+/// </param>
 /// <param name="Status">The last HTTP status; null without a response.</param>
-/// <param name="Error">The reason for a failure: <c>timeout</c>, <c>unreachable</c>, <c>inside</c> (an internal IP address),
-/// <c>offline</c>, <c>redirect</c> or <c>status</c>; or <c>overtaken</c>, if the resource was withdrawn and the webhook was already notified of that.</param>
+/// <param name="Error">The reason for a failure: <c>timeout</c>, <c>unreachable</c>, <c>inside</c> (an internal IP
+/// address), <c>offline</c>, <c>redirect</c> or <c>status</c>; or <c>overtaken</c>, if the resource was withdrawn and
+/// the webhook was already notified of that.</param>
 /// <param name="Took">The response time.</param>
 [GenerateSerializer, Immutable, Alias("webhook-delivery")]
 public sealed partial record DeliveryView(

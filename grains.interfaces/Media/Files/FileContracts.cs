@@ -1,10 +1,11 @@
 using NetworkBackend.Changes;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Files;
 
-/// <summary>The id of one version of a file, e.g. <c>fil-3f9k…</c>. The id of the first version is the address of all of them.</summary>
+/// <summary>
+/// The id of one version of a file, e.g. <c>fil-3f9k…</c>. The id of the first version is the address of all of them.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("file-id"), PrefixedFormat("fil")]
 public readonly partial record struct FileId(string Value);
 
@@ -47,8 +48,8 @@ public sealed partial record AttachedFile(
 public sealed partial record FileText(string Text, FileReading Reading)
 {
     /// <summary>
-    /// What readers can find besides: comments, deleted words, long numbers in cells, and the properties. It is checked for personal data, and never searched.
-    /// At most <see cref="Longest"/> characters.
+    /// What readers can find besides: comments, deleted words, long numbers in cells, and the properties. It is checked
+    /// for personal data, and never searched. At most <see cref="Longest"/> characters.
     /// </summary>
     [Id(0)]
     public string Unsearched { get; init; } = "";

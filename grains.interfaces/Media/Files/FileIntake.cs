@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 
 namespace NetworkBackend.Files;
@@ -19,7 +18,8 @@ public delegate Task<FileText> FileTextReading(
 );
 
 /// <summary>
-/// The time that is left to read the files of one request, which is answered within 50 seconds of its last byte: reverse proxies give up after 60.
+/// The time that is left to read the files of one request, which is answered within 50 seconds of its last byte:
+/// reverse proxies give up after 60.
 /// </summary>
 public sealed class ReadingTime
 {
@@ -85,7 +85,9 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
 
     /// <summary>Receives a file. Nothing stays of one with a fault, or if the sender stops.</summary>
     /// <param name="name">Its name, which says its type.</param>
-    /// <param name="next">Fills a buffer with the next bytes, and returns how many there were: fewer than its length only at the end.</param>
+    /// <param name="next">
+    /// Fills a buffer with the next bytes, and returns how many there were: fewer than its length only at the end.
+    /// </param>
     /// <param name="time">Shared by the files of one request.</param>
     /// <param name="cancellation">Stops receiving.</param>
     public async Task<ReceivedFile> Receive(

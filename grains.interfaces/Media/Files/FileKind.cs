@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Files;
 
 /// <summary>A type of file that centres can share.</summary>
@@ -40,7 +38,8 @@ public sealed record FileKind(string Ending, string MediaType, string Name, Immu
     /// <param name="beginning">Its first bytes, at least <see cref="Looked"/> if it has as many.</param>
     public bool Fits(ReadOnlySpan<byte> beginning) =>
         MediaType == "application/pdf"
-            ? beginning[..Math.Min(Looked, beginning.Length)].IndexOf(Beginning.AsSpan()) >= 0 && !LooksLikeWebPage(beginning)
+            ? beginning[..Math.Min(Looked, beginning.Length)].IndexOf(Beginning.AsSpan()) >= 0
+                && !LooksLikeWebPage(beginning)
             : beginning.StartsWith(Beginning.AsSpan());
 
     /// <summary>True for a web page, which could also have the beginning of a PDF in it.</summary>

@@ -1,6 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Files;
 
 /// <summary>One version of a file. Keyed by <see cref="FileId"/>.</summary>
@@ -15,7 +12,10 @@ public interface IFileGrain : IGrainWithStringKey
     [Alias("remove")]
     Task<Outcome<FileId>> Remove(Command command, CancellationToken cancellation);
 
-    /// <summary>Returns the file to its owner, and to everybody who may see something that shows it; otherwise <c>file.not_found</c>.</summary>
+    /// <summary>
+    /// Returns the file to its owner, and to everybody who may see something that shows it; otherwise
+    /// <c>file.not_found</c>.
+    /// </summary>
     [Alias("see")]
     Task<Outcome<FileView>> See(Caller by, CancellationToken cancellation);
 }

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Files;
 
 /// <summary>Reads files and writes their parts. Stateless; any key works.</summary>
@@ -18,14 +13,17 @@ public interface IFileQueries : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Returns the file behind an address: the newest version that something shows, or a certain one. Only what the caller may see; null if there is nothing.
+    /// Returns the file behind an address: the newest version that something shows, or a certain one. Only what the
+    /// caller may see; null if there is nothing.
     /// </summary>
     /// <param name="address">The id of any version.</param>
     /// <param name="number">The number of the wanted version; null for the newest.</param>
     [Alias("serve")]
     Task<ServedFile?> Serve(Caller by, FileId address, int? number, CancellationToken cancellation);
 
-    /// <summary>Returns the public versions that newer ones have replaced, newest first, of the files at these addresses.</summary>
+    /// <summary>
+    /// Returns the public versions that newer ones have replaced, newest first, of the files at these addresses.
+    /// </summary>
     [Alias("older")]
     Task<ImmutableArray<AttachedFile>> Older(ImmutableArray<FileId> addresses, CancellationToken cancellation);
 
@@ -33,7 +31,10 @@ public interface IFileQueries : IGrainWithStringKey
     [Alias("properties")]
     Task<ImmutableArray<FileProperties>> Properties(ImmutableArray<FileId> ids, CancellationToken cancellation);
 
-    /// <summary>Returns all text in each of these files, also what is not searched; empty for an unknown one. For those who may see them.</summary>
+    /// <summary>
+    /// Returns all text in each of these files, also what is not searched; empty for an unknown one. For those who may
+    /// see them.
+    /// </summary>
     [Alias("texts")]
     Task<ImmutableArray<string>> Texts(ImmutableArray<FileId> ids, CancellationToken cancellation);
 
@@ -50,8 +51,8 @@ public interface IFileQueries : IGrainWithStringKey
     Task<ImmutableArray<byte>> Written(FileParts of, int number, CancellationToken cancellation);
 
     /// <summary>
-    /// Stores a complete upload as a file, which only its owner sees until something shows it. The same file sent twice is
-    /// stored once, unless it was erased in between or more of it could be read. Parts that no file has are deleted.
+    /// Stores a complete upload as a file, which only its owner sees until something shows it. The same file sent twice
+    /// is stored once, unless it was erased in between or more of it could be read. Parts that no file has are deleted.
     /// </summary>
     [Alias("store-once")]
     Task<Outcome<FileView>> StoreOnce(Caller by, FileDraft draft, CancellationToken cancellation);

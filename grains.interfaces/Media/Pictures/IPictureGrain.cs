@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Pictures;
 
@@ -10,7 +6,9 @@ namespace NetworkBackend.Pictures;
 [Alias("picture"), GrainKey<PictureId>('b')]
 public interface IPictureGrain : ITells
 {
-    /// <summary>Stores a picture for a centre, in all sizes from the smallest to the largest. For the centre's editors.</summary>
+    /// <summary>
+    /// Stores a picture for a centre, in all sizes from the smallest to the largest. For the centre's editors.
+    /// </summary>
     [Alias("store")]
     Task<Outcome<PictureView>> Store(
         Command command,
@@ -39,11 +37,16 @@ public interface IPictureGrain : ITells
     [Alias("remove-unused")]
     Task<Outcome<PictureId>> RemoveUnused(Command command, CancellationToken cancellation);
 
-    /// <summary>Returns the picture, or <c>picture.not_found</c>. For other grains, which check permissions themselves.</summary>
+    /// <summary>
+    /// Returns the picture, or <c>picture.not_found</c>. For other grains, which check permissions themselves.
+    /// </summary>
     [Alias("get")]
     Task<Outcome<PictureView>> Get(CancellationToken cancellation);
 
-    /// <summary>Returns the picture to its owner, and to everybody who may see something that shows it; otherwise <c>picture.not_found</c>.</summary>
+    /// <summary>
+    /// Returns the picture to its owner, and to everybody who may see something that shows it; otherwise
+    /// <c>picture.not_found</c>.
+    /// </summary>
     [Alias("see")]
     Task<Outcome<PictureView>> See(Caller by, CancellationToken cancellation);
 }

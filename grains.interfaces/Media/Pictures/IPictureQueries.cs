@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Pictures;
 
 /// <summary>Reads pictures. Stateless; any key works.</summary>
@@ -10,11 +8,17 @@ public interface IPictureQueries : IGrainWithStringKey
     [Alias("find")]
     Task<ImmutableArray<ShownPicture>> Find(ImmutableArray<PictureId> ids, CancellationToken cancellation);
 
-    /// <summary>Returns who may see each of these pictures, in their order; <see cref="PictureAudience.Nobody"/> also for one that does not exist.</summary>
+    /// <summary>
+    /// Returns who may see each of these pictures, in their order; <see cref="PictureAudience.Nobody"/> also for one
+    /// that does not exist.
+    /// </summary>
     [Alias("audiences")]
     Task<ImmutableArray<PictureAudience>> Audiences(ImmutableArray<PictureId> ids, CancellationToken cancellation);
 
-    /// <summary>Returns the smallest size that is at least <paramref name="width"/> pixels wide, else the largest; null if there is no such picture.</summary>
+    /// <summary>
+    /// Returns the smallest size that is at least <paramref name="width"/> pixels wide, else the largest; null if there
+    /// is no such picture.
+    /// </summary>
     [Alias("file")]
     Task<PictureFile?> File(PictureId id, int width, CancellationToken cancellation);
 }

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Pictures;
 
@@ -10,7 +8,9 @@ namespace NetworkBackend.Pictures;
 [GenerateSerializer, Immutable, Alias("picture-id"), PrefixedFormat("pic")]
 public readonly partial record struct PictureId(string Value);
 
-/// <summary>Who may see a picture, because something that they may see shows it. Each includes those before it.</summary>
+/// <summary>
+/// Who may see a picture, because something that they may see shows it. Each includes those before it.
+/// </summary>
 public enum PictureAudience
 {
     /// <summary>Nothing shows it any more.</summary>
@@ -28,7 +28,9 @@ public enum PictureAudience
 
 /// <summary>The alternative text and focal point of a picture.</summary>
 /// <param name="Alt">The alternative text; empty for a decorative picture.</param>
-/// <param name="FocusX">The focal point, which stays visible when a page crops the picture, in percent from the left edge.</param>
+/// <param name="FocusX">
+/// The focal point, which stays visible when a page crops the picture, in percent from the left edge.
+/// </param>
 /// <param name="FocusY">The focal point in percent from the top edge.</param>
 [GenerateSerializer, Immutable, Alias("picture-caption")]
 public sealed partial record PictureCaption(

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 
@@ -25,7 +23,10 @@ public sealed partial record EntryText(string Language, string Title, string Sum
 /// <param name="Tags">Its tags.</param>
 /// <param name="PinnedUntil">When its pin expires; null if not pinned.</param>
 /// <param name="IsImported">True if it was imported from an external source.</param>
-/// <param name="Stands">The sort key, highest first; ties are ordered by <paramref name="Place"/>, highest first. Constant while the entry stays.</param>
+/// <param name="Stands">
+/// The sort key, highest first; ties are ordered by <paramref name="Place"/>, highest first. Constant while the entry
+/// stays.
+/// </param>
 /// <param name="Picture">The lead picture.</param>
 [GenerateSerializer, Immutable, Alias("feed-entry")]
 public sealed partial record FeedEntry(
@@ -64,7 +65,10 @@ public sealed partial record FeedEntry(
 /// <param name="Count">The number of entries in the whole feed.</param>
 /// <param name="Entries">Newest first; at most <see cref="IFeedGrain.WindowSize"/>.</param>
 /// <param name="IsWhole">True if there are no older entries.</param>
-/// <param name="Pinned">Pinned entries of any age, newest first; at most <see cref="IFeedGrain.MostPins"/>. They also appear in their regular place.</param>
+/// <param name="Pinned">
+/// Pinned entries of any age, newest first; at most <see cref="IFeedGrain.MostPins"/>. They also appear in their
+/// regular place.
+/// </param>
 [GenerateSerializer, Immutable, Alias("feed-window")]
 public sealed partial record FeedWindow(
     long Version,
@@ -76,7 +80,9 @@ public sealed partial record FeedWindow(
 
 /// <summary>A page of a selection of news.</summary>
 /// <param name="Entries">The entries.</param>
-/// <param name="Next">The cursor of the next page, with the time at which the last entry entered the selection; null on the last.</param>
+/// <param name="Next">
+/// The cursor of the next page, with the time at which the last entry entered the selection; null on the last.
+/// </param>
 [GenerateSerializer, Immutable, Alias("selected-entries")]
 public sealed partial record SelectedEntries(ImmutableArray<FeedEntry> Entries, UpdateCursor? Next);
 
@@ -102,7 +108,9 @@ public sealed partial record Wall(ImmutableArray<FeedEntry> Joint, ImmutableArra
 
 /// <summary>A centre on the front page.</summary>
 /// <param name="Kind">Regional or local.</param>
-/// <param name="Newest">The most recently published entry of its feed: its own or co-published. Null if the feed is empty.</param>
+/// <param name="Newest">
+/// The most recently published entry of its feed: its own or co-published. Null if the feed is empty.
+/// </param>
 /// <param name="SilentDays">The number of days since then, in Europe/Oslo; null without an entry.</param>
 [GenerateSerializer, Immutable, Alias("wall-centre")]
 public sealed partial record WallCentre(

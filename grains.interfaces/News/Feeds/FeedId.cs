@@ -1,11 +1,11 @@
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Feeds;
 
 /// <summary>
-/// The id of a feed: <c>joint</c>, <c>all</c>, <c>centres/{id}</c>, <c>networks/{id}</c>, <c>networks/{id}/members</c> or <c>topics/{key}</c>.
+/// The id of a feed: <c>joint</c>, <c>all</c>, <c>centres/{id}</c>, <c>networks/{id}</c>, <c>networks/{id}/members</c>
+/// or <c>topics/{key}</c>.
 /// </summary>
 /// <param name="Value">The text form, as in the URL after <c>/v1/feeds/</c>.</param>
 [GenerateSerializer, Immutable, Alias("feed-id")]
@@ -28,7 +28,9 @@ public readonly partial record struct FeedId(string Value)
     /// <summary>The public updates that a member organisation stands behind.</summary>
     public static FeedId OfMember(OrganisationId member) => new($"members/{member.Value}");
 
-    /// <summary>The public updates that members own. It has no address: selections find in it what <see cref="All"/> lacks.</summary>
+    /// <summary>
+    /// The public updates that members own. It has no address: selections find in it what <see cref="All"/> lacks.
+    /// </summary>
     public static FeedId OwnedByMembers { get; } = new("members");
 
     /// <summary>The member organisation whose feed this is; null for other feeds.</summary>

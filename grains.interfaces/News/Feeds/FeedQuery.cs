@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
@@ -25,7 +24,9 @@ public sealed partial record FeedQuery(FeedId Feed, Selection Selection, FeedCur
 /// <summary>A page of a feed, without bodies.</summary>
 /// <param name="Entries">The entries, newest first.</param>
 /// <param name="Next">The cursor of the next page; null on the last.</param>
-/// <param name="Version">The version of a whole feed, within its newest <see cref="IFeedGrain.WindowSize"/> entries.</param>
+/// <param name="Version">
+/// The version of a whole feed, within its newest <see cref="IFeedGrain.WindowSize"/> entries.
+/// </param>
 /// <param name="Pinned">The pinned entries, on the first page of a whole feed.</param>
 [GenerateSerializer, Immutable, Alias("feed-page")]
 public sealed partial record FeedPage(
@@ -45,7 +46,9 @@ public enum FeedExtras
     /// <summary>The entries that have left lately.</summary>
     Tombstones = 1,
 
-    /// <summary>In a whole feed, the older entries that have changed since the newest archive (RFC 5005, section 4).</summary>
+    /// <summary>
+    /// In a whole feed, the older entries that have changed since the newest archive (RFC 5005, section 4).
+    /// </summary>
     ChangedSinceArchive = 2,
 
     /// <summary>In a selection, the older entries that have changed lately.</summary>

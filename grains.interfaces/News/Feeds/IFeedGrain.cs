@@ -1,6 +1,4 @@
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -16,12 +14,14 @@ public interface IFeedGrain : IActsWhenDue
     /// <summary>The maximum number of pinned entries.</summary>
     const int MostPins = 10;
 
-    /// <summary>How long a gateway may serve its cached copy after it sent the last successful <see cref="Follow"/> call.</summary>
+    /// <summary>
+    /// How long a gateway may serve its cached copy after it sent the last successful <see cref="Follow"/> call.
+    /// </summary>
     static readonly TimeSpan Lease = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Applies a change of an update that is already recorded in the database, and waits until no gateway can serve the older state. Returns a version of the
-    /// feed that includes the change, or 0 if no gateway caches the feed.
+    /// Applies a change of an update that is already recorded in the database, and waits until no gateway can serve the
+    /// older state. Returns a version of the feed that includes the change, or 0 if no gateway caches the feed.
     /// </summary>
     /// <param name="position">A position in the event log that the transaction of the change wrote.</param>
     /// <param name="cancellation">Stops waiting.</param>
@@ -29,8 +29,9 @@ public interface IFeedGrain : IActsWhenDue
     Task<long> Hear(long position, CancellationToken cancellation);
 
     /// <summary>
-    /// Pins an entry until a future time. Another time replaces the previous one; the same changes nothing. The pin ends automatically at that time, or when
-    /// the entry is removed. Callers who may not read the feed get "not found".
+    /// Pins an entry until a future time. Another time replaces the previous one; the same changes nothing. The pin
+    /// ends automatically at that time, or when the entry is removed. Callers who may not read the feed get "not
+    /// found".
     /// </summary>
     [Alias("pin")]
     Task<Outcome<FeedPin>> Pin(Command command, UpdateId update, Moment until, CancellationToken cancellation);
@@ -44,16 +45,17 @@ public interface IFeedGrain : IActsWhenDue
     Task<FeedWindow> Window(CancellationToken cancellation);
 
     /// <summary>
-    /// Long-polls for changes: returns the newest entries when the version differs from <paramref name="known"/>, or null after about 20 seconds without a
-    /// change.
+    /// Long-polls for changes: returns the newest entries when the version differs from <paramref name="known"/>, or
+    /// null after about 20 seconds without a change.
     /// </summary>
     [Alias("watch"), AlwaysInterleave, ResponseTimeout("00:00:30")]
     Task<FeedWindow?> Watch(long known, CancellationToken cancellation);
 
     /// <summary>
-    /// Long-polls for changes on behalf of a gateway that caches the feed, for at most half a <see cref="Lease"/>. The call confirms that the gateway serves no
-    /// version older than <paramref name="known"/>, or none at all if that is negative; <see cref="Hear"/> waits for this confirmation.
-    /// The gateways of this release use <see cref="Changes.IPublicVersionGrain"/> instead.
+    /// Long-polls for changes on behalf of a gateway that caches the feed, for at most half a <see cref="Lease"/>. The
+    /// call confirms that the gateway serves no version older than <paramref name="known"/>, or none at all if that is
+    /// negative; <see cref="Hear"/> waits for this confirmation. The gateways of this release use
+    /// <see cref="Changes.IPublicVersionGrain"/> instead.
     /// </summary>
     [Alias("follow"), AlwaysInterleave]
     Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation);

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 
@@ -16,11 +14,15 @@ public interface IFeedQueries : IGrainWithStringKey
     [Alias("read")]
     Task<FeedPage> Read(FeedQuery query, CancellationToken cancellation);
 
-    /// <summary>Returns entries with a place below <paramref name="before"/>, newest first, at most <paramref name="limit"/>.</summary>
+    /// <summary>
+    /// Returns entries with a place below <paramref name="before"/>, newest first, at most <paramref name="limit"/>.
+    /// </summary>
     [Alias("page")]
     Task<ImmutableArray<FeedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation);
 
-    /// <summary>Returns the selected entries after a cursor, by when they entered the selection, latest first.</summary>
+    /// <summary>
+    /// Returns the selected entries after a cursor, by when they entered the selection, latest first.
+    /// </summary>
     [Alias("select")]
     Task<SelectedEntries> Select(
         FeedId feed,
@@ -30,18 +32,22 @@ public interface IFeedQueries : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Converts a place in a feed, which cursors of selections were before 0.5.0; null if the feed has no such place.</summary>
+    /// <summary>
+    /// Converts a place in a feed, which cursors of selections were before 0.5.0; null if the feed has no such place.
+    /// </summary>
     [Alias("cursor-at")]
     Task<UpdateCursor?> CursorAt(FeedId feed, Selection selection, long place, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns the entries that changed after a version of the feed, in the order of their last change and in their current state; at most
-    /// <paramref name="limit"/>.
+    /// Returns the entries that changed after a version of the feed, in the order of their last change and in their
+    /// current state; at most <paramref name="limit"/>.
     /// </summary>
     [Alias("changed")]
     Task<ImmutableArray<FeedChange>> Changed(FeedId feed, long after, int limit, CancellationToken cancellation);
 
-    /// <summary>Returns the newest entries of each of some feeds, as the feed <c>all</c> has them, and without galleries.</summary>
+    /// <summary>
+    /// Returns the newest entries of each of some feeds, as the feed <c>all</c> has them, and without galleries.
+    /// </summary>
     [Alias("newest")]
     Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation);
 
@@ -53,7 +59,9 @@ public interface IFeedQueries : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Returns the front page: the newest joint updates, and all centres by id with their newest update.</summary>
+    /// <summary>
+    /// Returns the front page: the newest joint updates, and all centres by id with their newest update.
+    /// </summary>
     [Alias("wall")]
     Task<Wall> Wall(CancellationToken cancellation);
 
@@ -62,7 +70,8 @@ public interface IFeedQueries : IGrainWithStringKey
     Task<ImmutableArray<FeedSummary>> List(Caller by, string? after, int limit, CancellationToken cancellation);
 
     /// <summary>
-    /// True if the feed exists and the caller may know of it. Each centre, network and topic has a feed; each network has another for its members.
+    /// True if the feed exists and the caller may know of it. Each centre, network and topic has a feed; each network
+    /// has another for its members.
     /// </summary>
     [Alias("may-read")]
     Task<bool> MayRead(Caller by, FeedId feed, CancellationToken cancellation);

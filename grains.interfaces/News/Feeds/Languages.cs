@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Feeds;
 
 /// <summary>The supported languages, and the choice of a language variant for a reader.</summary>
@@ -13,7 +11,9 @@ public static class Languages
     /// <summary>Returns the language tag of a requested language.</summary>
     public static string? Tag(string? language) => language == "lettlest" ? PlainNorwegian : language;
 
-    /// <summary>Returns the requested variant, else the closest language that its readers understand, else the first variant.</summary>
+    /// <summary>
+    /// Returns the requested variant, else the closest language that its readers understand, else the first variant.
+    /// </summary>
     public static EntryText? Choose(ImmutableArray<EntryText> texts, string? language) =>
         Choose(texts, language, text => text.Language);
 

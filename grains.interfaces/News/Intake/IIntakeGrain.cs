@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
@@ -9,15 +5,15 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Intake;
 
 /// <summary>
-/// Imports items from the sources of one centre, one at a time, and deduplicates them across URLs and sources. Keyed by the centre's
-/// <see cref="OrganisationId"/>.
+/// Imports items from the sources of one centre, one at a time, and deduplicates them across URLs and sources. Keyed by
+/// the centre's <see cref="OrganisationId"/>.
 /// </summary>
 [Alias("intake"), GrainKey<OrganisationId>('o')]
 public interface IIntakeGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Imports an item: as a new update, as a revision of the update that it became, or as a duplicate of the centre's own. Idempotent. Only the centre's
-    /// sources call it.
+    /// Imports an item: as a new update, as a revision of the update that it became, or as a duplicate of the centre's
+    /// own. Idempotent. Only the centre's sources call it.
     /// </summary>
     [Alias("take")]
     Task<TakenAs> Take(IncomingItem item, CancellationToken cancellation);
@@ -46,11 +42,15 @@ public interface IIntakeGrain : IGrainWithStringKey
     [Alias("reconcile-export")]
     Task<UpdateId> ReconcileExport(OriginalPost post, CancellationToken cancellation);
 
-    /// <summary>Merges imported updates into updates that the centre has since published itself with the same content.</summary>
+    /// <summary>
+    /// Merges imported updates into updates that the centre has since published itself with the same content.
+    /// </summary>
     [Alias("look-for-twins")]
     Task LookForTwins(CancellationToken cancellation);
 
-    /// <summary>Records that two updates are not duplicates, so that the merge is not proposed again. Idempotent.</summary>
+    /// <summary>
+    /// Records that two updates are not duplicates, so that the merge is not proposed again. Idempotent.
+    /// </summary>
     [Alias("dismiss")]
     Task<Outcome<MergeProposal>> Dismiss(
         Command command,
@@ -65,8 +65,8 @@ public interface IIntakeGrain : IGrainWithStringKey
 /// <param name="Link">Its URL.</param>
 /// <param name="Published">When it was published; null if the source's date is not reliable.</param>
 /// <param name="IsHeld">True if the centre's staff must approve it before publication.</param>
-/// <param name="Words">The plain text of the item, if an earlier release last read the source. An update with the same plain text is not revised, even if the
-/// formatting now differs. Null if the change at the source is known.</param>
+/// <param name="Words">The plain text of the item, if an earlier release last read the source. An update with the same
+/// plain text is not revised, even if the formatting now differs. Null if the change at the source is known.</param>
 /// <param name="Picture">The lead picture for a new update.</param>
 [GenerateSerializer, Immutable, Alias("incoming-item")]
 public sealed partial record IncomingItem(

@@ -1,15 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Intake;
 
 /// <summary>Lists imported items. Stateless; any key works.</summary>
 [Alias("intake-queries"), GrainKey('q', "intake")]
 public interface IIntakeQueries : IGrainWithStringKey
 {
-    /// <summary>Returns undecided merge proposals of a centre, oldest first, at most <paramref name="limit"/>. For its staff.</summary>
+    /// <summary>
+    /// Returns undecided merge proposals of a centre, oldest first, at most <paramref name="limit"/>. For its staff.
+    /// </summary>
     [Alias("proposals")]
     Task<Outcome<ImmutableArray<MergeProposal>>> Proposals(
         Caller by,

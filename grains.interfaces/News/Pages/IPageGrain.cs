@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Versions;
 
@@ -12,8 +8,8 @@ namespace NetworkBackend.Pages;
 public interface IPageGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Writes the page. For editors of the centres that coordinate the national network, and of the centre that it belongs to. Idempotent. Its files stay, and
-    /// all earlier texts and files are erased.
+    /// Writes the page. For editors of the centres that coordinate the national network, and of the centre that it
+    /// belongs to. Idempotent. Its files stay, and all earlier texts and files are erased.
     /// </summary>
     [Alias("write")]
     Task<Outcome<PageView>> Write(Command command, ImmutableArray<UpdateText> texts, CancellationToken cancellation);
@@ -23,13 +19,15 @@ public interface IPageGrain : IGrainWithStringKey
     Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation);
 
     /// <summary>
-    /// Creates the page, or returns <c>page.id_taken</c>. Any centre's editors can create one for it, with an id that begins with
-    /// <see cref="PageId.PrefixOf"/>.
+    /// Creates the page, or returns <c>page.id_taken</c>. Any centre's editors can create one for it, with an id that
+    /// begins with <see cref="PageId.PrefixOf"/>.
     /// </summary>
     [Alias("create")]
     Task<Outcome<PageView>> Create(Command command, NewPage page, CancellationToken cancellation);
 
-    /// <summary>Writes a page of a centre's earlier website; null for one of the whole network. For operators.</summary>
+    /// <summary>
+    /// Writes a page of a centre's earlier website; null for one of the whole network. For operators.
+    /// </summary>
     [Alias("bring")]
     Task<Outcome<PageView>> Bring(
         Command command,

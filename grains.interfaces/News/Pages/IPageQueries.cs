@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Pages;
 
 /// <summary>Lists static pages. Stateless; any key works.</summary>

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.Feeds;
 using NetworkBackend.Files;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Pages;
@@ -19,7 +17,9 @@ public readonly partial record struct PageId(string Value)
     /// <summary>The page's path on the site.</summary>
     public string Path => Fixed.Contains(this) ? $"/{Value}" : $"/sider/{Value}";
 
-    /// <summary>How the ids of a centre's pages begin. A very long id is cut, to leave room for the page's name.</summary>
+    /// <summary>
+    /// How the ids of a centre's pages begin. A very long id is cut, to leave room for the page's name.
+    /// </summary>
     public static string PrefixOf(OrganisationId centre)
     {
         const int Longest = 50;
@@ -53,9 +53,12 @@ public sealed partial record PageView(
 
 /// <summary>What a page says and shows from now on.</summary>
 /// <param name="Texts">Its text in each language.</param>
-/// <param name="Files">Its files, in their order; null if they stay. The caller edits for the centre that has a new one.</param>
+/// <param name="Files">
+/// Its files, in their order; null if they stay. The caller edits for the centre that has a new one.
+/// </param>
 /// <param name="ErasesEarlier">
-/// True to erase all earlier texts and files, because they may contain personal data. Otherwise the page's editors can read the texts, and take them back.
+/// True to erase all earlier texts and files, because they may contain personal data. Otherwise the page's editors can
+/// read the texts, and take them back.
 /// </param>
 [GenerateSerializer, Immutable, Alias("page-change")]
 public sealed partial record PageChange(

@@ -1,13 +1,10 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Recommendations;
 
 /// <summary>
-/// The recommendations of a report, and what the services do about them. The report is an update that is marked as material; who may read that, may read these.
-/// Keyed by <see cref="UpdateId"/>.
+/// The recommendations of a report, and what the services do about them. The report is an update that is marked as
+/// material; who may read that, may read these. Keyed by <see cref="UpdateId"/>.
 /// </summary>
 [Alias("recommendations"), GrainKey<UpdateId>('u')]
 public interface IRecommendationsGrain : IGrainWithStringKey
@@ -16,7 +13,10 @@ public interface IRecommendationsGrain : IGrainWithStringKey
     [Alias("get")]
     Task<Outcome<RecommendationsView>> Get(Caller by, CancellationToken cancellation);
 
-    /// <summary>Replaces the list, in this order. For editors of the update's owner. Idempotent. Answered ones cannot be left out.</summary>
+    /// <summary>
+    /// Replaces the list, in this order. For editors of the update's owner. Idempotent. Answered ones cannot be left
+    /// out.
+    /// </summary>
     [Alias("write")]
     Task<Outcome<RecommendationsView>> Write(
         Command command,
@@ -24,7 +24,9 @@ public interface IRecommendationsGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Corrects one recommendation or, without a number, adds it at the end. The others stay as they are.</summary>
+    /// <summary>
+    /// Corrects one recommendation or, without a number, adds it at the end. The others stay as they are.
+    /// </summary>
     [Alias("put")]
     Task<Outcome<RecommendationsView>> Put(Command command, WrittenRecommendation item, CancellationToken cancellation);
 
@@ -33,8 +35,8 @@ public interface IRecommendationsGrain : IGrainWithStringKey
     Task<Outcome<RecommendationsView>> Remove(Command command, int number, CancellationToken cancellation);
 
     /// <summary>
-    /// Records what the service answers. For its editors; for editors of the update's owner, if nobody at the service can do it. Idempotent. The earlier answer
-    /// stays in the history, unless its text is erased.
+    /// Records what the service answers. For its editors; for editors of the update's owner, if nobody at the service
+    /// can do it. Idempotent. The earlier answer stays in the history, unless its text is erased.
     /// </summary>
     [Alias("answer")]
     Task<Outcome<RecommendationsView>> Answer(
@@ -56,7 +58,9 @@ public interface IRecommendationsGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Erases all of them. Only the grain of the update calls it, before its own texts are erased. Idempotent.</summary>
+    /// <summary>
+    /// Erases all of them. Only the grain of the update calls it, before its own texts are erased. Idempotent.
+    /// </summary>
     [Alias("erase")]
     Task Erase(Command command, CancellationToken cancellation);
 }

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Recommendations;

@@ -1,6 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Sources;
 
 /// <summary>An external source that a centre imports news from. Keyed by <see cref="SourceId"/>.</summary>
@@ -32,7 +29,8 @@ public interface ISourceGrain : IGrainWithStringKey
     Task<Outcome<SourceHealth>> Poll(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Responds to the verification of intent by the source's hub, or to its denial (WebSub, section 5.3). True if the subscription was requested.
+    /// Responds to the verification of intent by the source's hub, or to its denial (WebSub, section 5.3). True if the
+    /// subscription was requested.
     /// </summary>
     [Alias("answer-hub")]
     Task<bool> AnswerHub(HubQuestion question, CancellationToken cancellation);
@@ -42,7 +40,8 @@ public interface ISourceGrain : IGrainWithStringKey
     Task<bool> Awaits(string token, CancellationToken cancellation);
 
     /// <summary>
-    /// Accepts a delivery from the source's hub and returns immediately; the content is imported afterwards. If that fails, the source itself is polled soon.
+    /// Accepts a delivery from the source's hub and returns immediately; the content is imported afterwards. If that
+    /// fails, the source itself is polled soon.
     /// </summary>
     [Alias("hear")]
     Task<Heard> Hear(HubDelivery delivery, CancellationToken cancellation);

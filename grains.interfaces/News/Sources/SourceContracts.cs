@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Sources;
 
@@ -24,7 +22,9 @@ public enum SourceState
     /// <summary>It responds, but has had no new items for much longer than usual.</summary>
     Silent,
 
-    /// <summary>It is not polled, because the centre stopped it or its server reported it as permanently gone.</summary>
+    /// <summary>
+    /// It is not polled, because the centre stopped it or its server reported it as permanently gone.
+    /// </summary>
     Stopped,
 
     /// <summary>It has not been polled yet since it was registered or resumed.</summary>

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Updates;
 
@@ -39,7 +38,9 @@ public enum ConsentAnswer
 /// <summary>A centre and its consent.</summary>
 /// <param name="Id">The centre.</param>
 /// <param name="IsAskedAgain">True if it accepted an earlier text, and is invited again because of new content.</param>
-/// <param name="Comment">What it wrote with its answer. Only for the owner and the centre itself; null in lists.</param>
+/// <param name="Comment">
+/// What it wrote with its answer. Only for the owner and the centre itself; null in lists.
+/// </param>
 [GenerateSerializer, Immutable, Alias("centre-consent")]
 public sealed partial record CentreConsent(
     OrganisationId Id,
@@ -68,7 +69,9 @@ public sealed partial record InvitationAnswer(
 /// <summary>A co-publisher whose consent is for an earlier revision.</summary>
 /// <param name="Centre">The centre.</param>
 /// <param name="Revision">The last revision that it accepted.</param>
-/// <param name="Writing">The number of the text that it accepted. A draft has several before its first revision is published.</param>
+/// <param name="Writing">
+/// The number of the text that it accepted. A draft has several before its first revision is published.
+/// </param>
 /// <param name="IsRead">True if the centre has seen what was changed since.</param>
 [GenerateSerializer, Immutable, Alias("outdated-consent")]
 public sealed partial record OutdatedConsent(OrganisationId Centre, int Revision, int Writing = 0, bool IsRead = false);

@@ -18,7 +18,9 @@ public sealed partial record ExternalPost(
     public ConflictingPictures? Conflicting { get; init; }
 }
 
-/// <summary>What sending a post did. It is ignored if staff have taken the update over, or if its text was erased.</summary>
+/// <summary>
+/// What sending a post did. It is ignored if staff have taken the update over, or if its text was erased.
+/// </summary>
 public enum MirrorResult
 {
     /// <summary>The update is new.</summary>

@@ -1,15 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Updates;
 
 /// <summary>Lists mirrored updates. Stateless; any key works.</summary>
 [Alias("external-update-queries"), GrainKey('q', "external-updates")]
 public interface IExternalUpdateQueries : IGrainWithStringKey
 {
-    /// <summary>Returns those of an owner by their ids here, after a cursor, without erased ones. For its editors.</summary>
+    /// <summary>
+    /// Returns those of an owner by their ids here, after a cursor, without erased ones. For its editors.
+    /// </summary>
     [Alias("list")]
     Task<Outcome<ImmutableArray<ExternalUpdateSummary>>> List(
         Caller by,

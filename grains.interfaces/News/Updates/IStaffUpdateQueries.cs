@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Sources;
 
 namespace NetworkBackend.Updates;
@@ -27,7 +24,9 @@ public enum UpdateStatus
 /// <summary>Selects updates of a centre. Null matches any.</summary>
 /// <param name="Centre">The centre that owns the update, or co-publishes it.</param>
 /// <param name="Status">With this status.</param>
-/// <param name="Words">With these words, in any form or as beginnings of words. The owner also finds them in earlier versions.</param>
+/// <param name="Words">
+/// With these words, in any form or as beginnings of words. The owner also finds them in earlier versions.
+/// </param>
 /// <param name="Update">Only this update.</param>
 [GenerateSerializer, Immutable, Alias("staff-update-filter")]
 public sealed partial record StaffUpdateFilter(
@@ -46,8 +45,12 @@ public sealed partial record StaffUpdateFilter(
 /// <param name="Id">The update.</param>
 /// <param name="Owner">The centre that owns it.</param>
 /// <param name="Title">Its title in the first language; null if all texts are erased.</param>
-/// <param name="Writer">The name of the colleague who created it; null for programs, imports, other centres and people who are erased.</param>
-/// <param name="At">When it was created, published or withdrawn, or when it will be published or erased, according to its status.</param>
+/// <param name="Writer">
+/// The name of the colleague who created it; null for programs, imports, other centres and people who are erased.
+/// </param>
+/// <param name="At">
+/// When it was created, published or withdrawn, or when it will be published or erased, according to its status.
+/// </param>
 /// <param name="Place">The cursor of the next page.</param>
 /// <param name="EnglishTitle">The title of its English text; null if it has none.</param>
 [GenerateSerializer, Immutable, Alias("staff-update")]
@@ -67,13 +70,15 @@ public sealed partial record StaffUpdate(
     public bool MatchesOnlyEarlier { get; init; }
 }
 
-/// <summary>Lists and searches a centre's own updates, also drafts and deleted ones. Stateless; any key works.</summary>
+/// <summary>
+/// Lists and searches a centre's own updates, also drafts and deleted ones. Stateless; any key works.
+/// </summary>
 [Alias("staff-update-queries"), GrainKey('q', "staff-updates")]
 public interface IStaffUpdateQueries : IGrainWithStringKey
 {
     /// <summary>
-    /// Returns updates, newest first by publication (or creation, if unpublished), after a cursor, at most <paramref name="limit"/>. None for callers who may
-    /// not read the centre's drafts.
+    /// Returns updates, newest first by publication (or creation, if unpublished), after a cursor, at most
+    /// <paramref name="limit"/>. None for callers who may not read the centre's drafts.
     /// </summary>
     [Alias("list")]
     Task<ImmutableArray<StaffUpdate>> List(

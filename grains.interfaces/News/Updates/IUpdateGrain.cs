@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
 
@@ -12,7 +8,8 @@ namespace NetworkBackend.Updates;
 
 /// <summary>A piece of news that one centre owns and others can co-publish. Keyed by <see cref="UpdateId"/>.</summary>
 /// <remarks>
-/// A change is recorded together with the entries of its feeds. It returns when no gateway serves an older version of them.
+/// A change is recorded together with the entries of its feeds. It returns when no gateway serves an older version of
+/// them.
 /// </remarks>
 [Alias("update"), GrainKey<UpdateId>('u')]
 public interface IUpdateGrain : ITells, IActsWhenDue
@@ -36,13 +33,16 @@ public interface IUpdateGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Returns what the caller may see of the update; <c>update.not_found</c> if it does not exist or the caller may see nothing.</summary>
+    /// <summary>
+    /// Returns what the caller may see of the update; <c>update.not_found</c> if it does not exist or the caller may
+    /// see nothing.
+    /// </summary>
     [Alias("get")]
     Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns revisions after a cursor, oldest first, at most <paramref name="limit"/>. For callers who may see the update. Of an imported or mirrored one,
-    /// the public gets only the current revision.
+    /// Returns revisions after a cursor, oldest first, at most <paramref name="limit"/>. For callers who may see the
+    /// update. Of an imported or mirrored one, the public gets only the current revision.
     /// </summary>
     [Alias("revisions")]
     Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(
@@ -65,8 +65,8 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     Task<Outcome<UpdateView>> Publish(Command command, CancellationToken cancellation);
 
     /// <summary>
-    /// Schedules automatic publication at a future time, which replaces an earlier one. If it cannot be published then, <see cref="UpdateView.Missed"/> has the
-    /// reason.
+    /// Schedules automatic publication at a future time, which replaces an earlier one. If it cannot be published then,
+    /// <see cref="UpdateView.Missed"/> has the reason.
     /// </summary>
     [Alias("schedule")]
     Task<Outcome<UpdateView>> Schedule(Command command, Moment at, CancellationToken cancellation);
@@ -75,20 +75,23 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     [Alias("unschedule")]
     Task<Outcome<UpdateView>> Unschedule(Command command, CancellationToken cancellation);
 
-    /// <summary>Withdraws the update permanently. Idempotent; another reason replaces the first one, which is erased.</summary>
+    /// <summary>
+    /// Withdraws the update permanently. Idempotent; another reason replaces the first one, which is erased.
+    /// </summary>
     [Alias("withdraw")]
     Task<Outcome<UpdateView>> Withdraw(Command command, string reason, CancellationToken cancellation);
 
     /// <summary>
-    /// Deletes the texts of a revision permanently and everywhere; the hash and the reason remain. A text that the current revision still contains must be
-    /// redacted there as well (<c>update.text_still_stands</c>). An update without any remaining current text leaves its feeds until it is revised. Idempotent.
+    /// Deletes the texts of a revision permanently and everywhere; the hash and the reason remain. A text that the
+    /// current revision still contains must be redacted there as well (<c>update.text_still_stands</c>). An update
+    /// without any remaining current text leaves its feeds until it is revised. Idempotent.
     /// </summary>
     [Alias("redact")]
     Task<Outcome<UpdateView>> Redact(Command command, RedactionRequest redaction, CancellationToken cancellation);
 
     /// <summary>
-    /// Erases what an earlier revision says or shows and the update no longer does; with null, of all revisions and drafts, in
-    /// one transaction. A picture stays if something else shows it. Idempotent.
+    /// Erases what an earlier revision says or shows and the update no longer does; with null, of all revisions and
+    /// drafts, in one transaction. A picture stays if something else shows it. Idempotent.
     /// </summary>
     [Alias("erase-earlier")]
     Task<Outcome<UpdateView>> EraseEarlier(Command command, int? revision, CancellationToken cancellation);
@@ -98,20 +101,22 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     Task<bool> ForgetPicture(PictureId picture, CancellationToken cancellation);
 
     /// <summary>
-    /// Withdraws the update if it is not withdrawn yet, and redacts all its revisions. A repeated command completes an interrupted one. With the version that
-    /// the caller has read, a draft that was published meanwhile is not erased.
+    /// Withdraws the update if it is not withdrawn yet, and redacts all its revisions. A repeated command completes an
+    /// interrupted one. With the version that the caller has read, a draft that was published meanwhile is not erased.
     /// </summary>
     [Alias("erase"), ResponseTimeout("00:00:30")]
     Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation);
 
     /// <summary>
-    /// Creates or revises an update from an external source. Edits by the centre are never overwritten, and a withdrawn or merged update is never restored.
-    /// Only the centre's import grain calls it. Idempotent.
+    /// Creates or revises an update from an external source. Edits by the centre are never overwritten, and a withdrawn
+    /// or merged update is never restored. Only the centre's import grain calls it. Idempotent.
     /// </summary>
     [Alias("import")]
     Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation);
 
-    /// <summary>Creates or corrects the update from a post of another website, unless staff have taken it over. Idempotent.</summary>
+    /// <summary>
+    /// Creates or corrects the update from a post of another website, unless staff have taken it over. Idempotent.
+    /// </summary>
     [Alias("mirror")]
     Task<Outcome<ExternalUpdate>> Mirror(Command command, ExternalPost post, CancellationToken cancellation);
 
@@ -155,12 +160,16 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     [Alias("withdraw-at-source")]
     Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation);
 
-    /// <summary>Merges an imported update permanently into the centre's own update with the same content, and redirects to that. Idempotent.</summary>
+    /// <summary>
+    /// Merges an imported update permanently into the centre's own update with the same content, and redirects to that.
+    /// Idempotent.
+    /// </summary>
     [Alias("merge")]
     Task<Outcome<UpdateView>> Merge(Command command, UpdateId into, CancellationToken cancellation);
 
     /// <summary>
-    /// Records an invited centre's answer. Accepting a version that has got new content since is refused (<c>consent.new_content</c>). Idempotent.
+    /// Records an invited centre's answer. Accepting a version that has got new content since is refused
+    /// (<c>consent.new_content</c>). Idempotent.
     /// </summary>
     [Alias("answer")]
     Task<Outcome<UpdateView>> Answer(Command command, InvitationAnswer answer, CancellationToken cancellation);
@@ -169,15 +178,21 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     [Alias("take-back")]
     Task<Outcome<UpdateView>> TakeBack(Command command, OrganisationId centre, CancellationToken cancellation);
 
-    /// <summary>Erases everything that a centre ever wrote with its answers. For that centre and the owner. Idempotent.</summary>
+    /// <summary>
+    /// Erases everything that a centre ever wrote with its answers. For that centre and the owner. Idempotent.
+    /// </summary>
     [Alias("redact-comments")]
     Task<Outcome<UpdateView>> RedactComments(Command command, OrganisationId centre, CancellationToken cancellation);
 
-    /// <summary>Records that a centre has read the answers or corrections in <see cref="UpdateView.Unread"/>. Idempotent.</summary>
+    /// <summary>
+    /// Records that a centre has read the answers or corrections in <see cref="UpdateView.Unread"/>. Idempotent.
+    /// </summary>
     [Alias("read")]
     Task<Outcome<UpdateView>> Read(Command command, OrganisationId centre, CancellationToken cancellation);
 
-    /// <summary>Compares the text that a co-publisher accepted last with the current one, by language. Empty if it is the same.</summary>
+    /// <summary>
+    /// Compares the text that a co-publisher accepted last with the current one, by language. Empty if it is the same.
+    /// </summary>
     [Alias("changes-for")]
     Task<Outcome<ImmutableArray<TextChange>>> ChangesFor(
         Caller by,
@@ -185,13 +200,15 @@ public interface IUpdateGrain : ITells, IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Returns the content that a co-publisher accepted last; the current one if nothing has changed since.</summary>
+    /// <summary>
+    /// Returns the content that a co-publisher accepted last; the current one if nothing has changed since.
+    /// </summary>
     [Alias("accepted-by")]
     Task<Outcome<UpdateContent>> AcceptedBy(Caller by, OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>
-    /// Deletes a draft. Nobody can read or change it then, but staff can restore it for 30 days. After that, its texts and pictures are erased automatically.
-    /// <see cref="Erase"/> does so at once. Idempotent.
+    /// Deletes a draft. Nobody can read or change it then, but staff can restore it for 30 days. After that, its texts
+    /// and pictures are erased automatically. <see cref="Erase"/> does so at once. Idempotent.
     /// </summary>
     [Alias("delete")]
     Task<Outcome<UpdateView>> Delete(Command command, CancellationToken cancellation);
@@ -205,8 +222,8 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     Task<Outcome<UpdateView>> Restore(Command command, CancellationToken cancellation);
 
     /// <summary>
-    /// Removes a network for good. A member's update, or one for members, is withdrawn with its last network. For leaders
-    /// of the network's coordinators. Idempotent.
+    /// Removes a network for good. A member's update, or one for members, is withdrawn with its last network. For
+    /// leaders of the network's coordinators. Idempotent.
     /// </summary>
     [Alias("remove-network")]
     Task<Outcome<NetworkRemoval>> RemoveNetwork(

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Selections;
@@ -115,8 +112,8 @@ public interface IUpdateQueries : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Returns the updates that the caller may see, newest first by publication (or creation, if unpublished), after a cursor, at most
-    /// <paramref name="limit"/>.
+    /// Returns the updates that the caller may see, newest first by publication (or creation, if unpublished), after a
+    /// cursor, at most <paramref name="limit"/>.
     /// </summary>
     [Alias("list")]
     Task<ImmutableArray<UpdateSummary>> List(

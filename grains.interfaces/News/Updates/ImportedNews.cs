@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Sources;
 

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 
 namespace NetworkBackend.Updates;
 
@@ -21,7 +20,9 @@ public sealed record RecoveryTopic(string Key, ImmutableSortedDictionary<string,
     /// <summary>The keys of all topics.</summary>
     public static FrozenSet<string> Keys { get; } = All.Select(it => it.Key).ToFrozenSet(StringComparer.Ordinal);
 
-    /// <summary>Returns the display name of a topic in a language, else in Bokmål; for an unknown topic, its key.</summary>
+    /// <summary>
+    /// Returns the display name of a topic in a language, else in Bokmål; for an unknown topic, its key.
+    /// </summary>
     public static string LabelOf(string key, string language) =>
         All.FirstOrDefault(it => it.Key == key)?.Labels is { } labels
             ? labels.GetValueOrDefault(language, labels["nb"])

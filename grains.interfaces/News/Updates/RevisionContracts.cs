@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Updates;

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
@@ -17,7 +15,10 @@ public enum UpdateChangeKind
     /// <summary>Says something else: they are asked again, and their names return when they accept.</summary>
     NewContent,
 
-    /// <summary>Follows something that they have agreed to elsewhere, such as an activity that they organise: their names stay, and nobody is told.</summary>
+    /// <summary>
+    /// Follows something that they have agreed to elsewhere, such as an activity that they organise: their names stay,
+    /// and nobody is told.
+    /// </summary>
     Automatic,
 }
 
@@ -26,7 +27,10 @@ public enum UpdateChangeKind
 /// <param name="Invite">Other centres to invite as co-publishers.</param>
 /// <param name="FirstPublished">When it was first published in another system; operators only. Null for news.</param>
 /// <param name="PublishAt">When to publish it automatically; null for never.</param>
-/// <param name="Source">The minutes or materials to reuse. If the content has no texts, the update copies the source's text in the activity's language.</param>
+/// <param name="Source">
+/// The minutes or materials to reuse. If the content has no texts, the update copies the source's text in the
+/// activity's language.
+/// </param>
 /// <param name="Publish">True to publish it in the same transaction; <see cref="PublishAt"/> is null then.</param>
 [GenerateSerializer, Immutable, Alias("update-draft")]
 public sealed partial record UpdateDraft(
@@ -91,7 +95,9 @@ public sealed partial record UpdateChange(
     [Id(30)]
     public ImmutableArray<AltText> AltTexts { get; init; } = [];
 
-    /// <summary>All pictures. <see cref="Picture"/> and <see cref="HasNoPicture"/> then apply to the first one.</summary>
+    /// <summary>
+    /// All pictures. <see cref="Picture"/> and <see cref="HasNoPicture"/> then apply to the first one.
+    /// </summary>
     [Id(31)]
     public ImmutableArray<UpdatePicture>? Pictures { get; init; }
 
@@ -127,15 +133,22 @@ public sealed partial record UpdateChange(
     [Id(5)]
     public bool KeepsForWhom { get; init; }
 
-    /// <summary>True to erase, in the same transaction, all files that earlier versions showed and this one does not.</summary>
+    /// <summary>
+    /// True to erase, in the same transaction, all files that earlier versions showed and this one does not.
+    /// </summary>
     [Id(4)]
     public bool ErasesOldFiles { get; init; }
 
-    /// <summary>True to erase, in the same transaction, all texts, pictures and files that only earlier revisions and drafts have.</summary>
+    /// <summary>
+    /// True to erase, in the same transaction, all texts, pictures and files that only earlier revisions and drafts
+    /// have.
+    /// </summary>
     [Id(6)]
     public bool ErasesEarlier { get; init; }
 
-    /// <summary>When it is published. If that is refused, nothing is saved. Null, and for a published update, it stays as it is.</summary>
+    /// <summary>
+    /// When it is published. If that is refused, nothing is saved. Null, and for a published update, it stays as it is.
+    /// </summary>
     [Id(7)]
     public Publication? Then { get; init; }
 
@@ -147,7 +160,9 @@ public sealed partial record UpdateChange(
     [Id(9)]
     public bool RequiresBody { get; init; }
 
-    /// <summary>True if nobody has chosen the <see cref="Kind"/>: a change of what others have accepted is refused.</summary>
+    /// <summary>
+    /// True if nobody has chosen the <see cref="Kind"/>: a change of what others have accepted is refused.
+    /// </summary>
     [Id(10)]
     public bool IsKindUndecided { get; init; }
 

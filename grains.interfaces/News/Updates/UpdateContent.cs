@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.Networks;
@@ -6,7 +5,9 @@ using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>Who can read a published update: everybody, or only members of its networks and the centres involved.</summary>
+/// <summary>
+/// Who can read a published update: everybody, or only members of its networks and the centres involved.
+/// </summary>
 public enum Audience
 {
     /// <summary>Everybody.</summary>

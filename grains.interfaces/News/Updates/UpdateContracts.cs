@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.Feeds;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Proceedings;
 
@@ -44,7 +42,9 @@ public enum UpdateState
 /// <param name="Revision">Starts at 1 and increases with every change of the content.</param>
 /// <param name="Content">Its content, without redacted texts.</param>
 /// <param name="Redactions">The redactions, oldest first.</param>
-/// <param name="Centres">The centres whose consent the caller may know; for the public, the owner and those that accepted.</param>
+/// <param name="Centres">
+/// The centres whose consent the caller may know; for the public, the owner and those that accepted.
+/// </param>
 /// <param name="Created">When it was created.</param>
 /// <param name="PublishAt">When it will be published automatically.</param>
 /// <param name="Missed">The error code if its scheduled publication failed.</param>
@@ -96,7 +96,10 @@ public sealed partial record UpdateView(
     [Id(0)]
     public ImmutableArray<OutdatedConsent> Unconfirmed { get; init; } = [];
 
-    /// <summary>The centres that have something to read about it: answers for the owner, corrections for co-publishers. Empty in lists.</summary>
+    /// <summary>
+    /// The centres that have something to read about it: answers for the owner, corrections for co-publishers. Empty in
+    /// lists.
+    /// </summary>
     [Id(1)]
     public ImmutableArray<OrganisationId> Unread { get; init; } = [];
 
@@ -120,7 +123,9 @@ public sealed partial record UpdateView(
     [Id(20)]
     public bool IsMirrored { get; init; }
 
-    /// <summary>True if only staff can read its earlier revisions, because it was imported or is mirrored. For staff.</summary>
+    /// <summary>
+    /// True if only staff can read its earlier revisions, because it was imported or is mirrored. For staff.
+    /// </summary>
     [Id(21)]
     public bool HasPrivateHistory { get; init; }
 }

@@ -1,9 +1,8 @@
-using NetworkBackend.Callers;
-
 namespace NetworkBackend.Updates;
 
 /// <summary>
-/// What a credential's scopes allow for updates, in addition to its role. A credential that may not read drafts and members' news sees what the public sees.
+/// What a credential's scopes allow for updates, in addition to its role. A credential that may not read drafts and
+/// members' news sees what the public sees.
 /// </summary>
 public static class UpdatePermissions
 {
@@ -16,7 +15,8 @@ public static class UpdatePermissions
     private const string Sources = "sources.write";
 
     /// <summary>True if the caller may read drafts and members' news.</summary>
-    public static bool MayReadUpdates(this Caller by) => by.HasScope(Read) || by.HasScope(Write) || by.HasScope(Publish);
+    public static bool MayReadUpdates(this Caller by) =>
+        by.HasScope(Read) || by.HasScope(Write) || by.HasScope(Publish);
 
     /// <summary>True if the caller may read the updates that its centre is invited to co-publish.</summary>
     public static bool MayReadInvitations(this Caller by) => by.MayReadUpdates() || by.HasScope(Consents);
@@ -30,7 +30,9 @@ public static class UpdatePermissions
     /// <summary>True if the caller may read activities that are not public, and their texts.</summary>
     public static bool MayReadActivities(this Caller by) => by.HasScope("activities.write");
 
-    /// <summary>True if the caller may learn who takes part in activities, beyond the people whom it registered itself.</summary>
+    /// <summary>
+    /// True if the caller may learn who takes part in activities, beyond the people whom it registered itself.
+    /// </summary>
     public static bool MayReadRegistrations(this Caller by) => by.HasScope("registrations.read");
 
     /// <summary>True if the caller may read the joint texts in which its organisation takes part.</summary>
@@ -39,7 +41,9 @@ public static class UpdatePermissions
     /// <summary>True if the caller may submit the joint texts that its centre leads.</summary>
     public static bool MaySubmitResponses(this Caller by) => by.HasScope("responses.submit");
 
-    /// <summary>The only place that compares scopes, so that all checks agree on what a credential without scopes may do.</summary>
+    /// <summary>
+    /// The only place that compares scopes, so that all checks agree on what a credential without scopes may do.
+    /// </summary>
     private static bool HasScope(this Caller by, string permission) =>
         by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains(permission);
 }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Pictures;
 
@@ -43,7 +42,9 @@ public static class UpdatePictures
         public ImmutableArray<UpdatePicture> Pictures =>
             content is { Gallery.IsEmpty: true, Picture: { } only } ? [new(only)] : content.Gallery;
 
-        /// <summary>The content with these pictures instead of its own. Blank captions and credits become null.</summary>
+        /// <summary>
+        /// The content with these pictures instead of its own. Blank captions and credits become null.
+        /// </summary>
         public UpdateContent WithPictures(IEnumerable<UpdatePicture> pictures)
         {
             ImmutableArray<UpdatePicture> all =

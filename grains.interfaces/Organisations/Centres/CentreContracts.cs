@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Changes;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
@@ -48,7 +46,9 @@ public sealed partial record CentreContact(
     public static CentreContact None { get; } = new();
 }
 
-/// <summary>A new telephone number or address of a centre. Null keeps the current one, and an empty text removes it.</summary>
+/// <summary>
+/// A new telephone number or address of a centre. Null keeps the current one, and an empty text removes it.
+/// </summary>
 /// <param name="Telephone">The telephone number.</param>
 /// <param name="Address">The visiting address.</param>
 [GenerateSerializer, Immutable, Alias("contact-change")]
@@ -67,9 +67,14 @@ public sealed partial record ContactChange(string? Telephone = null, string? Add
 /// <param name="Site">The URL of its own website, http or https.</param>
 /// <param name="Values">Its values.</param>
 /// <param name="Board">Its user board.</param>
-/// <param name="Contact">Contact details. In a change, null keeps the current ones and <see cref="CentreContact.None"/> removes them.</param>
+/// <param name="Contact">
+/// Contact details. In a change, null keeps the current ones and <see cref="CentreContact.None"/> removes them.
+/// </param>
 /// <param name="Picture">A picture. In a change, null keeps the current one and an empty id removes it.</param>
-/// <param name="Language">The language that the centre writes in, <c>nb</c> or <c>nn</c>. Null means <c>nb</c>; in a change, it keeps the current one.</param>
+/// <param name="Language">
+/// The language that the centre writes in, <c>nb</c> or <c>nn</c>. Null means <c>nb</c>; in a change, it keeps the
+/// current one.
+/// </param>
 /// <param name="Logo">Its logo. In a change, null keeps the current one and an empty id removes it.</param>
 [GenerateSerializer, Immutable, Alias("centre-profile")]
 public sealed partial record CentreProfile(
@@ -98,7 +103,9 @@ public sealed partial record CentreClosing(DateTimeOffset At, OrganisationId? Su
 /// <param name="Version">Increases with every change.</param>
 /// <param name="IsTermOver">True after the last day of its board's term, in Europe/Oslo.</param>
 /// <param name="Closing">Its end; null while it exists.</param>
-/// <param name="HasHours">Only as pages show it (<see cref="ICentreQueries.Shown"/>): true if its page has opening hours for each day.</param>
+/// <param name="HasHours">
+/// Only as pages show it (<see cref="ICentreQueries.Shown"/>): true if its page has opening hours for each day.
+/// </param>
 [GenerateSerializer, Immutable, Alias("centre-view")]
 public sealed partial record CentreView(
     OrganisationId Id,

@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Centres;
@@ -15,8 +12,8 @@ public interface ICentreGrain : ITells
     Task<Outcome<CentreView>> Put(Command command, CentreProfile profile, CancellationToken cancellation);
 
     /// <summary>
-    /// Replaces the profile with one that began with the telephone number and address that the site shows. These can come
-    /// from the opening hours: left as they are, the profile keeps its own; changed, they replace both. With
+    /// Replaces the profile with one that began with the telephone number and address that the site shows. These can
+    /// come from the opening hours: left as they are, the profile keeps its own; changed, they replace both. With
     /// <paramref name="erasesEarlier"/>, the texts of all earlier profiles are erased in the same transaction.
     /// <paramref name="pictureAlt"/> is saved in it too, as the alternative text of the picture; null keeps that.
     /// </summary>
@@ -30,8 +27,8 @@ public interface ICentreGrain : ITells
     );
 
     /// <summary>
-    /// Changes the telephone number or the address alone. For the centre's editors. Idempotent. It interleaves, because the centre's opening hours call it
-    /// while another call may be waiting to tell them of a change.
+    /// Changes the telephone number or the address alone. For the centre's editors. Idempotent. It interleaves, because
+    /// the centre's opening hours call it while another call may be waiting to tell them of a change.
     /// </summary>
     [Alias("change-contact"), AlwaysInterleave]
     Task<Outcome<CentreView>> ChangeContact(Command command, ContactChange change, CancellationToken cancellation);
@@ -40,13 +37,16 @@ public interface ICentreGrain : ITells
     [Alias("get")]
     Task<Outcome<CentreView>> Get(CancellationToken cancellation);
 
-    /// <summary>True if the centre is closed; false if it does not exist. Most commands ask this first, so it does not queue behind other calls.</summary>
+    /// <summary>
+    /// True if the centre is closed; false if it does not exist. Most commands ask this first, so it does not queue
+    /// behind other calls.
+    /// </summary>
     [Alias("is-closed"), AlwaysInterleave]
     Task<bool> IsClosed(CancellationToken cancellation);
 
     /// <summary>
-    /// Erases the texts of all earlier profiles, with a reason for the audit log. The current profile stays, so correct it first. For the centre's editors.
-    /// Idempotent.
+    /// Erases the texts of all earlier profiles, with a reason for the audit log. The current profile stays, so correct
+    /// it first. For the centre's editors. Idempotent.
     /// </summary>
     [Alias("redact")]
     Task<Outcome<CentreView>> Redact(Command command, string reason, CancellationToken cancellation);

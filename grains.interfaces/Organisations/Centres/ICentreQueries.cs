@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Centres;
 
 /// <summary>Lists centres. Stateless; any key works.</summary>
@@ -13,7 +8,10 @@ public interface ICentreQueries : IGrainWithStringKey
     [Alias("former-regions")]
     Task<ImmutableArray<string>> ListFormerRegions(CancellationToken cancellation);
 
-    /// <summary>Returns centres by id, after a cursor, optionally of one kind or region, and optionally only closed ones or only others.</summary>
+    /// <summary>
+    /// Returns centres by id, after a cursor, optionally of one kind or region, and optionally only closed ones or only
+    /// others.
+    /// </summary>
     [Alias("list")]
     Task<ImmutableArray<CentreView>> List(
         CentreKind? kind,
@@ -25,8 +23,9 @@ public interface ICentreQueries : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Returns a centre as pages show it; null for an unknown one. A telephone number or address that its opening hours still have takes the place of the
-    /// profile's, and weekly times replace the opening hours that somebody wrote as a text.
+    /// Returns a centre as pages show it; null for an unknown one. A telephone number or address that its opening hours
+    /// still have takes the place of the profile's, and weekly times replace the opening hours that somebody wrote as a
+    /// text.
     /// </summary>
     [Alias("shown")]
     Task<CentreView?> Shown(OrganisationId centre, CancellationToken cancellation);
@@ -35,7 +34,10 @@ public interface ICentreQueries : IGrainWithStringKey
     [Alias("list-shown")]
     Task<ImmutableArray<CentreView>> ListShown(string? after, int limit, CancellationToken cancellation);
 
-    /// <summary>True if the centre has coming activities or published offerings, which people would come to in vain after its end.</summary>
+    /// <summary>
+    /// True if the centre has coming activities or published offerings, which people would come to in vain after its
+    /// end.
+    /// </summary>
     [Alias("expects-people")]
     Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation);
 
@@ -47,7 +49,9 @@ public interface ICentreQueries : IGrainWithStringKey
     [Alias("closed")]
     Task<ImmutableArray<OrganisationId>> Closed(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
 
-    /// <summary>Returns a centre's notifications, oldest first, after a cursor, at most <paramref name="limit"/>. For its staff.</summary>
+    /// <summary>
+    /// Returns a centre's notifications, oldest first, after a cursor, at most <paramref name="limit"/>. For its staff.
+    /// </summary>
     [Alias("notices")]
     Task<Outcome<ImmutableArray<CentreNotice>>> Notices(
         Caller by,

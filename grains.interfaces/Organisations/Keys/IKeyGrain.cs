@@ -1,6 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Keys;
 
 /// <summary>An API key. Keyed by <see cref="KeyId"/>.</summary>
@@ -19,13 +16,17 @@ public interface IKeyGrain : IGrainWithStringKey
     [Alias("revoke")]
     Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation);
 
-    /// <summary>Revokes the key and all its successors, in case it was rotated by somebody who had stolen it. Safe to repeat, also after a crash.</summary>
+    /// <summary>
+    /// Revokes the key and all its successors, in case it was rotated by somebody who had stolen it. Safe to repeat,
+    /// also after a crash.
+    /// </summary>
     [Alias("revoke-with-successors")]
     Task<Outcome<KeyView>> RevokeWithSuccessors(Command command, CancellationToken cancellation);
 
     /// <summary>
-    /// Rotates the key: issues a successor with the same permissions, and lets both work for a while. For the organisation's leaders, operators and the holder
-    /// of the key. A key can be rotated once. Safe to repeat, also after a crash.
+    /// Rotates the key: issues a successor with the same permissions, and lets both work for a while. For the
+    /// organisation's leaders, operators and the holder of the key. A key can be rotated once. Safe to repeat, also
+    /// after a crash.
     /// </summary>
     /// <param name="successor">The id of the new key.</param>
     /// <param name="overlap">How long both keys work.</param>
@@ -41,8 +42,8 @@ public interface IKeyGrain : IGrainWithStringKey
     Task<Outcome<KeyView>> Inherit(Command command, KeyRequest request, KeyId first, CancellationToken cancellation);
 
     /// <summary>
-    /// Exchanges a sign-in link for a browser session. A link works once, then gives <c>auth.link_ended</c>. Repeating the command returns the same session,
-    /// e.g. after a double click.
+    /// Exchanges a sign-in link for a browser session. A link works once, then gives <c>auth.link_ended</c>. Repeating
+    /// the command returns the same session, e.g. after a double click.
     /// </summary>
     /// <param name="command">The command. The caller is the person whom the link was made for.</param>
     /// <param name="presented">The complete key of the link.</param>
@@ -57,7 +58,10 @@ public interface IKeyGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Returns whose a sign-in link is, also when it no longer works; <c>auth.link_ended</c> to everybody without the complete link.</summary>
+    /// <summary>
+    /// Returns whose a sign-in link is, also when it no longer works; <c>auth.link_ended</c> to everybody without the
+    /// complete link.
+    /// </summary>
     [Alias("link-target")]
     Task<Outcome<SignInLinkTarget>> LinkTarget(string presented, CancellationToken cancellation);
 
@@ -80,13 +84,15 @@ public interface IKeyGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Returns this key to a caller who authenticated with it; <c>key.not_found</c> to everybody else.</summary>
+    /// <summary>
+    /// Returns this key to a caller who authenticated with it; <c>key.not_found</c> to everybody else.
+    /// </summary>
     [Alias("current")]
     Task<Outcome<KeyView>> Current(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Authenticates a presented key and returns its caller; <see cref="RefusalKind.Unauthenticated"/> if it is wrong, revoked or expired, or if its person no
-    /// longer acts for the organisation.
+    /// Authenticates a presented key and returns its caller; <see cref="RefusalKind.Unauthenticated"/> if it is wrong,
+    /// revoked or expired, or if its person no longer acts for the organisation.
     /// </summary>
     [Alias("authenticate")]
     Task<Outcome<Caller>> Authenticate(string presented, CancellationToken cancellation);

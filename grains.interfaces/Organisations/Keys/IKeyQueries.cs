@@ -1,19 +1,18 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Keys;
 
 /// <summary>Lists keys. Stateless; any key works.</summary>
 [Alias("key-queries"), GrainKey('q', "keys")]
 public interface IKeyQueries : IGrainWithStringKey
 {
-    /// <summary>Returns keys by id, after a cursor: all for operators, those of their own organisation for leaders.</summary>
+    /// <summary>
+    /// Returns keys by id, after a cursor: all for operators, those of their own organisation for leaders.
+    /// </summary>
     [Alias("list")]
     Task<Outcome<ImmutableArray<KeyView>>> List(Caller by, string? after, int limit, CancellationToken cancellation);
 
-    /// <summary>Returns an organisation's valid keys that belong to no person, newest first. Empty except for its leaders.</summary>
+    /// <summary>
+    /// Returns an organisation's valid keys that belong to no person, newest first. Empty except for its leaders.
+    /// </summary>
     [Alias("of-programs")]
     Task<ImmutableArray<KeyView>> OfPrograms(Caller by, OrganisationId organisation, CancellationToken cancellation);
 
@@ -22,8 +21,8 @@ public interface IKeyQueries : IGrainWithStringKey
     Task<ImmutableArray<KeyView>> Sessions(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns the role that an earlier caller has now. That of a person is the current one, and only signing out everywhere ends it; that of a machine
-    /// client is that of its key.
+    /// Returns the role that an earlier caller has now. That of a person is the current one, and only signing out
+    /// everywhere ends it; that of a machine client is that of its key.
     /// </summary>
     [Alias("role-now")]
     Task<Role> RoleNow(Caller by, CancellationToken cancellation);

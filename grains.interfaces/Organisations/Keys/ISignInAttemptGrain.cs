@@ -1,6 +1,9 @@
 namespace NetworkBackend.Keys;
 
-/// <summary>Stores a WebAuthn challenge for some minutes, so that each response counts once on any gateway. Keyed by an unguessable name.</summary>
+/// <summary>
+/// Stores a WebAuthn challenge for some minutes, so that each response counts once on any gateway. Keyed by an
+/// unguessable name.
+/// </summary>
 [Alias("sign-in-attempt")]
 public interface ISignInAttemptGrain : IGrainWithStringKey
 {

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Keys;
@@ -20,7 +17,8 @@ public readonly partial record struct KeyId(string Value)
 public enum KeyPurpose
 {
     /// <summary>
-    /// A link that signs a person in at the desk, once: <c>/logg-inn?kode=</c> followed by the key. It is valid for up to 7 days, and has no other permissions.
+    /// A link that signs a person in at the desk, once: <c>/logg-inn?kode=</c> followed by the key. It is valid for up
+    /// to 7 days, and has no other permissions.
     /// </summary>
     SignInLink,
 
@@ -32,11 +30,15 @@ public enum KeyPurpose
 }
 
 /// <summary>The permissions of a key.</summary>
-/// <param name="Label">A name that its owner chooses. Stored outside of the journal; empty after the key's person was erased.</param>
+/// <param name="Label">
+/// A name that its owner chooses. Stored outside of the journal; empty after the key's person was erased.
+/// </param>
 /// <param name="Organisation">The organisation that it acts for; null for an operator.</param>
 /// <param name="Role">The highest role that it grants.</param>
 /// <param name="Person">The person who acts; null for a machine client.</param>
-/// <param name="Scopes">Limits beyond the role; empty for no limit, <see cref="Caller.NoPermissions"/> for a key without permissions.</param>
+/// <param name="Scopes">
+/// Limits beyond the role; empty for no limit, <see cref="Caller.NoPermissions"/> for a key without permissions.
+/// </param>
 /// <param name="Expires">When it expires.</param>
 /// <param name="Purpose">The purpose; null for a machine client's API key.</param>
 [GenerateSerializer, Immutable, Alias("key-request")]
@@ -54,7 +56,9 @@ public sealed partial record KeyRequest(
     [Id(0)]
     public SignInAddressId? SignInAddress { get; init; }
 
-    /// <summary>The person's <see cref="PersonAccess.Generation"/>, which the server sets at issue. Null counts as 0.</summary>
+    /// <summary>
+    /// The person's <see cref="PersonAccess.Generation"/>, which the server sets at issue. Null counts as 0.
+    /// </summary>
     [Id(1)]
     public int? Generation { get; init; }
 }

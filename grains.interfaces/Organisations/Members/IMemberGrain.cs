@@ -1,9 +1,8 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Members;
 
-/// <summary>An organisation that can be a member of networks and is not a centre. Keyed by <see cref="OrganisationId"/>.</summary>
+/// <summary>
+/// An organisation that can be a member of networks and is not a centre. Keyed by <see cref="OrganisationId"/>.
+/// </summary>
 [Alias("member"), GrainKey<OrganisationId>('o')]
 public interface IMemberGrain : IGrainWithStringKey
 {

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Members;
 
 /// <summary>Lists member organisations. Stateless; any key works.</summary>

@@ -10,8 +10,8 @@ namespace NetworkBackend.Members;
 public readonly partial record struct OrganisationId(string Value);
 
 /// <summary>A member organisation's profile.</summary>
-/// <param name="Kind">One of <c>municipality health-trust user-organisation carer-organisation competence-centre education state-administrator ngo
-/// centre</c>.</param>
+/// <param name="Kind">One of <c>municipality health-trust user-organisation carer-organisation competence-centre
+/// education state-administrator ngo centre</c>.</param>
 /// <param name="Name">The name.</param>
 /// <param name="OrganisationNumber">Nine digits with a modulus-11 check digit, without spaces.</param>
 /// <param name="Municipality">The municipality number: four digits as text, with its leading zero.</param>
@@ -19,7 +19,9 @@ public readonly partial record struct OrganisationId(string Value);
 /// <param name="MunicipalityTo">The last day on which it applies; null if unknown or unlimited.</param>
 /// <param name="Summary">What the organisation does. A change erases the earlier text.</param>
 /// <param name="Site">The URL of its website.</param>
-/// <param name="RecoveryContacts">Its recovery contacts, and how to reach them. A change erases the earlier text.</param>
+/// <param name="RecoveryContacts">
+/// Its recovery contacts, and how to reach them. A change erases the earlier text.
+/// </param>
 /// <param name="Logo">Its logo. In a change, null keeps the current one and an empty id removes it.</param>
 /// <param name="Telephone">The number that people ring about its activities. A change erases the earlier one.</param>
 [GenerateSerializer, Immutable, Alias("member-profile")]

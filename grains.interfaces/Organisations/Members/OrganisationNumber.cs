@@ -1,6 +1,8 @@
 namespace NetworkBackend.Members;
 
-/// <summary>Norwegian organisation numbers: nine digits, the last one a check digit (modulus 11, weights 3 2 7 6 5 4 3 2).</summary>
+/// <summary>
+/// Norwegian organisation numbers: nine digits, the last one a check digit (modulus 11, weights 3 2 7 6 5 4 3 2).
+/// </summary>
 public static class OrganisationNumber
 {
     /// <summary>The nine digits, without spaces, full stops and the prefix and suffix of <c>NO…MVA</c>.</summary>

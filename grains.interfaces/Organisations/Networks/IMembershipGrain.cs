@@ -1,9 +1,8 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Networks;
 
-/// <summary>An organisation's membership in a network, which both sides have to accept. Keyed by network and organisation.</summary>
+/// <summary>
+/// An organisation's membership in a network, which both sides have to accept. Keyed by network and organisation.
+/// </summary>
 [Alias("membership")]
 public interface IMembershipGrain : IGrainWithStringKey
 {
@@ -16,14 +15,15 @@ public interface IMembershipGrain : IGrainWithStringKey
     Task<Outcome<MembershipView>> Apply(Command command, string role, CancellationToken cancellation);
 
     /// <summary>
-    /// Accepts an invitation or application, for the side that received it. <paramref name="since"/> sets an earlier first day; operators only.
+    /// Accepts an invitation or application, for the side that received it. <paramref name="since"/> sets an earlier
+    /// first day; operators only.
     /// </summary>
     [Alias("accept")]
     Task<Outcome<MembershipView>> Accept(Command command, DateOnly? since, CancellationToken cancellation);
 
     /// <summary>
-    /// Applies one entry of a list for the network's side: leaders of its coordinators, and operators. A refusal is returned as a result, because the list
-    /// continues.
+    /// Applies one entry of a list for the network's side: leaders of its coordinators, and operators. A refusal is
+    /// returned as a result, because the list continues.
     /// </summary>
     [Alias("sync")]
     Task<SyncedMember> Sync(Command command, string role, DateOnly? since, CancellationToken cancellation);
@@ -32,7 +32,9 @@ public interface IMembershipGrain : IGrainWithStringKey
     [Alias("leave")]
     Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation);
 
-    /// <summary>Ends the membership, invitation or application, unless the network would have no coordinator left.</summary>
+    /// <summary>
+    /// Ends the membership, invitation or application, unless the network would have no coordinator left.
+    /// </summary>
     [Alias("end")]
     Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation);
 
@@ -40,7 +42,10 @@ public interface IMembershipGrain : IGrainWithStringKey
     [Alias("change-role")]
     Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation);
 
-    /// <summary>Records the yes of an invited organisation without staff, or takes it back. For leaders of coordinators. Idempotent.</summary>
+    /// <summary>
+    /// Records the yes of an invited organisation without staff, or takes it back. For leaders of coordinators.
+    /// Idempotent.
+    /// </summary>
     [Alias("record-yes")]
     Task<Outcome<MembershipView>> RecordYes(Command command, RecordedYes yes, CancellationToken cancellation);
 }

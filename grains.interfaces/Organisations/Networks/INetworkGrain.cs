@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Networks;
 

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Networks;
 
 /// <summary>Lists networks and memberships. Stateless; any key works.</summary>
@@ -87,7 +82,9 @@ public interface INetworkQueries : IGrainWithStringKey
     [Alias("open-to-news")]
     Task<ImmutableArray<NetworkId>> OpenToNews(OrganisationId organisation, CancellationToken cancellation);
 
-    /// <summary>Returns the invited organisations whose yes a coordinator has recorded, by id. They have no periods.</summary>
+    /// <summary>
+    /// Returns the invited organisations whose yes a coordinator has recorded, by id. They have no periods.
+    /// </summary>
     [Alias("recorded-participants")]
     Task<ImmutableArray<Participant>> RecordedParticipants(NetworkId network, CancellationToken cancellation);
 

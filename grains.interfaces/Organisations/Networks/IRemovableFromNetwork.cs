@@ -1,13 +1,12 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Networks;
 
 /// <summary>An offering or a joint text, which a coordinator can remove from its network.</summary>
 [Alias("removable-from-network")]
 public interface IRemovableFromNetwork : IGrainWithStringKey
 {
-    /// <summary>Removes the network for good, and gives the owner a task. For leaders of its coordinators. Idempotent.</summary>
+    /// <summary>
+    /// Removes the network for good, and gives the owner a task. For leaders of its coordinators. Idempotent.
+    /// </summary>
     [Alias("remove-network")]
     Task<Outcome<NetworkRemoval>> RemoveNetwork(
         Command command,

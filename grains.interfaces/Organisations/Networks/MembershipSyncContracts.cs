@@ -1,5 +1,3 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Networks;
 
 /// <summary>The target membership of an organisation.</summary>

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Networks;
@@ -32,7 +29,9 @@ public enum NetworkKind
 /// <param name="To">Its last day; required for a learning network.</param>
 /// <param name="Purpose">What the network is for. A change erases the earlier text.</param>
 /// <param name="Contact">Whom to contact about the network. A change erases the earlier text.</param>
-/// <param name="MembersPublish">True if members that are not centres may own items in it. In a change, null keeps it.</param>
+/// <param name="MembersPublish">
+/// True if members that are not centres may own items in it. In a change, null keeps it.
+/// </param>
 /// <param name="Logo">Its logo. In a change, null keeps the current one and an empty id removes it.</param>
 [GenerateSerializer, Immutable, Alias("network-profile")]
 public sealed partial record NetworkProfile(
@@ -51,7 +50,9 @@ public sealed partial record NetworkProfile(
 
 /// <summary>A network, as returned to callers.</summary>
 /// <param name="Version">Increases with every change.</param>
-/// <param name="ClosedAt">The end of its last day in Europe/Oslo, once that has passed; null while the network is open.</param>
+/// <param name="ClosedAt">
+/// The end of its last day in Europe/Oslo, once that has passed; null while the network is open.
+/// </param>
 [GenerateSerializer, Immutable, Alias("network-view")]
 public sealed partial record NetworkView(NetworkId Id, long Version, NetworkProfile Profile, DateTimeOffset? ClosedAt)
 {

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>The doors of all centres from a moment on, until the first of them changes.</summary>
@@ -26,7 +23,9 @@ public sealed partial record CentreForecast(
     double? Longitude
 );
 
-/// <summary>What the doors will be if nobody changes anything. With it, a gateway can show them while it reaches no data.</summary>
+/// <summary>
+/// What the doors will be if nobody changes anything. With it, a gateway can show them while it reaches no data.
+/// </summary>
 /// <param name="Moments">The doors at the start, and after each change, earliest first. Never empty.</param>
 /// <param name="Until">The end of the last moment.</param>
 /// <param name="InDoubt">The doors when the data is too old to say what is open: people should ring first.</param>
@@ -42,6 +41,8 @@ public sealed partial record DoorForecast(
     /// <summary>How long after the data was last confirmed a door may still be called open or closed.</summary>
     public static TimeSpan TrustedFor { get; } = TimeSpan.FromDays(1);
 
-    /// <summary>How often to ask for a new forecast although nothing has changed. It reaches further than both times together.</summary>
+    /// <summary>
+    /// How often to ask for a new forecast although nothing has changed. It reaches further than both times together.
+    /// </summary>
     public static TimeSpan RenewedAfter { get; } = TimeSpan.FromHours(1);
 }

@@ -1,5 +1,3 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>A centre's opening hours in an export.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 
 namespace NetworkBackend.OpenDoors;
@@ -18,10 +17,15 @@ public enum HelpKind
 
 /// <summary>Help that somebody is shown above the results of a search, in the language of the page.</summary>
 /// <param name="Kind">What it is.</param>
-/// <param name="Target">The number as people write it, e.g. <c>116 123</c>; the id of a centre; or a path such as <c>/sentre</c>, or a complete URL.</param>
+/// <param name="Target">
+/// The number as people write it, e.g. <c>116 123</c>; the id of a centre; or a path such as <c>/sentre</c>, or a
+/// complete URL.
+/// </param>
 /// <param name="Title">Its name, e.g. <c>Noen å snakke med</c>.</param>
 /// <param name="Text">More about it in one sentence; may be empty.</param>
-/// <param name="Language">The language of title and text, if readers of the page may not understand it; otherwise null.</param>
+/// <param name="Language">
+/// The language of title and text, if readers of the page may not understand it; otherwise null.
+/// </param>
 [GenerateSerializer, Immutable, Alias("found-help")]
 public sealed partial record FoundHelp(
     HelpKind Kind,

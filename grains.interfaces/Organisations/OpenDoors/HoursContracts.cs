@@ -9,10 +9,12 @@ namespace NetworkBackend.OpenDoors;
 /// <param name="Visits">Whether people can walk in.</param>
 /// <param name="Address">The centre's street address; see <paramref name="Telephone"/>.</param>
 /// <param name="Telephone">
-/// The centre's telephone number. In a change, null keeps it and an empty text removes it. It is stored in the centre's profile: stored hours have one only
-/// if an earlier release wrote it there, and nobody has changed it since.
+/// The centre's telephone number. In a change, null keeps it and an empty text removes it. It is stored in the centre's
+/// profile: stored hours have one only if an earlier release wrote it there, and nobody has changed it since.
 /// </param>
-/// <param name="FirstVisit">What happens at the first visit, a step on each line; null if nobody has written it.</param>
+/// <param name="FirstVisit">
+/// What happens at the first visit, a step on each line; null if nobody has written it.
+/// </param>
 /// <param name="Checked">When somebody last checked all this. In a change, null keeps the current date.</param>
 [GenerateSerializer, Immutable, Alias("centre-hours")]
 public sealed partial record CentreHours(
@@ -24,12 +26,16 @@ public sealed partial record CentreHours(
     DateOnly? Checked = null
 )
 {
-    /// <summary>Whether the entrance is step-free. In a change, null keeps the answer. Stored hours have null for "not stated".</summary>
+    /// <summary>
+    /// Whether the entrance is step-free. In a change, null keeps the answer. Stored hours have null for "not stated".
+    /// </summary>
     [Id(0)]
     public StepFreeEntrance? StepFree { get; init; }
 }
 
-/// <summary>Whether people can enter a centre without steps. It says nothing about the rooms in which its groups meet.</summary>
+/// <summary>
+/// Whether people can enter a centre without steps. It says nothing about the rooms in which its groups meet.
+/// </summary>
 public enum StepFreeEntrance
 {
     /// <summary>The centre has not said.</summary>
@@ -59,9 +65,16 @@ public sealed partial record SeasonQuestion(Season Season, DateOnly From, DateOn
 /// <summary>A centre's opening hours, as returned to callers.</summary>
 /// <param name="Version">Increases with every change.</param>
 /// <param name="Hours">What the centre says.</param>
-/// <param name="Question">The season that the centre has not said anything about, from some weeks before; else null.</param>
-/// <param name="NeedsCheck">True if nobody has checked the hours for so long that the site will soon say "Ring før du kommer", or already does.</param>
-/// <param name="InProfile">The telephone number and the address in the centre's profile, each only if the hours have another; null if they agree.</param>
+/// <param name="Question">
+/// The season that the centre has not said anything about, from some weeks before; else null.
+/// </param>
+/// <param name="NeedsCheck">
+/// True if nobody has checked the hours for so long that the site will soon say "Ring før du kommer", or already does.
+/// </param>
+/// <param name="InProfile">
+/// The telephone number and the address in the centre's profile, each only if the hours have another; null if they
+/// agree.
+/// </param>
 [GenerateSerializer, Immutable, Alias("hours-view")]
 public sealed partial record HoursView(
     long Version,

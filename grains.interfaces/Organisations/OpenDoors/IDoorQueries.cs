@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>Answers where people can go. Stateless; any key works.</summary>
@@ -19,7 +16,10 @@ public interface IDoorQueries : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>A few doors that people can go to: open ones if there are any, and among them those of the preferred centres first.</summary>
+    /// <summary>
+    /// A few doors that people can go to: open ones if there are any, and among them those of the preferred centres
+    /// first.
+    /// </summary>
     [Alias("to-visit")]
     Task<ImmutableArray<Door>> ToVisit(
         ImmutableArray<OrganisationId> preferred,
@@ -32,7 +32,10 @@ public interface IDoorQueries : IGrainWithStringKey
     [Alias("of")]
     Task<CentreDoors?> Of(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation);
 
-    /// <summary>The doors from a place, e.g. <c>Elverum</c>, <c>2406</c> or nearly such a name; null if the text is none in Norway.</summary>
+    /// <summary>
+    /// The doors from a place, e.g. <c>Elverum</c>, <c>2406</c> or nearly such a name; null if the text is none in
+    /// Norway.
+    /// </summary>
     [Alias("near")]
     Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation);
 

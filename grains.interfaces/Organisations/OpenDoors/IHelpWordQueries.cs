@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>Finds help for what people search for. Stateless; any key works.</summary>
@@ -7,7 +5,8 @@ namespace NetworkBackend.OpenDoors;
 public interface IHelpWordQueries : IGrainWithStringKey
 {
     /// <summary>
-    /// The help for a search, most important first; empty if it has no help word. Words of crisis always give the help numbers, whatever the list says.
+    /// The help for a search, most important first; empty if it has no help word. Words of crisis always give the help
+    /// numbers, whatever the list says.
     /// </summary>
     /// <param name="typed">The search as typed.</param>
     /// <param name="language"><c>nb</c>, <c>nn</c> or <c>en</c>.</param>

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>The list of help words, which all centres share.</summary>

@@ -1,19 +1,18 @@
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>A centre's opening hours, and what people need to know before they visit it. Keyed by <see cref="OrganisationId"/>.</summary>
+/// <summary>
+/// A centre's opening hours, and what people need to know before they visit it. Keyed by <see cref="OrganisationId"/>.
+/// </summary>
 [Alias("hours"), GrainKey<OrganisationId>('o')]
 public interface IHoursGrain : IActsWhenDue
 {
     /// <summary>
-    /// Writes the hours, and a new telephone number or address into the centre's profile. For the centre's editors. Idempotent. Earlier texts are erased,
-    /// because they may contain personal data.
+    /// Writes the hours, and a new telephone number or address into the centre's profile. For the centre's editors.
+    /// Idempotent. Earlier texts are erased, because they may contain personal data.
     /// </summary>
     [Alias("put")]
     Task<Outcome<HoursView>> Put(Command command, CentreHours hours, CancellationToken cancellation);
@@ -23,9 +22,9 @@ public interface IHoursGrain : IActsWhenDue
     Task<Refusal?> Validate(Caller by, CentreHours hours, CancellationToken cancellation);
 
     /// <summary>
-    /// Adds days that differ, so that it has an effect on them. For the centre's editors. Idempotent. Two refusals are questions: <c>weekly.closed_days</c>
-    /// is answered with <see cref="WeeklyException.OnClosedDays"/>, and <c>weekly.overlap</c>, whose elements are the other exceptions, with
-    /// <paramref name="overlap"/>.
+    /// Adds days that differ, so that it has an effect on them. For the centre's editors. Idempotent. Two refusals are
+    /// questions: <c>weekly.closed_days</c> is answered with <see cref="WeeklyException.OnClosedDays"/>, and
+    /// <c>weekly.overlap</c>, whose elements are the other exceptions, with <paramref name="overlap"/>.
     /// </summary>
     [Alias("add-exception")]
     Task<Outcome<HoursView>> AddException(
@@ -35,7 +34,10 @@ public interface IHoursGrain : IActsWhenDue
         CancellationToken cancellation
     );
 
-    /// <summary>Makes a telephone number or address the centre's only one, in the profile and the hours. For its editors. Idempotent.</summary>
+    /// <summary>
+    /// Makes a telephone number or address the centre's only one, in the profile and the hours. For its editors.
+    /// Idempotent.
+    /// </summary>
     [Alias("settle-contact")]
     Task<Outcome<CentreView>> SettleContact(Command command, ContactChange right, CancellationToken cancellation);
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>How people can visit a centre.</summary>
@@ -16,7 +13,9 @@ public enum Visits
     NoVisits,
 }
 
-/// <summary>What to say about a door. Only opening hours that somebody has checked within 60 days make it open.</summary>
+/// <summary>
+/// What to say about a door. Only opening hours that somebody has checked within 60 days make it open.
+/// </summary>
 public enum DoorState
 {
     /// <summary>Nobody has said, or nobody has checked it for 60 days: ring before you come.</summary>
@@ -47,9 +46,13 @@ public sealed partial record Opening(DateTimeOffset Opens, DateTimeOffset Closes
 /// <summary>The opening hours of one day.</summary>
 /// <param name="Date">The day.</param>
 /// <param name="Openings">When it is open, earliest first; empty when it is closed.</param>
-/// <param name="Reason">Why it differs from other weeks, e.g. the name of a public holiday; null if it does not.</param>
+/// <param name="Reason">
+/// Why it differs from other weeks, e.g. the name of a public holiday; null if it does not.
+/// </param>
 /// <param name="ReasonInNynorsk">The same in Nynorsk; null if people wrote the reason, in their own language.</param>
-/// <param name="IsUncertain">True if nobody has said yet whether it is open, as on 24 December: ring before you come. It then has no openings.</param>
+/// <param name="IsUncertain">
+/// True if nobody has said yet whether it is open, as on 24 December: ring before you come. It then has no openings.
+/// </param>
 /// <param name="ReasonInEnglish">The name of the holiday in English; null if people wrote the reason.</param>
 [GenerateSerializer, Immutable, Alias("door-day")]
 public sealed partial record DoorDay(
@@ -70,14 +73,19 @@ public sealed partial record OtherTelephone(OrganisationId Centre, string Teleph
 /// <summary>A centre's door at a moment.</summary>
 /// <param name="Centre">The centre.</param>
 /// <param name="State">What to say about it.</param>
-/// <param name="Opening">The opening that the state is about: the current one, today's next or last one; null for the other states. It may span days.</param>
+/// <param name="Opening">
+/// The opening that the state is about: the current one, today's next or last one; null for the other states. It may
+/// span days.
+/// </param>
 /// <param name="Next">The next opening after today; null if there is none within two weeks.</param>
 /// <param name="ChangesAt">When the state changes next; the end of the day at the latest.</param>
 /// <param name="Town">The town, e.g. <c>Hamar</c>.</param>
 /// <param name="Address">The street address.</param>
 /// <param name="Telephone">The telephone number as people write it.</param>
 /// <param name="Distance">Kilometres as the crow flies, if the query names a place.</param>
-/// <param name="Instead">For a centre without a telephone number: the nearest one that has one and is open now. Without one, show 116 123.</param>
+/// <param name="Instead">
+/// For a centre without a telephone number: the nearest one that has one and is open now. Without one, show 116 123.
+/// </param>
 [GenerateSerializer, Immutable, Alias("door")]
 public sealed partial record Door(
     OrganisationId Centre,
@@ -100,7 +108,9 @@ public sealed partial record Door(
     [Id(1)]
     public bool IsOpenForItem { get; init; }
 
-    /// <summary>For a door where people should ring first: the current or next opening, if checked hours give one.</summary>
+    /// <summary>
+    /// For a door where people should ring first: the current or next opening, if checked hours give one.
+    /// </summary>
     [Id(2)]
     public Opening? Staffed { get; init; }
 
@@ -113,8 +123,8 @@ public sealed partial record Door(
     public StepFreeEntrance StepFree { get; init; }
 
     /// <summary>
-    /// True if people can walk in now, by the opening hours or because of an item in the house. Only <see cref="State"/>
-    /// says whether somebody answers the telephone.
+    /// True if people can walk in now, by the opening hours or because of an item in the house. Only
+    /// <see cref="State"/> says whether somebody answers the telephone.
     /// </summary>
     public bool CanWalkIn => State == DoorState.Open || IsOpenForItem;
 
@@ -143,13 +153,21 @@ public sealed partial record CentreDoors(
 }
 
 /// <summary>A town or municipality that somebody names, and the centres' doors from there.</summary>
-/// <param name="Name">The place as the public register writes it; with its county if there are others of that name, e.g. <c>Våler, Østfold</c>.</param>
+/// <param name="Name">
+/// The place as the public register writes it; with its county if there are others of that name, e.g.
+/// <c>Våler, Østfold</c>.
+/// </param>
 /// <param name="Doors">All doors, nearest first.</param>
 /// <param name="Others">
-/// Other places that may be meant, with their counties, to ask which; empty if there are none. Each text can be asked for again, e.g. <c>Våler, Innlandet</c>.
+/// Other places that may be meant, with their counties, to ask which; empty if there are none. Each text can be asked
+/// for again, e.g. <c>Våler, Innlandet</c>.
 /// </param>
-/// <param name="IsGuess">True if the text does not name this place for certain, e.g. because it is misspelt: say so.</param>
-/// <param name="IsFar">True if every centre that takes visits is farther away than people travel: offer telephone and video first.</param>
+/// <param name="IsGuess">
+/// True if the text does not name this place for certain, e.g. because it is misspelt: say so.
+/// </param>
+/// <param name="IsFar">
+/// True if every centre that takes visits is farther away than people travel: offer telephone and video first.
+/// </param>
 /// <param name="IsArea">True if the guess is a town in the county or part of the country that was typed.</param>
 [GenerateSerializer, Immutable, Alias("doors-from-place")]
 public sealed partial record DoorsFromPlace(

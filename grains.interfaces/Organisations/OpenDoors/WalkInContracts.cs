@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
 

@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Persons;
 
@@ -24,16 +22,16 @@ public sealed partial record NewColleague(
 public interface IColleaguesGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Registers a person with a role, and returns their sign-in link. An interrupted command leaves nothing, or a colleague
-    /// without a link; repeating it completes it.
+    /// Registers a person with a role, and returns their sign-in link. An interrupted command leaves nothing, or a
+    /// colleague without a link; repeating it completes it.
     /// </summary>
     [Alias("add")]
     Task<Outcome<KeyView>> Add(Command command, NewColleague colleague, CancellationToken cancellation);
 
     /// <summary>
     /// Ends the account's sign-in address, passkeys, sign-in links, sessions, API keys, door links and identities. The
-    /// caller's own session and the identities that an operator linked stay. For the person, their leaders and operators,
-    /// after a recent sign-in. Repeating the command ends nothing that was made since.
+    /// caller's own session and the identities that an operator linked stay. For the person, their leaders and
+    /// operators, after a recent sign-in. Repeating the command ends nothing that was made since.
     /// </summary>
     [Alias("sign-out-everywhere")]
     Task<Refusal?> SignOutEverywhere(Command command, StaffAccount account, CancellationToken cancellation);

@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Persons;
 
@@ -13,7 +10,9 @@ public interface IPersonGrain : IGrainWithStringKey
     [Alias("register")]
     Task<Outcome<PersonView>> Register(Command command, PersonDetails details, CancellationToken cancellation);
 
-    /// <summary>Registers the person and grants a role, in one transaction. For operators and the organisation's leaders.</summary>
+    /// <summary>
+    /// Registers the person and grants a role, in one transaction. For operators and the organisation's leaders.
+    /// </summary>
     [Alias("register-as")]
     Task<Outcome<PersonView>> RegisterAs(
         Command command,
@@ -23,15 +22,16 @@ public interface IPersonGrain : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Corrects the person's details. For the person, operators, and leaders where the person has a role or was registered. Only for operators if the person
-    /// has a role elsewhere, too.
+    /// Corrects the person's details. For the person, operators, and leaders where the person has a role or was
+    /// registered. Only for operators if the person has a role elsewhere, too.
     /// </summary>
     [Alias("correct")]
     Task<Outcome<PersonView>> Correct(Command command, PersonCorrection correction, CancellationToken cancellation);
 
     /// <summary>
-    /// Grants the person a role in an organisation. For operators, and for leaders whose organisation registered the person, unless the person has a role
-    /// elsewhere. Leaders can always lower a role in their organisation. Idempotent.
+    /// Grants the person a role in an organisation. For operators, and for leaders whose organisation registered the
+    /// person, unless the person has a role elsewhere. Leaders can always lower a role in their organisation.
+    /// Idempotent.
     /// </summary>
     [Alias("grant")]
     Task<Outcome<PersonView>> Grant(
@@ -42,15 +42,15 @@ public interface IPersonGrain : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Revokes the person's role in an organisation, effective from the next request. Their sessions, passkeys and sign-in
-    /// links there stay ended if the role returns. Idempotent.
+    /// Revokes the person's role in an organisation, effective from the next request. Their sessions, passkeys and
+    /// sign-in links there stay ended if the role returns. Idempotent.
     /// </summary>
     [Alias("revoke")]
     Task<Outcome<PersonView>> Revoke(Command command, OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>
-    /// Grants a role, or revokes it with <see cref="Role.None"/>. With <paramref name="keepsLeader"/>, the organisation's last
-    /// leader stays one (<c>staff.last_leader</c>), also if two step down at the same time.
+    /// Grants a role, or revokes it with <see cref="Role.None"/>. With <paramref name="keepsLeader"/>, the
+    /// organisation's last leader stays one (<c>staff.last_leader</c>), also if two step down at the same time.
     /// </summary>
     [Alias("change-role")]
     Task<Outcome<PersonView>> ChangeRole(
@@ -61,30 +61,37 @@ public interface IPersonGrain : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Returns the person to themself, to operators, and to leaders of organisations where they act, or were registered and act for no other; otherwise
-    /// <c>person.not_found</c>. A credential counts as the person only if all of the person's roles are in its organisation, here and below.
+    /// Returns the person to themself, to operators, and to leaders of organisations where they act, or were registered
+    /// and act for no other; otherwise <c>person.not_found</c>. A credential counts as the person only if all of the
+    /// person's roles are in its organisation, here and below.
     /// </summary>
     [Alias("get")]
     Task<Outcome<PersonView>> Get(Caller by, CancellationToken cancellation);
 
-    /// <summary>Returns all data about the person, with journal entries before a position. For the person and operators.</summary>
+    /// <summary>
+    /// Returns all data about the person, with journal entries before a position. For the person and operators.
+    /// </summary>
     [Alias("export"), ResponseTimeout("00:00:30")]
     Task<Outcome<PersonExport>> Export(Caller by, long before, int limit, CancellationToken cancellation);
 
     /// <summary>
-    /// Erases the person's details and revokes all roles (GDPR article 17). For the person, operators, and leaders of the organisation that registered a person
-    /// without any role. What they did stays in the journal under a pseudonymous id. Idempotent.
+    /// Erases the person's details and revokes all roles (GDPR article 17). For the person, operators, and leaders of
+    /// the organisation that registered a person without any role. What they did stays in the journal under a
+    /// pseudonymous id. Idempotent.
     /// </summary>
     [Alias("erase"), ResponseTimeout("00:00:30")]
     Task<Outcome<PersonView>> Erase(Command command, CancellationToken cancellation);
 
     /// <summary>
-    /// Links an account at an external identity provider, so that its tokens authenticate the person. For the person, with their own API key, which links one
-    /// account per provider, and for operators if the person acts for several organisations. An account that is linked to somebody else is refused. It counts
-    /// only for the organisation of the key, and for all of the person's if an operator links it, also if it was linked before. Idempotent.
+    /// Links an account at an external identity provider, so that its tokens authenticate the person. For the person,
+    /// with their own API key, which links one account per provider, and for operators if the person acts for several
+    /// organisations. An account that is linked to somebody else is refused. It counts only for the organisation of the
+    /// key, and for all of the person's if an operator links it, also if it was linked before. Idempotent.
     /// </summary>
     /// <param name="issuer">The provider's name in this installation's configuration.</param>
-    /// <param name="identity">The lower-case hexadecimal SHA-256 of the token's subject. Stored only as a keyed hash, outside of the journal.</param>
+    /// <param name="identity">
+    /// The lower-case hexadecimal SHA-256 of the token's subject. Stored only as a keyed hash, outside of the journal.
+    /// </param>
     [Alias("link-identity")]
     Task<Outcome<PersonView>> LinkIdentity(
         Command command,
@@ -93,7 +100,10 @@ public interface IPersonGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Unlinks an identity provider, effective from the next request. For the person, their leaders and operators. Idempotent.</summary>
+    /// <summary>
+    /// Unlinks an identity provider, effective from the next request. For the person, their leaders and operators.
+    /// Idempotent.
+    /// </summary>
     [Alias("unlink-identity")]
     Task<Outcome<PersonView>> UnlinkIdentity(Command command, string issuer, CancellationToken cancellation);
 
@@ -119,11 +129,15 @@ public interface IPersonGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Ends the person's credentials in one transaction, for <see cref="IColleaguesGrain.SignOutEverywhere"/>.</summary>
+    /// <summary>
+    /// Ends the person's credentials in one transaction, for <see cref="IColleaguesGrain.SignOutEverywhere"/>.
+    /// </summary>
     [Alias("end-credentials")]
     Task<Refusal?> EndCredentials(Command command, OrganisationId organisation, CancellationToken cancellation);
 
-    /// <summary>Returns the organisation and role that the person acts in: the chosen organisation, or their only one.</summary>
+    /// <summary>
+    /// Returns the organisation and role that the person acts in: the chosen organisation, or their only one.
+    /// </summary>
     [Alias("acting-for")]
     Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation);
 
@@ -131,7 +145,9 @@ public interface IPersonGrain : IGrainWithStringKey
     [Alias("role-for")]
     Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation);
 
-    /// <summary>Returns the role for a link or session that comes from a sign-in address; none after the address has ended.</summary>
+    /// <summary>
+    /// Returns the role for a link or session that comes from a sign-in address; none after the address has ended.
+    /// </summary>
     [Alias("role-by-mail")]
     Task<Role> RoleByMail(KeyId key, KeyRequest request, CancellationToken cancellation);
 

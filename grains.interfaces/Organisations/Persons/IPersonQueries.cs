@@ -1,15 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Persons;
 
 /// <summary>Lists people. Stateless; any key works.</summary>
 [Alias("person-queries"), GrainKey('q', "persons")]
 public interface IPersonQueries : IGrainWithStringKey
 {
-    /// <summary>Returns an organisation's staff by person id, after a cursor. For its own staff and operators.</summary>
+    /// <summary>
+    /// Returns an organisation's staff by person id, after a cursor. For its own staff and operators.
+    /// </summary>
     [Alias("staff")]
     Task<Outcome<ImmutableArray<StaffView>>> Staff(
         Caller by,
@@ -19,7 +16,10 @@ public interface IPersonQueries : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Returns to whom an identity is linked (<see cref="IPersonGrain.LinkIdentity"/>), and where it counts; null if it is not linked.</summary>
+    /// <summary>
+    /// Returns to whom an identity is linked (<see cref="IPersonGrain.LinkIdentity"/>), and where it counts; null if it
+    /// is not linked.
+    /// </summary>
     [Alias("linked")]
     Task<IdentityLink?> Linked(string identity, CancellationToken cancellation);
 

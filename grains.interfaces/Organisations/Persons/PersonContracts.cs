@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Persons;
@@ -56,7 +53,9 @@ public sealed partial record LinkedIdentity(string Issuer, DateTimeOffset Linked
 
 /// <summary>To whom an identity is linked, and where it signs them in.</summary>
 /// <param name="Organisation">The only organisation for which it counts; null for all of the person's.</param>
-/// <param name="Credential">Tells the identity from the person's others. Random, so it says nothing about whom a token is about.</param>
+/// <param name="Credential">
+/// Tells the identity from the person's others. Random, so it says nothing about whom a token is about.
+/// </param>
 [GenerateSerializer, Immutable, Alias("identity-link")]
 public sealed partial record IdentityLink(PersonId Person, OrganisationId? Organisation, string Credential)
 {
@@ -142,6 +141,8 @@ public sealed partial record PersonRegistration(
 
 /// <summary>A member of an organisation's staff.</summary>
 /// <param name="Details">Name and e-mail address.</param>
-/// <param name="NeedsOperator">True if only an operator can give the person a higher role; always false for callers who are no leaders.</param>
+/// <param name="NeedsOperator">
+/// True if only an operator can give the person a higher role; always false for callers who are no leaders.
+/// </param>
 [GenerateSerializer, Immutable, Alias("staff-view")]
 public sealed partial record StaffView(PersonId Person, PersonDetails? Details, Role Role, bool NeedsOperator = false);

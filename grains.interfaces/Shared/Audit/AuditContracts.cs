@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Audit;
@@ -30,7 +28,9 @@ public sealed partial record AuditFilter(
 /// <param name="Organisation">The organisation that they acted for.</param>
 /// <param name="Role">The role that they acted in.</param>
 /// <param name="Sentence">A description in English, with ids and without names.</param>
-/// <param name="Data">The event as JSON: ids, hashes of texts and public profiles, but no texts and no personal data.</param>
+/// <param name="Data">
+/// The event as JSON: ids, hashes of texts and public profiles, but no texts and no personal data.
+/// </param>
 [GenerateSerializer, Immutable, Alias("audit-entry")]
 public sealed partial record AuditEntry(
     long Position,

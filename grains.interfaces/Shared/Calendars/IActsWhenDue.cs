@@ -4,7 +4,10 @@ namespace NetworkBackend.Calendars;
 [Alias("acts-when-due")]
 public interface IActsWhenDue : IGrainWithStringKey
 {
-    /// <summary>Does what is due now, and prepares what is due before the next round. Idempotent; harmless when called too early.</summary>
+    /// <summary>
+    /// Does what is due now, and prepares what is due before the next round. Idempotent; harmless when called too
+    /// early.
+    /// </summary>
     [Alias("act")]
     Task Act(CancellationToken cancellation);
 }

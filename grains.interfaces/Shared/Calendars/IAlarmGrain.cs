@@ -5,8 +5,8 @@ namespace NetworkBackend.Calendars;
 public interface IAlarmGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Processes everything that is due, now and every minute from then on, also after a restart. Returns when the first round is done, or after five seconds,
-    /// while the round continues in the background.
+    /// Processes everything that is due, now and every minute from then on, also after a restart. Returns when the
+    /// first round is done, or after five seconds, while the round continues in the background.
     /// </summary>
     [Alias("start")]
     Task Start(CancellationToken cancellation);

@@ -4,7 +4,8 @@ using System.Globalization;
 namespace NetworkBackend.Calendars;
 
 /// <summary>
-/// A time as entered: an instant, or a local time in Norway, which can be ambiguous or missing around a clock change. Exactly one of the two is set.
+/// A time as entered: an instant, or a local time in Norway, which can be ambiguous or missing around a clock change.
+/// Exactly one of the two is set.
 /// </summary>
 /// <param name="Instant">The time, if it was given with an offset.</param>
 /// <param name="Local">The local time in Europe/Oslo, if it was given without an offset.</param>
@@ -12,7 +13,8 @@ namespace NetworkBackend.Calendars;
 public sealed partial record Moment(DateTimeOffset? Instant, DateTime? Local)
 {
     /// <summary>
-    /// Parses an RFC 3339 <c>date-time</c>. The offset, seconds and fractions are optional; fractions are truncated to microseconds, the databases' precision.
+    /// Parses an RFC 3339 <c>date-time</c>. The offset, seconds and fractions are optional; fractions are truncated to
+    /// microseconds, the databases' precision.
     /// </summary>
     public static bool TryParse(string? text, [NotNullWhen(true)] out Moment? moment)
     {
@@ -24,11 +26,17 @@ public sealed partial record Moment(DateTimeOffset? Instant, DateTime? Local)
 
         var culture = CultureInfo.InvariantCulture;
         var hasOffset = text.EndsWith('Z') || text[11..].AsSpan().IndexOfAny('+', '-') >= 0;
-        if (hasOffset && DateTimeOffset.TryParseExact(text, FormatsWithOffset("K"), culture, DateTimeStyles.None, out var instant))
+        if (
+            hasOffset
+            && DateTimeOffset.TryParseExact(text, FormatsWithOffset("K"), culture, DateTimeStyles.None, out var instant)
+        )
         {
             moment = new(instant.ToUniversalTime().AddTicks(-(instant.Ticks % TimeSpan.TicksPerMicrosecond)), null);
         }
-        else if (!hasOffset && DateTime.TryParseExact(text, FormatsWithOffset(""), culture, DateTimeStyles.None, out var local))
+        else if (
+            !hasOffset
+            && DateTime.TryParseExact(text, FormatsWithOffset(""), culture, DateTimeStyles.None, out var local)
+        )
         {
             moment = new(null, local.AddTicks(-(local.Ticks % TimeSpan.TicksPerMicrosecond)));
         }

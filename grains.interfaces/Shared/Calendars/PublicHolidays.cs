@@ -7,7 +7,9 @@ public sealed record NamedDay(string Bokmal, string Nynorsk, string English)
         : this(norwegian, norwegian, english) { }
 }
 
-/// <summary>The public holidays of Norway, computed for any year, and the days on which many close although they are none.</summary>
+/// <summary>
+/// The public holidays of Norway, computed for any year, and the days on which many close although they are none.
+/// </summary>
 public static class PublicHolidays
 {
     private static readonly NamedDay newYear = new("1. nyttårsdag", "New Year’s Day");
@@ -49,7 +51,9 @@ public static class PublicHolidays
             },
         };
 
-    /// <summary>24 and 31 December and Easter Saturday, which are no public holidays, although many close; null for other days.</summary>
+    /// <summary>
+    /// 24 and 31 December and Easter Saturday, which are no public holidays, although many close; null for other days.
+    /// </summary>
     public static NamedDay? EveOn(DateOnly day) =>
         (day.Month, day.Day) switch
         {

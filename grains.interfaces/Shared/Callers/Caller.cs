@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Callers;
@@ -25,16 +23,18 @@ public enum Role
 }
 
 /// <summary>
-/// The authenticated caller: a person or a machine client, acting for an organisation in a role. The gateway creates it from the credentials, and every command
-/// carries it.
+/// The authenticated caller: a person or a machine client, acting for an organisation in a role. The gateway creates it
+/// from the credentials, and every command carries it.
 /// </summary>
 /// <param name="Person">The person; null for a machine client.</param>
 /// <param name="Organisation">The organisation that they act for; null for the public and for operators.</param>
 /// <param name="Role">The role in that organisation.</param>
-/// <param name="Scopes">The scopes of the credential; empty for no limit beyond the role, <see cref="NoPermissions"/> for none at all.</param>
+/// <param name="Scopes">
+/// The scopes of the credential; empty for no limit beyond the role, <see cref="NoPermissions"/> for none at all.
+/// </param>
 /// <param name="Key">The API key, for the audit log and to separate idempotency keys.</param>
-/// <param name="IsOldSession">True for a browser session that began more than 12 hours ago. It is valid at the desk only, which asks for a new sign-in before
-/// personal data.</param>
+/// <param name="IsOldSession">True for a browser session that began more than 12 hours ago. It is valid at the desk
+/// only, which asks for a new sign-in before personal data.</param>
 [GenerateSerializer, Immutable, Alias("caller")]
 public sealed partial record Caller(
     PersonId? Person,
@@ -46,7 +46,8 @@ public sealed partial record Caller(
 )
 {
     /// <summary>
-    /// The scopes of a credential that has no permissions. An empty list cannot say this: it is stored for keys that have all permissions of their role.
+    /// The scopes of a credential that has no permissions. An empty list cannot say this: it is stored for keys that
+    /// have all permissions of their role.
     /// </summary>
     public static ImmutableArray<string> NoPermissions { get; } = ["none"];
 
@@ -56,11 +57,15 @@ public sealed partial record Caller(
     /// <summary>The installation itself, with an operator's permissions.</summary>
     public static Caller System { get; } = new(Person: null, Organisation: null, Role.Operator, Scopes: [], Key: null);
 
-    /// <summary>The key from which this one descends by rotation, and whose idempotency keys it shares; null for none.</summary>
+    /// <summary>
+    /// The key from which this one descends by rotation, and whose idempotency keys it shares; null for none.
+    /// </summary>
     [Id(0)]
     public KeyId? FirstKey { get; init; }
 
-    /// <summary>The person's <see cref="PersonAccess.Generation"/> when the caller was authenticated; null if unknown.</summary>
+    /// <summary>
+    /// The person's <see cref="PersonAccess.Generation"/> when the caller was authenticated; null if unknown.
+    /// </summary>
     [Id(1)]
     public int? Generation { get; init; }
 
@@ -82,13 +87,22 @@ public sealed partial record Caller(
 
 /// <summary>A request to change something, with what makes it idempotent.</summary>
 /// <param name="By">The caller.</param>
-/// <param name="Id">The idempotency key: a command is executed once, and repeating it returns the first response.</param>
-/// <param name="Fingerprint">A digest of the request. The same id with another fingerprint is refused with <see cref="Outcomes.RefusalKind.Mismatch"/>.</param>
-/// <param name="Expected">The version that the request is based on; 0 if the resource must not exist yet, null for any.</param>
+/// <param name="Id">
+/// The idempotency key: a command is executed once, and repeating it returns the first response.
+/// </param>
+/// <param name="Fingerprint">
+/// A digest of the request. The same id with another fingerprint is refused with
+/// <see cref="Outcomes.RefusalKind.Mismatch"/>.
+/// </param>
+/// <param name="Expected">
+/// The version that the request is based on; 0 if the resource must not exist yet, null for any.
+/// </param>
 [GenerateSerializer, Immutable, Alias("command")]
 public sealed partial record Command(Caller By, string Id, string Fingerprint, long? Expected = null)
 {
-    /// <summary>True if only the clock causes it. A restore does not repeat what it erases: the clock may have been wrong.</summary>
+    /// <summary>
+    /// True if only the clock causes it. A restore does not repeat what it erases: the clock may have been wrong.
+    /// </summary>
     [Id(0)]
     public bool IsExpiry { get; init; }
 

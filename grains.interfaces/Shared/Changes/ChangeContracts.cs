@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Changes;
@@ -10,7 +9,10 @@ namespace NetworkBackend.Changes;
 /// <param name="Id">The id of the resource.</param>
 /// <param name="Revision">Its revision after the change.</param>
 /// <param name="At">When it happened.</param>
-/// <param name="Deleted">True if the resource is gone: delete your copy. After <c>update.redacted</c> only one revision is gone: read the update again.</param>
+/// <param name="Deleted">
+/// True if the resource is gone: delete your copy. After <c>update.redacted</c> only one revision is gone: read the
+/// update again.
+/// </param>
 [GenerateSerializer, Immutable, Alias("change-entry")]
 public sealed partial record ChangeEntry(
     long Seq,
@@ -25,9 +27,11 @@ public sealed partial record ChangeEntry(
 /// <summary>Selects changes.</summary>
 /// <param name="After">Changes after this position.</param>
 /// <param name="Types">Changes of these types; empty for all.</param>
-/// <param name="MembersOf">Changes to resources that only this network's members may see; null for public changes.</param>
-/// <param name="IsCoalesced">True to return only the latest change of each resource. Redactions are always returned, because each concerns a single
-/// revision.</param>
+/// <param name="MembersOf">
+/// Changes to resources that only this network's members may see; null for public changes.
+/// </param>
+/// <param name="IsCoalesced">True to return only the latest change of each resource. Redactions are always returned,
+/// because each concerns a single revision.</param>
 /// <param name="Limit">The maximum number of changes.</param>
 [GenerateSerializer, Immutable, Alias("change-selection")]
 public sealed partial record ChangeSelection(

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Changes;
 
 /// <summary>Selects resources of one type, in the order of their ids.</summary>

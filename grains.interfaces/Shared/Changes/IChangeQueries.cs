@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Changes;
 
 /// <summary>Reads the change log. Stateless; any key works.</summary>
@@ -14,7 +12,10 @@ public interface IChangeQueries : IGrainWithStringKey
     [Alias("last-of")]
     Task<long> LastOf(ImmutableArray<string> types, CancellationToken cancellation);
 
-    /// <summary>Returns public changes after a position, oldest first, at most <paramref name="limit"/>, optionally of some types only.</summary>
+    /// <summary>
+    /// Returns public changes after a position, oldest first, at most <paramref name="limit"/>, optionally of some
+    /// types only.
+    /// </summary>
     [Alias("after")]
     Task<ImmutableArray<ChangeEntry>> After(
         long seq,
@@ -23,7 +24,10 @@ public interface IChangeQueries : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Returns the selected changes, oldest first. The caller of this method checks the permission to read changes for members.</summary>
+    /// <summary>
+    /// Returns the selected changes, oldest first. The caller of this method checks the permission to read changes for
+    /// members.
+    /// </summary>
     [Alias("read")]
     Task<ImmutableArray<ChangeEntry>> Read(ChangeSelection selection, CancellationToken cancellation);
 }

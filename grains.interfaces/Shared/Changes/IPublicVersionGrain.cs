@@ -1,7 +1,11 @@
 namespace NetworkBackend.Changes;
 
-/// <summary>The version of all public data. A cached response is valid only under the version that it was made for.</summary>
-/// <param name="Activation">The activation that gave it out. Positions of two cannot be compared: a restore goes back.</param>
+/// <summary>
+/// The version of all public data. A cached response is valid only under the version that it was made for.
+/// </summary>
+/// <param name="Activation">
+/// The activation that gave it out. Positions of two cannot be compared: a restore goes back.
+/// </param>
 /// <param name="Position">A position in the event log up to which everything is committed.</param>
 [GenerateSerializer, Immutable, Alias("public-version")]
 public sealed partial record PublicVersion(Guid Activation, long Position);

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Changes;
 
 /// <summary>The other paths whose content can appear, change or disappear with a change of a resource.</summary>

@@ -8,7 +8,9 @@ public sealed class VersionCheck
 {
     internal const string ContextKey = "public-version";
 
-    /// <summary>The version also stands still while the database is out of reach, and readers must notice that.</summary>
+    /// <summary>
+    /// The version also stands still while the database is out of reach, and readers must notice that.
+    /// </summary>
     private static readonly TimeSpan longest = TimeSpan.FromSeconds(1);
 
     private readonly PublicVersion version;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.DeclaredTexts;
 
 /// <summary>A declared text, whatever record it is in.</summary>
@@ -111,7 +108,9 @@ public sealed class TextField<T> : TextField
 
     internal bool IsOmitted(T record) => _read(record) is null;
 
-    /// <summary>The same field in a record that has this one as a part. A missing part is only created for a text.</summary>
+    /// <summary>
+    /// The same field in a record that has this one as a part. A missing part is only created for a text.
+    /// </summary>
     internal TextField<TOuter> Within<TOuter>(string name, Func<TOuter, T?> get, Func<TOuter, T, TOuter> with, T empty)
         where TOuter : class =>
         new(

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.DeclaredTexts;
 
 /// <summary>A new value of one declared text.</summary>
@@ -87,7 +84,9 @@ public static class TextFields
     public static IEnumerable<string> Values<T>(this IEnumerable<TextField<T>> fields, T record)
         where T : class => fields.SelectMany(it => it.Values(record));
 
-    /// <summary>The texts for the search beside the title. Keys come last, because results show the beginning.</summary>
+    /// <summary>
+    /// The texts for the search beside the title. Keys come last, because results show the beginning.
+    /// </summary>
     public static IEnumerable<string> Searched<T>(
         this ImmutableArray<TextField<T>> fields,
         T record,

@@ -1,12 +1,14 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Ids;
 
-/// <summary>Turns the ids that programs use for their own posts and uploads into ids of this server. Stateless; any key works.</summary>
+/// <summary>
+/// Turns the ids that programs use for their own posts and uploads into ids of this server. Stateless; any key works.
+/// </summary>
 [Alias("external-ids"), GrainKey('q', "external-ids")]
 public interface IExternalIds : IGrainWithStringKey
 {
-    /// <summary>Returns the id with a prefix such as <c>upd</c>. It never changes, and outsiders cannot work it out.</summary>
+    /// <summary>
+    /// Returns the id with a prefix such as <c>upd</c>. It never changes, and outsiders cannot work it out.
+    /// </summary>
     [Alias("derive")]
     Task<string> Derive(string prefix, OrganisationId owner, string externalId, CancellationToken cancellation);
 }

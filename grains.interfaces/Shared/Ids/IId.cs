@@ -16,7 +16,9 @@ public interface IId<TSelf> : IParsable<TSelf>
     static abstract bool TryFrom(string? text, out TSelf id);
 }
 
-/// <summary>The formats of ids. Storage cannot mistake them for a number or a GUID, because every grain key adds its own prefix.</summary>
+/// <summary>
+/// The formats of ids. Storage cannot mistake them for a number or a GUID, because every grain key adds its own prefix.
+/// </summary>
 public static class IdShape
 {
     /// <summary>True for a slug: 1 to 64 of <c>a-z 0-9 -</c>, starting and ending with a letter or digit.</summary>

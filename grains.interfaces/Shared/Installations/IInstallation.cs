@@ -1,5 +1,3 @@
-using NetworkBackend.Callers;
-
 namespace NetworkBackend.Installations;
 
 /// <summary>Information about the installation as a whole. Stateless; any key works.</summary>
@@ -7,13 +5,16 @@ namespace NetworkBackend.Installations;
 public interface IInstallation : IGrainWithStringKey
 {
     /// <summary>
-    /// True if the journal has reached a position; a read then sees that event and everything derived from it. For the public, the last position is that of the
-    /// last public change, so that other activity stays hidden.
+    /// True if the journal has reached a position; a read then sees that event and everything derived from it. For the
+    /// public, the last position is that of the last public change, so that other activity stays hidden.
     /// </summary>
     [Alias("reached")]
     Task<bool> Reached(Caller by, long position, CancellationToken cancellation);
 
-    /// <summary>Returns the epoch, which changes only when the database is restored from a backup. Every cursor into the change log contains it.</summary>
+    /// <summary>
+    /// Returns the epoch, which changes only when the database is restored from a backup. Every cursor into the change
+    /// log contains it.
+    /// </summary>
     [Alias("epoch")]
     Task<long> Epoch(CancellationToken cancellation);
 

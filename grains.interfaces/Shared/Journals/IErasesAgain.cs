@@ -1,13 +1,13 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-
 namespace NetworkBackend.Journals;
 
 /// <summary>A grain whose event log may have texts that people wrote.</summary>
 [Alias("erases-again")]
 public interface IErasesAgain : IGrainWithStringKey
 {
-    /// <summary>Records that texts are erased, after a restore has erased them again. Safe to repeat, also under another command id.</summary>
+    /// <summary>
+    /// Records that texts are erased, after a restore has erased them again. Safe to repeat, also under another command
+    /// id.
+    /// </summary>
     /// <param name="command">Its id and caller.</param>
     /// <param name="hashes">The hashes of the texts.</param>
     /// <param name="reason">Why. It stays readable.</param>
@@ -16,7 +16,8 @@ public interface IErasesAgain : IGrainWithStringKey
     Task EraseAgain(Command command, ImmutableArray<string> hashes, string reason, CancellationToken cancellation);
 
     /// <summary>
-    /// Puts a placeholder where a restore has deleted a current text, because it was replaced after the backup. Safe to repeat.
+    /// Puts a placeholder where a restore has deleted a current text, because it was replaced after the backup. Safe to
+    /// repeat.
     /// </summary>
     [Alias("replace-missing-texts")]
     Task ReplaceMissingTexts(Command command, CancellationToken cancellation);

@@ -4,7 +4,9 @@ namespace NetworkBackend.Journals;
 [Alias("tells")]
 public interface ITells : IGrainWithStringKey
 {
-    /// <summary>Delivers the outbox messages that the database still has as undelivered; true if none are left. Safe to repeat.</summary>
+    /// <summary>
+    /// Delivers the outbox messages that the database still has as undelivered; true if none are left. Safe to repeat.
+    /// </summary>
     [Alias("tell")]
     Task<bool> Tell(CancellationToken cancellation);
 }

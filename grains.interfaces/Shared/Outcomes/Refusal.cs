@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Outcomes;
@@ -40,7 +38,9 @@ public enum RefusalKind
 /// <param name="Code">A stable, public code, e.g. <c>update.not_invited</c>; its meaning never changes.</param>
 /// <param name="Detail">What to do, in one sentence.</param>
 /// <param name="CurrentVersion">For <see cref="RefusalKind.Stale"/>: the current version.</param>
-/// <param name="Elements">The positions of invalid elements in the list that was sent, from 0; null if there was no list.</param>
+/// <param name="Elements">
+/// The positions of invalid elements in the list that was sent, from 0; null if there was no list.
+/// </param>
 [GenerateSerializer, Immutable, Alias("refusal")]
 public sealed partial record Refusal(
     RefusalKind Kind,
@@ -50,11 +50,17 @@ public sealed partial record Refusal(
     ImmutableArray<int>? Elements = null
 )
 {
-    /// <summary>For <see cref="RefusalKind.Stale"/>, if known: the changes since the version that the request was based on, oldest first.</summary>
+    /// <summary>
+    /// For <see cref="RefusalKind.Stale"/>, if known: the changes since the version that the request was based on,
+    /// oldest first.
+    /// </summary>
     [Id(0)]
     public ImmutableArray<ChangeSince> Since { get; init; } = [];
 
-    /// <summary>For <see cref="RefusalKind.Stale"/> when writing a text: the rejected text compared with the concurrent changes, part by part.</summary>
+    /// <summary>
+    /// For <see cref="RefusalKind.Stale"/> when writing a text: the rejected text compared with the concurrent changes,
+    /// part by part.
+    /// </summary>
     [Id(1)]
     public ImmutableArray<DifferencePart> Difference { get; init; } = [];
 }
@@ -64,7 +70,10 @@ public sealed partial record Refusal(
 /// <param name="At">When it happened.</param>
 /// <param name="Person">The author; null for a machine client.</param>
 /// <param name="Organisation">The author's organisation; null for the operator.</param>
-/// <param name="Changed">The fields that changed. For a field with several entries, a dot and the language, centre or key follow, e.g. <c>texts.nb</c>.</param>
+/// <param name="Changed">
+/// The fields that changed. For a field with several entries, a dot and the language, centre or key follow, e.g.
+/// <c>texts.nb</c>.
+/// </param>
 [GenerateSerializer, Immutable, Alias("change-since")]
 public sealed partial record ChangeSince(
     string Type,

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Selections;
 
 namespace NetworkBackend.Search;
@@ -9,8 +7,9 @@ namespace NetworkBackend.Search;
 public interface ISearchQueries : IGrainWithStringKey
 {
     /// <summary>
-    /// Returns matches that the caller may see, by relevance and then newest first; at most <paramref name="limit"/>. A query without any word has no matches.
-    /// The kinds are those of <see cref="ThingKind"/>, and a language leaves out what has no text in it.
+    /// Returns matches that the caller may see, by relevance and then newest first; at most <paramref name="limit"/>. A
+    /// query without any word has no matches. The kinds are those of <see cref="ThingKind"/>, and a language leaves out
+    /// what has no text in it.
     /// </summary>
     [Alias("find")]
     Task<ImmutableArray<FoundThing>> Find(
@@ -21,7 +20,9 @@ public interface ISearchQueries : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>The same, with what no centre stands behind although the selection names no member or network.</summary>
+    /// <summary>
+    /// The same, with what no centre stands behind although the selection names no member or network.
+    /// </summary>
     [Alias("find-all")]
     Task<ImmutableArray<FoundThing>> FindAll(
         Caller by,

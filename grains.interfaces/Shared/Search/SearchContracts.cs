@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Search;
@@ -38,10 +36,14 @@ public sealed partial record SearchCursor(int Tier, long Number);
 
 /// <summary>A search result.</summary>
 /// <param name="Kind">Its type.</param>
-/// <param name="Date">The publication of an update, the start of an activity, or the deadline of a consultation; null for other types.</param>
+/// <param name="Date">
+/// The publication of an update, the start of an activity, or the deadline of a consultation; null for other types.
+/// </param>
 /// <param name="Language">The language of the best matching text; null if unknown.</param>
 /// <param name="Title">Its title or name in that language.</param>
-/// <param name="Snippet">Plain text around the matches, or the beginning of the text; empty if there is no text.</param>
+/// <param name="Snippet">
+/// Plain text around the matches, or the beginning of the text; empty if there is no text.
+/// </param>
 /// <param name="Centres">The centres that publish it.</param>
 /// <param name="Networks">The networks that it belongs to.</param>
 /// <param name="Topics">Its recovery topics.</param>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Selections;
 
 /// <summary>A tag in public use.</summary>
@@ -13,7 +11,9 @@ public sealed partial record TagUse(string Tag, int Updates, int Agenda);
 [Alias("tag-queries"), GrainKey('q', "tags")]
 public interface ITagQueries : IGrainWithStringKey
 {
-    /// <summary>Returns the tags in public use in ordinal order, after a cursor, at most <paramref name="limit"/>.</summary>
+    /// <summary>
+    /// Returns the tags in public use in ordinal order, after a cursor, at most <paramref name="limit"/>.
+    /// </summary>
     [Alias("list")]
     Task<ImmutableArray<TagUse>> List(string? after, int limit, CancellationToken cancellation);
 }

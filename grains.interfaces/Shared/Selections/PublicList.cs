@@ -2,7 +2,9 @@ using NetworkBackend.Feeds;
 
 namespace NetworkBackend.Selections;
 
-/// <summary>A list that partners can select from: a public feed of news, the agenda, open consultations, or submitted responses.</summary>
+/// <summary>
+/// A list that partners can select from: a public feed of news, the agenda, open consultations, or submitted responses.
+/// </summary>
 /// <param name="Name">Its name in the addresses of feed files, as in <c>/feeds/{name}.rss</c>.</param>
 /// <param name="Rules">What applies to it.</param>
 /// <param name="Feed">The feed; null for a list that is not news.</param>

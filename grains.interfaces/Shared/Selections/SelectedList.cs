@@ -3,7 +3,9 @@ namespace NetworkBackend.Selections;
 /// <summary>A public list with a selection, which is all that the address of a feed says.</summary>
 public sealed record SelectedList(PublicList List, Selection Selection)
 {
-    /// <summary>Reads a path with its query, or a whole URL. Returns either the list, or what is wrong with the address.</summary>
+    /// <summary>
+    /// Reads a path with its query, or a whole URL. Returns either the list, or what is wrong with the address.
+    /// </summary>
     public static (SelectedList? List, string? Error) Read(string address)
     {
         var isUrl = Uri.TryCreate(address, UriKind.Absolute, out var url) && url.Scheme is "http" or "https";

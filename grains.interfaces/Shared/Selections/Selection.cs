@@ -1,14 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Selections;
 
 /// <summary>
-/// Says which items of a list are meant. An item has to match every part, and any of its values; an empty part matches all.
-/// <see cref="SelectionReader"/> reads it from a query.
+/// Says which items of a list are meant. An item has to match every part, and any of its values; an empty part matches
+/// all. <see cref="SelectionReader"/> reads it from a query.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("selection")]
 public sealed partial record Selection
@@ -28,7 +26,9 @@ public sealed partial record Selection
     [Id(2)]
     public ImmutableArray<string> Regions { get; init; } = [];
 
-    /// <summary>A place as people type it, within 60 kilometres of its centres. In the agenda: of where it happens.</summary>
+    /// <summary>
+    /// A place as people type it, within 60 kilometres of its centres. In the agenda: of where it happens.
+    /// </summary>
     [Id(3)]
     public string? Place { get; init; }
 
@@ -64,7 +64,9 @@ public sealed partial record Selection
     [Id(11)]
     public ImmutableArray<OrganisationId> Members { get; init; } = [];
 
-    /// <summary>Counties as people type them. In the agenda: where it happens. Otherwise: where its centres are.</summary>
+    /// <summary>
+    /// Counties as people type them. In the agenda: where it happens. Otherwise: where its centres are.
+    /// </summary>
     [Id(15)]
     public ImmutableArray<string> Counties { get; init; } = [];
 

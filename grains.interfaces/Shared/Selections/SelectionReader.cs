@@ -1,16 +1,16 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Net;
 using NetworkBackend.Feeds;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Selections;
 
-/// <summary>The one parser of selections: for lists of the API, feeds, calendars, WebSub, webhooks and the site.</summary>
+/// <summary>
+/// The one parser of selections: for lists of the API, feeds, calendars, WebSub, webhooks and the site.
+/// </summary>
 public sealed class SelectionReader
 {
     /// <summary>The maximum number of values of a parameter.</summary>
@@ -83,7 +83,8 @@ public sealed class SelectionReader
     {
         var values = ReadCommaSeparated(name);
         return
-            !values.IsEmpty && SplitAtCommas(name).FirstOrDefault(it => !TId.TryFrom(it.ToLowerInvariant(), out _)) is { } wrong
+            !values.IsEmpty
+            && SplitAtCommas(name).FirstOrDefault(it => !TId.TryFrom(it.ToLowerInvariant(), out _)) is { } wrong
             ? RecordError<TId>(name, $"{QuoteAndTruncate(wrong)} is not an id; `/v1/{name}s` has the ids of all")
             : [.. values.Select(it => TId.TryFrom(it, out var id) ? id : default)];
     }
@@ -168,7 +169,10 @@ public sealed class SelectionReader
         var hint =
             name == "topic" && rules.Parameters.Contains("tag") ? "; other subjects are selected with `tag`" : "";
         return values.Except(known).FirstOrDefault() is { } wrong
-            ? RecordError<string>(name, $"must be one of {string.Join(", ", known)}, not {QuoteAndTruncate(wrong)}{hint}")
+            ? RecordError<string>(
+                name,
+                $"must be one of {string.Join(", ", known)}, not {QuoteAndTruncate(wrong)}{hint}"
+            )
             : values;
     }
 

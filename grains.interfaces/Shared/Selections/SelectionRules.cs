@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
@@ -70,7 +69,9 @@ public sealed record SelectionRules(params ImmutableArray<string> Parameters)
     /// <summary>The values of <c>kind</c>.</summary>
     public ImmutableArray<string> Kinds { get; init; } = [];
 
-    /// <summary>True for lists that have always answered one unknown topic with no items, which programs may rely on.</summary>
+    /// <summary>
+    /// True for lists that have always answered one unknown topic with no items, which programs may rely on.
+    /// </summary>
     public bool TakesUnknownTopic { get; init; }
 
     /// <summary>Returns the names of all kinds of a type.</summary>

@@ -1,9 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Selections;
 
-/// <summary>A subject that people look for. The desk suggests these as tags, so that all centres use the same words.</summary>
+/// <summary>
+/// A subject that people look for. The desk suggests these as tags, so that all centres use the same words.
+/// </summary>
 /// <param name="Tag">The tag as it is stored, which is also its name in Bokmål.</param>
 /// <param name="Nynorsk">Its name in Nynorsk. Selections take it for the same tag.</param>
 /// <param name="English">Its name on English pages.</param>
@@ -32,8 +33,8 @@ public sealed record SuggestedTag(string Tag, string Nynorsk, string English)
         All.IntersectBy(tags.Select(KeyOf), it => it.Tag).Select(it => it.ForWhom).OfType<ForWhom>();
 
     /// <summary>
-    /// Returns the form in which tags are compared: in lower case, with single spaces, without a leading <c>#</c>, and a
-    /// suggested one in Bokmål. The read model stores it, so a change here needs a rebuild.
+    /// Returns the form in which tags are compared: in lower case, with single spaces, without a leading <c>#</c>, and
+    /// a suggested one in Bokmål. The read model stores it, so a change here needs a rebuild.
     /// </summary>
     public static string KeyOf(string tag)
     {

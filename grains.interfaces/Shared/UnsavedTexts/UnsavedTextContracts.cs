@@ -1,14 +1,14 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.UnsavedTexts;
 
 /// <summary>A field of a form, as somebody left it.</summary>
 /// <param name="Name">Its name in the form.</param>
 /// <param name="Values">The text, or the chosen values of boxes with this name; empty if none is ticked.</param>
-/// <param name="Before">A digest of what the field had when the page was opened. Without it, nobody knows whose change a difference is.</param>
+/// <param name="Before">
+/// A digest of what the field had when the page was opened. Without it, nobody knows whose change a difference is.
+/// </param>
 /// <param name="IsChoice">True if its values are fixed options. Nobody wrote them, so erasure leaves them.</param>
 [GenerateSerializer, Immutable, Alias("typed-field")]
 public sealed partial record TypedField(
@@ -39,11 +39,13 @@ public sealed partial record TypedForm(string Form, string Number);
 /// <param name="Version">Increases with each change, so that a delayed request cannot bring back an older text.</param>
 /// <param name="At">When it was kept.</param>
 /// <param name="Fields">The fields; left out in lists.</param>
-/// <param name="IsOlderThanFinished">True if the person has saved this form since then, or thrown a text of it away: it is offered, but not shown by
-/// itself.</param>
+/// <param name="IsOlderThanFinished">True if the person has saved this form since then, or thrown a text of it away: it
+/// is offered, but not shown by itself.</param>
 /// <param name="Organisation">The organisation that the page belongs to; null for the installation.</param>
 /// <param name="IsInBin">True if the person threw it away, and can still bring it back.</param>
-/// <param name="Bases">The digests of all texts that the page was opened with, which show whether one was erased since. Not stored.</param>
+/// <param name="Bases">
+/// The digests of all texts that the page was opened with, which show whether one was erased since. Not stored.
+/// </param>
 [GenerateSerializer, Immutable, Alias("unsaved-text")]
 public sealed partial record UnsavedText(
     TypedForm Of,
@@ -71,7 +73,9 @@ public enum EndOfText
     Discarded,
 }
 
-/// <summary>The text that a page showed when it was opened. If it has changed since then, in another window, it is another text.</summary>
+/// <summary>
+/// The text that a page showed when it was opened. If it has changed since then, in another window, it is another text.
+/// </summary>
 /// <param name="Number">The number of its form.</param>
 /// <param name="Version">The version that the page showed.</param>
 [GenerateSerializer, Immutable, Alias("continued-text")]

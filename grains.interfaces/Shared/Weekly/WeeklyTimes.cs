@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
 
@@ -20,7 +19,9 @@ public enum WeekOfMonth
 /// <param name="Days">The weekdays on which it starts.</param>
 /// <param name="Starts">When it starts.</param>
 /// <param name="Ends">When it ends; on the next day unless this is later than <paramref name="Starts"/>.</param>
-/// <param name="Every">1 for every week, 2 for every second week, counted from the week of <see cref="WeeklyTimes.From"/>.</param>
+/// <param name="Every">
+/// 1 for every week, 2 for every second week, counted from the week of <see cref="WeeklyTimes.From"/>.
+/// </param>
 /// <param name="OfMonth">Only in this week of the month; null for all.</param>
 /// <param name="Overnight">See <see cref="TimeOfDay.Overnight"/>.</param>
 [GenerateSerializer, Immutable, Alias("weekly-time")]
@@ -38,10 +39,15 @@ public sealed partial record WeeklyTime(
     public TimeOfDay TimeOfDay => new(Starts, Ends, Overnight);
 }
 
-/// <summary>From when to when. It belongs to the day on which it starts. From midnight to midnight is around the clock.</summary>
+/// <summary>
+/// From when to when. It belongs to the day on which it starts. From midnight to midnight is around the clock.
+/// </summary>
 /// <param name="Starts">When it starts.</param>
 /// <param name="Ends">When it ends; on the next day unless this is later than <paramref name="Starts"/>.</param>
-/// <param name="Overnight">True if somebody has confirmed that it ends on the next day. Only a time that <see cref="LooksLikeSlip"/> needs this.</param>
+/// <param name="Overnight">
+/// True if somebody has confirmed that it ends on the next day. Only a time that <see cref="LooksLikeSlip"/> needs
+/// this.
+/// </param>
 [GenerateSerializer, Immutable, Alias("time-of-day")]
 public sealed partial record TimeOfDay(TimeOnly Starts, TimeOnly Ends, bool Overnight = false)
 {
@@ -54,8 +60,8 @@ public sealed partial record TimeOfDay(TimeOnly Starts, TimeOnly Ends, bool Over
     public TimeSpan Length => Ends == Starts ? TimeSpan.FromDays(1) : Ends - Starts;
 
     /// <summary>
-    /// True if it ends on the next day, but is more likely a mistake: 15–09 for 9–15, or 09–03 for 9–15. Not so until midnight, a late evening (10–02)
-    /// and a night (20–08).
+    /// True if it ends on the next day, but is more likely a mistake: 15–09 for 9–15, or 09–03 for 9–15. Not so until
+    /// midnight, a late evening (10–02) and a night (20–08).
     /// </summary>
     [JsonIgnore]
     public bool LooksLikeSlip
@@ -71,16 +77,22 @@ public sealed partial record TimeOfDay(TimeOnly Starts, TimeOnly Ends, bool Over
     }
 }
 
-/// <summary>One or more days that differ from other weeks. Of several for one day, the one for the fewest days applies.</summary>
+/// <summary>
+/// One or more days that differ from other weeks. Of several for one day, the one for the fewest days applies.
+/// </summary>
 /// <param name="Date">The day, or the first one.</param>
 /// <param name="Until">The last day; null for one day.</param>
 /// <param name="Times">The times instead; empty if nothing takes place.</param>
-/// <param name="AsUsual">True to confirm that these days are as in other weeks. <paramref name="Times"/> is then empty.</param>
+/// <param name="AsUsual">
+/// True to confirm that these days are as in other weeks. <paramref name="Times"/> is then empty.
+/// </param>
 /// <param name="Reason">What people read about it, e.g. <c>Stengt i jula</c>.</param>
-/// <param name="DespiteClosing">For an offering: true if it goes on although its centre is closed on these days.</param>
+/// <param name="DespiteClosing">
+/// For an offering: true if it goes on although its centre is closed on these days.
+/// </param>
 /// <param name="OnClosedDays">
-/// Whether <paramref name="Times"/> also apply to days that have none in other weeks, and to public holidays. Null means true for one day, and false for
-/// several, so that shorter hours in July open no weekend.
+/// Whether <paramref name="Times"/> also apply to days that have none in other weeks, and to public holidays. Null
+/// means true for one day, and false for several, so that shorter hours in July open no weekend.
 /// </param>
 [GenerateSerializer, Immutable, Alias("weekly-exception")]
 public sealed partial record WeeklyException(
@@ -123,8 +135,8 @@ public enum Overlap
 }
 
 /// <summary>
-/// Times that return each week: opening hours, and what is on every week. Dates are computed from them; only exceptions are stored. All of it is Norwegian
-/// local time.
+/// Times that return each week: opening hours, and what is on every week. Dates are computed from them; only exceptions
+/// are stored. All of it is Norwegian local time.
 /// </summary>
 /// <param name="Times">The times; empty if nobody has written any.</param>
 /// <param name="Exceptions">The days that differ, by their first day.</param>

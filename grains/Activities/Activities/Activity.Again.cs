@@ -1,6 +1,4 @@
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
 
@@ -10,9 +8,10 @@ namespace NetworkBackend.Activities;
 internal sealed partial record Activity
 {
     /// <summary>
-    /// The plan of the same activity from another start on. Every time moves by local time, so that an evening stays an evening when the clocks change. People
-    /// and what was true of this activity only stay behind: participants, co-organisers and their seats, links and funding, and at another centre the place,
-    /// the partners and the offering.
+    /// The plan of the same activity from another start on. Every time moves by local time, so that an evening stays an
+    /// evening when the clocks change. People and what was true of this activity only stay behind: participants,
+    /// co-organisers and their seats, links and funding, and at another centre the place, the partners and the
+    /// offering.
     /// </summary>
     /// <param name="again">When and where.</param>
     public (NewActivity? Plan, Refusal? Refusal) PlanCopy(Caller by, ActivityAgain again)
@@ -36,10 +35,11 @@ internal sealed partial record Activity
             return (null, ActivityRefusals.NoTime);
         }
 
-        var owner = again.Owner ?? (OwnerAndAcceptedCentres.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner);
+        var owner = again.Owner
+            ?? (OwnerAndAcceptedCentres.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner);
         var profile = Facts!.Profile;
         profile = profile with { Url = null, SignUpUrl = null, Funding = FundingStatus.NotNeeded };
-        // Members agreed to this activity only, and so did a centre that lends its house to a member.
+        // Members agreed to this activity only, and so did a centre that lends its premises to a member.
         profile = profile with
         {
             Partners = profile.Partners.RemoveAll(it => InvitedMembers.AcceptedIds.Contains(it.Id)),

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Activities;
@@ -13,7 +11,9 @@ internal sealed partial record Activity
     [JsonIgnore]
     public ImmutableArray<DateOnly> DaysIfMultiDay => Facts is null ? [] : PlannedDays.Of(Facts.Times, Facts.Programme);
 
-    /// <summary>On how many days somebody has to be there for a certificate; null for one. It is never more than there are.</summary>
+    /// <summary>
+    /// On how many days somebody has to be there for a certificate; null for one. It is never more than there are.
+    /// </summary>
     [JsonIgnore]
     public int? DaysRequiredForCertificate =>
         Facts?.CertificateAfter switch
@@ -24,8 +24,8 @@ internal sealed partial record Activity
         };
 
     /// <summary>
-    /// The days on which a registrant was there; empty for an activity of one day. Attendance that an earlier release recorded without a day counts for the
-    /// first.
+    /// The days on which a registrant was there; empty for an activity of one day. Attendance that an earlier release
+    /// recorded without a day counts for the first.
     /// </summary>
     public ImmutableArray<DateOnly> DaysAttendedBy(Registration who) =>
         who switch
@@ -35,7 +35,10 @@ internal sealed partial record Activity
             _ => [],
         };
 
-    /// <summary>The seats of somebody whom a centre adds: in the room if there is one, and from the centre's share if it has one.</summary>
+    /// <summary>
+    /// The seats of somebody whom a centre adds: in the room if there is one, and from the centre's share if it has
+    /// one.
+    /// </summary>
     public NewRegistration NewRegistrationByCentre(OrganisationId centre, RegistrantDetails details, int party)
     {
         var mode = Seats.Of(AttendanceMode.Physical) is null ? AttendanceMode.Digital : AttendanceMode.Physical;
@@ -54,7 +57,9 @@ internal sealed partial record Activity
 
     /// <summary>The day to tick: the given one, or the one that it is. Null for an activity of one day.</summary>
     private DateOnly? DayToRecordAttendance(DateOnly? day, DateTimeOffset now) =>
-        DaysIfMultiDay is { IsEmpty: false } days ? day ?? ActivityView.DayAt(days, Oslo.ToLocalTime(now).DateTime) : null;
+        DaysIfMultiDay is { IsEmpty: false } days
+            ? day ?? ActivityView.DayAt(days, Oslo.ToLocalTime(now).DateTime)
+            : null;
 
     /// <summary>True if the activity is on that day.</summary>
     private bool TakesPlaceOn(DateOnly? day) =>

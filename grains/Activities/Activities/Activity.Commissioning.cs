@@ -1,19 +1,19 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// Evaluations that users lead. The service that asked for one never sees who takes part, so it can have no other role that shows names, neither before nor
-/// afterwards.
+/// Evaluations that users lead. The service that asked for one never sees who takes part, so it can have no other role
+/// that shows names, neither before nor afterwards.
 /// </summary>
 internal sealed partial record Activity
 {
     private IEnumerable<OrganisationId> Commissioners => OrganiserList.Commissioners;
 
-    /// <summary>True for staff of a service that asked for the activity. Texts for participants only are not for them, even if they have a seat.</summary>
+    /// <summary>
+    /// True for staff of a service that asked for the activity. Texts for participants only are not for them, even if
+    /// they have a seat.
+    /// </summary>
     private bool IsCommissioner(Caller by) => Commissioners.Any(it => it == by.Organisation);
 
     /// <summary>Why the activity may not have these partners and organisers together; null if it may.</summary>
@@ -28,8 +28,8 @@ internal sealed partial record Activity
     }
 
     /// <summary>
-    /// Why the services that asked for the activity may not change like this; null if they may. People sign up because a service does not see them, and speak
-    /// because they know whom they speak to.
+    /// Why the services that asked for the activity may not change like this; null if they may. People sign up because
+    /// a service does not see them, and speak because they know whom they speak to.
     /// </summary>
     private Refusal? CheckCommissionerChange(ActivityProfile profile, DateTimeOffset now)
     {

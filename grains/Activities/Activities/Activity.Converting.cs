@@ -2,12 +2,17 @@ using NetworkBackend.Activities.Seating;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Before release 0.6.0, a repeated sign-up was told of a seat that it did not hold. These become real.</summary>
+/// <summary>
+/// Before release 0.6.0, a repeated sign-up was promised a seat that it did not hold. These seats become real.
+/// </summary>
 internal sealed partial record Activity
 {
     public bool HasRepeatsToConvert { get; init; }
 
-    /// <summary>Gives repeated sign-ups seats where there is room. The others wait, in the order of sign-up. Nobody else loses a seat.</summary>
+    /// <summary>
+    /// Gives repeated sign-ups seats where there is room. The others wait, in the order of sign-up. Nobody else loses a
+    /// seat.
+    /// </summary>
     private RepeatsConverted ConvertRepeatsToRealRegistrations(DateTimeOffset now)
     {
         if (IsForgotten || (Schedule.IsPast(now) && Halt != ActivityHaltState.Postponed))
@@ -17,7 +22,9 @@ internal sealed partial record Activity
 
         var seats = Seats;
         List<ConvertedRepeat> repeats = [];
-        foreach (var who in Seats.All.Values.Where(it => it is { IsConcealed: true, IsNeitherCancelledNorAttended: true }))
+        foreach (
+            var who in Seats.All.Values.Where(it => it is { IsConcealed: true, IsNeitherCancelledNorAttended: true })
+        )
         {
             var hasRoom = seats.Of(who.Mode)?.HasRoomFor(who, Rules.MostPasses) == true;
             repeats.Add(new(who.Id, hasRoom ? RegistrationState.Registered : RegistrationState.Waitlisted));

@@ -1,13 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Choice of a date by the organisers. The chosen date is set with an ordinary change of the activity's time.</summary>
+/// <summary>
+/// Choice of a date by the organisers. The chosen date is set with an ordinary change of the activity's time.
+/// </summary>
 internal sealed partial record Activity
 {
     private const int MaxDates = 20;

@@ -1,20 +1,19 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Access;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>A link for the door, and whoever made it.</summary>
+/// <summary>A door link, and whoever made it.</summary>
 /// <param name="Id">Random, not secret. The code is derived from it.</param>
 /// <param name="Person">The organiser.</param>
 /// <param name="Organisation">The centre for which they made it; null for operators.</param>
 /// <param name="Key">The key, if it belongs to no person.</param>
-/// <param name="Generation">The generation of the person's credentials, with which the link ends. Null counts as 0.</param>
+/// <param name="Generation">
+/// The generation of the person's credentials, with which the link ends. Null counts as 0.
+/// </param>
 internal sealed record DoorLinkKey(
     string Id,
     PersonId? Person,
@@ -42,7 +41,10 @@ internal sealed partial record Activity
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DoorLinkKey? Door { get; init; }
 
-    /// <summary>When a link ends: with the day after the last one. Null while there is no date, so that it works on the next one.</summary>
+    /// <summary>
+    /// When a link ends: with the day after the last one. Null while there is no date, so that it works on the next
+    /// one.
+    /// </summary>
     [JsonIgnore]
     public DateTimeOffset? DoorLinkExpiresAt =>
         Halt == ActivityHaltState.None
@@ -64,7 +66,9 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        return new DoorLinkMade(new DoorLinkKey(id, by.Person, by.Organisation, by.Person is null ? by.Key : null, by.Generation));
+        return new DoorLinkMade(
+            new DoorLinkKey(id, by.Person, by.Organisation, by.Person is null ? by.Key : null, by.Generation)
+        );
     }
 
     public Decision<ActivityEvent> WithdrawDoorLink(Caller by)
@@ -78,14 +82,21 @@ internal sealed partial record Activity
     }
 
     /// <summary>Records an attendance with a link, or reverts it, as far as whoever made the link may.</summary>
-    public Decision<ActivityEvent> SetAttendanceByDoorLink(DoorLinkKey link, RegistrationId id, bool isHere, DateTimeOffset now)
+    public Decision<ActivityEvent> SetAttendanceByDoorLink(
+        DoorLinkKey link,
+        RegistrationId id,
+        bool isHere,
+        DateTimeOffset now
+    )
     {
         if (Door != link || DoorLinkExpiresAt <= now)
         {
             return ActivityRefusals.NoDoorLink;
         }
 
-        var decision = isHere ? RecordAttendance(link.MakerAsCaller, id, now) : TakeBackAttendance(link.MakerAsCaller, id);
+        var decision = isHere
+            ? RecordAttendance(link.MakerAsCaller, id, now)
+            : TakeBackAttendance(link.MakerAsCaller, id);
         return decision with
         {
             Events = [.. decision.Events.Select(it => it is SeatsChanged seats ? seats with { Door = link } : it)],

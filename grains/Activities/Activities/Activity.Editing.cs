@@ -1,18 +1,15 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>Edits of an activity's facts, seats and rules.</summary>
 internal sealed partial record Activity
 {
-    /// <summary>An organiser's edit. <see cref="CheckReferences"/> comes before, and <see cref="OrganiserCommandChecks"/> after.</summary>
+    /// <summary>
+    /// An organiser's edit. <see cref="CheckReferences"/> comes before, and <see cref="OrganiserCommandChecks"/> after.
+    /// </summary>
     public Decision<ActivityEvent> Edit(
         Caller by,
         long? basedOn,
@@ -27,8 +24,10 @@ internal sealed partial record Activity
         return context.PictureAltTextChange.AddTo(decision, now);
     }
 
-    /// <summary>The same together with the format, state and schedule. If participants are told of those, it needs a reason.</summary>
-    /// <returns>The decision, and the events that show who is told.</returns>
+    /// <summary>
+    /// The same together with the format, state and schedule. If participants are notified of those, it needs a reason.
+    /// </summary>
+    /// <returns>The decision, and the events that show who is notified.</returns>
     public (Decision<ActivityEvent> Decision, ImmutableArray<ActivityEvent> WithNotices) EditWithShape(
         Caller by,
         long? basedOn,
@@ -120,7 +119,10 @@ internal sealed partial record Activity
     /// <summary>Merges an edit into the facts. Omitted fields keep their values.</summary>
     private Outcome<ActivityFacts> MergeFacts(ActivityChange change, VenueLookup surroundings, DateTimeOffset now)
     {
-        var profile = surroundings.ReconcilePlaceAndVenue(Facts!.Profile, change.ProfileFrom(Facts.Profile) ?? Facts.Profile);
+        var profile = surroundings.ReconcilePlaceAndVenue(
+            Facts!.Profile,
+            change.ProfileFrom(Facts.Profile) ?? Facts.Profile
+        );
         var keepsSchedule = change.Time is null && change.Programme is null;
         var (facts, factsRefusal) = keepsSchedule
             ? (Facts with { Profile = profile }, ActivityInputValidation.Check(profile))
@@ -188,8 +190,12 @@ internal sealed partial record Activity
             return ActivityRefusals.RetentionTooLong(Rules.RetentionDays);
         }
 
-        var invalid = ActivityInputValidation.Check(seats, Format, [.. OrganisersAndInvitees, .. invited, .. CentresWithShares], times)
-            ?? ActivityInputValidation.Check(rules);
+        var invalid = ActivityInputValidation.Check(
+            seats,
+            Format,
+            [.. OrganisersAndInvitees, .. invited, .. CentresWithShares],
+            times
+        ) ?? ActivityInputValidation.Check(rules);
         if (invalid is not null)
         {
             return invalid;
@@ -198,7 +204,10 @@ internal sealed partial record Activity
         return IsPublic && WouldTakeSeatsAway(seats) ? ActivityRefusals.FewerSeats : null;
     }
 
-    /// <summary>True if there would be fewer seats than people who have them. Then a change of the format shows first whom it concerns.</summary>
+    /// <summary>
+    /// True if there would be fewer seats than people who have them. Then a change of the format shows first whom it
+    /// concerns.
+    /// </summary>
     private bool WouldTakeSeatsAway(PlannedSeats seats)
     {
         var replanned = Seats.WithPoolPlans(seats.Physical, seats.Digital);
@@ -233,7 +242,9 @@ internal sealed partial record Activity
         if (!facts.Equals(Facts) || rules != Rules)
         {
             events.Add(new ActivityChanged(facts, rules, now));
-            events.AddRange(ToChangeEvents(Seats, With(events).WithOffersUntilNextDay(SeatAllocation.Unchanged(Seats), now)));
+            events.AddRange(
+                ToChangeEvents(Seats, With(events).WithOffersUntilNextDay(SeatAllocation.Unchanged(Seats), now))
+            );
         }
 
         if (!invite.IsEmpty)

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
@@ -36,7 +32,11 @@ internal sealed partial record Activity
         return new ActivityNetworkRemoved(removal.Network, removal.Reason!.Trim(), now);
     }
 
-    public Decision<ActivityEvent> AcknowledgeNetworkRemoval(Caller by, NetworkId network, ImmutableArray<string> reasons) =>
+    public Decision<ActivityEvent> AcknowledgeNetworkRemoval(
+        Caller by,
+        NetworkId network,
+        ImmutableArray<string> reasons
+    ) =>
         CheckCanAnswer(by, Owner) switch
         {
             { } refusal => refusal,
@@ -54,8 +54,12 @@ internal sealed partial record Activity
             )),
         ];
 
-    /// <summary>Checks what a decision leads to, because several commands publish, and several change the place.</summary>
-    /// <param name="by">The caller. Operators may record activities of former members, and of networks that have ended.</param>
+    /// <summary>
+    /// Checks what a decision leads to, because several commands publish, and several change the place.
+    /// </summary>
+    /// <param name="by">
+    /// The caller. Operators may record activities of former members, and of networks that have ended.
+    /// </param>
     /// <param name="open">The networks that the caller may name.</param>
     public Decision<ActivityEvent> EnforceNetworkRules(
         Decision<ActivityEvent> decision,
@@ -74,7 +78,9 @@ internal sealed partial record Activity
             return NetworkRefusals.Removed;
         }
 
-        return decision.UnlessRefused(after.IsOfMember ? CheckNetworkForMember(after, by, open) : CheckNetworkForCentre(after, by, open));
+        return decision.UnlessRefused(
+            after.IsOfMember ? CheckNetworkForMember(after, by, open) : CheckNetworkForCentre(after, by, open)
+        );
     }
 
     private Refusal? CheckNetworkForCentre(Activity after, Caller by, ImmutableArray<NetworkId> open) =>
@@ -101,7 +107,7 @@ internal sealed partial record Activity
             return MemberActivityRefusals.NoNetwork;
         }
 
-        // A draft may name the house of a centre that is still being asked.
+        // A draft may name the premises of a centre that is still being asked.
         var hosts = after.IsPublic ? after.Others.AcceptedIds : after.Others.AcceptedOrInvitedIds;
         var hasNewPlace = isNew || profile.Location != Facts!.Profile.Location;
         if (hasNewPlace && profile.Location?.Centre is { } house && !hosts.Contains(house))

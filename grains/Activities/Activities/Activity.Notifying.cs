@@ -1,14 +1,9 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>One comparison decides who is told of a change: the coming days before it, and after it.</summary>
+/// <summary>One comparison decides who is notified of a change: the coming days before it, and after it.</summary>
 internal sealed partial record Activity
 {
     /// <summary>Adds to an organiser's decision whom to notify.</summary>
@@ -35,11 +30,17 @@ internal sealed partial record Activity
             == (Facts!.Profile.Place, Facts.Profile.Location);
         if (before.DisplayedPlace.House is { } house && keepsPlace && !after.OwnerAndAcceptedCentres.Contains(house))
         {
-            // Addresses are matched only with those of organisers, so the house is stored when its centre leaves.
+            // Addresses are matched only with those of organisers, so the venue is stored explicitly when its centre
+            // stops being an organiser.
             events.AddRange(after.MoveToVenue(house, Facts.Profile.Place, now));
         }
 
-        var difference = ScheduleComparison.Compare(before, With(events).ToPlacedActivity(surroundings), now, isPlaceCorrection);
+        var difference = ScheduleComparison.Compare(
+            before,
+            With(events).ToPlacedActivity(surroundings),
+            now,
+            isPlaceCorrection
+        );
         return decision with { Events = [.. events, .. NotificationEvents(events, difference, by.Organisation, now)] };
     }
 
@@ -51,7 +52,11 @@ internal sealed partial record Activity
     }
 
     /// <summary>Applies a change of a centre's venue or of an offering to the activity.</summary>
-    public Decision<ActivityEvent> OnVenueOrOfferingChanged(WatchedChange change, VenueLookup current, DateTimeOffset now)
+    public Decision<ActivityEvent> OnVenueOrOfferingChanged(
+        WatchedChange change,
+        VenueLookup current,
+        DateTimeOffset now
+    )
     {
         if (Phase is ActivityPhase.Unknown or >= ActivityPhase.Held)
         {
@@ -62,7 +67,10 @@ internal sealed partial record Activity
         var later = current.WithOneSideOfChange(change, change.After);
         var before = ToPlacedActivity(earlier);
         List<ActivityEvent> events = [];
-        if (before.HasAddressOf(earlier.FindCentre(change.Centre)) && !before.HasAddressOf(later.FindCentre(change.Centre)))
+        if (
+            before.HasAddressOf(earlier.FindCentre(change.Centre))
+            && !before.HasAddressOf(later.FindCentre(change.Centre))
+        )
         {
             var place = Facts!.Profile.Place!;
             var moved = change.After?.Address is { } address
@@ -78,13 +86,20 @@ internal sealed partial record Activity
             difference = difference with { Aspects = difference.Aspects & ~ScheduleAspects.Place };
         }
 
-        if (IsPublic && difference.Aspects == ScheduleAspects.None && events.Count == 0 && before.DisplayedPlace != after.DisplayedPlace)
+        if (
+            IsPublic
+            && difference.Aspects == ScheduleAspects.None
+            && events.Count == 0
+            && before.DisplayedPlace != after.DisplayedPlace
+        )
         {
-            // Nobody is told of a new spelling, but calendars take it only with a higher sequence number.
+            // Nobody is notified of a new spelling, but calendars take it only with a higher sequence number.
             events.Add(new ScheduleChanged(Told: [], Revision + 1, Sequence + 1, now, IsCorrection: true));
         }
 
-        return events.Concat(IsPublic ? NotificationEvents(events, difference, change.Centre, now) : []).ToImmutableArray();
+        return events
+            .Concat(IsPublic ? NotificationEvents(events, difference, change.Centre, now) : [])
+            .ToImmutableArray();
     }
 
     /// <summary>Says whether a day takes place although its venue is closed.</summary>
@@ -118,7 +133,10 @@ internal sealed partial record Activity
     }
 
     /// <summary>The follow-ups that still matter. A duplicate needs two registrations that both go on.</summary>
-    public ImmutableArray<ParticipantFollowUp> OpenFollowUps(IEnumerable<ParticipantFollowUp> stored, DateTimeOffset now)
+    public ImmutableArray<ParticipantFollowUp> OpenFollowUps(
+        IEnumerable<ParticipantFollowUp> stored,
+        DateTimeOffset now
+    )
     {
         var isOver = Phase >= ActivityPhase.Held || (Schedule.IsPast(now) && Halt != ActivityHaltState.Postponed);
         return
@@ -194,7 +212,9 @@ internal sealed partial record Activity
         return notices;
     }
 
-    /// <summary>The place means nothing to somebody who is online. Seats that change for other causes have notices of their own.</summary>
+    /// <summary>
+    /// The place means nothing to somebody who is online. Seats that change for other causes have notices of their own.
+    /// </summary>
     private ScheduleAspects ChangedAspectsFor(Registration after, ScheduleAspects aspects)
     {
         var before = Seats.FindRegistration(after.Id)!;

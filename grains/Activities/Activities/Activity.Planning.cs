@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
@@ -15,7 +10,9 @@ namespace NetworkBackend.Activities;
 /// <summary>Planning: proposal, consent of the organisers, and the phases up to the report.</summary>
 internal sealed partial record Activity
 {
-    /// <summary>The first rules of a proposal or an edit. They also refuse a repeated command, so they precede the decision.</summary>
+    /// <summary>
+    /// The first rules of a proposal or an edit. They also refuse a repeated command, so they precede the decision.
+    /// </summary>
     public static Refusal? CheckReferences(ActivityReferenceLookups references) =>
         references switch
         {
@@ -24,7 +21,10 @@ internal sealed partial record Activity
             _ => null,
         };
 
-    /// <summary>Creates the activity. <see cref="CheckReferences"/> comes before, and <see cref="OrganiserCommandChecks"/> after.</summary>
+    /// <summary>
+    /// Creates the activity. <see cref="CheckReferences"/> comes before, and <see cref="OrganiserCommandChecks"/>
+    /// after.
+    /// </summary>
     public Decision<ActivityEvent> Propose(Caller by, NewActivity activity, ActivityContext context, DateTimeOffset now)
     {
         if (CheckProposer(by, activity, context) is { } refusal)
@@ -47,7 +47,12 @@ internal sealed partial record Activity
 
         var (meeting, meetingRefusal) = ActivityInputValidation.ParseMeetingLink(activity.Meeting, was: null);
         var invalid = meetingRefusal
-            ?? ActivityInputValidation.Check(seats, activity.Format, [activity.Owner, .. activity.Organisers], facts.Times)
+            ?? ActivityInputValidation.Check(
+                seats,
+                activity.Format,
+                [activity.Owner, .. activity.Organisers],
+                facts.Times
+            )
             ?? ActivityInputValidation.Check(activity.Rules)
             ?? ActivityInputValidation.Check(activity.CertificateAfter, facts)
             ?? ActivityInputValidation.CheckSingleLine(activity.Welcome);
@@ -106,12 +111,14 @@ internal sealed partial record Activity
             return ActivityRefusals.OwnerInvited;
         }
 
-        return context.CheckNamedEntitiesExist() ?? CheckCommissionerSeesNoNames(activity.Profile, [activity.Owner, .. activity.Organisers]);
+        return context.CheckNamedEntitiesExist()
+            ?? CheckCommissionerSeesNoNames(activity.Profile, [activity.Owner, .. activity.Organisers]);
     }
 
     /// <summary>
-    /// Accepts the invitation to co-organise, also after declining it. A centre that withdrew from a public activity must be invited again first. For an
-    /// organiser it means that it has seen a change of format or schedule, and stays.
+    /// Accepts the invitation to co-organise, also after declining it. A centre that withdrew from a public activity
+    /// must be invited again first. For an organiser it means that it has seen a change of format or schedule, and
+    /// stays.
     /// </summary>
     public Decision<ActivityEvent> AcceptCoOrganising(Caller by, OrganisationId centre) =>
         CheckCanAnswer(by, centre) switch
@@ -121,7 +128,9 @@ internal sealed partial record Activity
             _ => OrganiserList.AcceptInvitation(centre),
         };
 
-    /// <summary>Records that an organiser has seen a change of format or schedule, unless there is a newer revision.</summary>
+    /// <summary>
+    /// Records that an organiser has seen a change of format or schedule, unless there is a newer revision.
+    /// </summary>
     public Decision<ActivityEvent> AcknowledgeReshape(Caller by, OrganisationId centre, long revision) =>
         CheckCanAnswer(by, centre) switch
         {
@@ -184,10 +193,14 @@ internal sealed partial record Activity
         ImmutableArray<ActivityEvent> events,
         ImmutableArray<OrganisationId> invited,
         ActivityContext context
-    ) => invited.IsEmpty ? Decision.AlreadySo : With(events).OrganiserList.InviteMembers(invited, context.NamedMemberOrganisations);
+    ) =>
+        invited.IsEmpty
+            ? Decision.AlreadySo
+            : With(events).OrganiserList.InviteMembers(invited, context.NamedMemberOrganisations);
 
     /// <summary>
-    /// Confirms the activity. An update announces it, unless <paramref name="isQuiet"/> is set, it is unlisted, or the caller may not publish updates.
+    /// Confirms the activity. An update announces it, unless <paramref name="isQuiet"/> is set, it is unlisted, or the
+    /// caller may not publish updates.
     /// </summary>
     public Decision<ActivityEvent> Confirm(Caller by, long? basedOn, DateTimeOffset now, bool isQuiet = false) =>
         (CheckIsOrganiser(by) ?? CheckRevision(basedOn), Phase, Halt) switch
@@ -195,7 +208,8 @@ internal sealed partial record Activity
             ({ } refusal, _, _) => refusal,
             (_, not ActivityPhase.Proposed, _) => ActivityRefusals.NotProposed,
             (_, _, not ActivityHaltState.None) => ActivityRefusals.IsHalted,
-            _ when Times.Starts is null && !Schedule.IsPast(now) && !Schedule.HasDaysWithoutHours => ActivityRefusals.NeedsTimes,
+            _ when Times.Starts is null && !Schedule.IsPast(now) && !Schedule.HasDaysWithoutHours =>
+                ActivityRefusals.NeedsTimes,
             _ => new ActivityConfirmed(now) { IsQuiet = isQuiet || Facts!.IsUnlisted || !by.MayPublishUpdates() },
         };
 
@@ -244,7 +258,9 @@ internal sealed partial record Activity
             _ => new ActivityReported(now),
         };
 
-    /// <summary>Withdraws closed co-organisers before the events of a decision, so that they never see who signs up.</summary>
+    /// <summary>
+    /// Withdraws closed co-organisers before the events of a decision, so that they never see who signs up.
+    /// </summary>
     public Decision<ActivityEvent> WithdrawClosedOrganisers(
         Decision<ActivityEvent> decision,
         ImmutableArray<OrganisationId> closed
@@ -255,11 +271,15 @@ internal sealed partial record Activity
             return decision;
         }
 
-        var withdrawals = Others.AcceptedIds.Intersect(closed).SelectMany(it => DeclineOrWithdraw(Caller.System, it).Events);
+        var withdrawals = Others
+            .AcceptedIds.Intersect(closed)
+            .SelectMany(it => DeclineOrWithdraw(Caller.System, it).Events);
         return decision with { Events = [.. withdrawals, .. decision.Events] };
     }
 
-    /// <summary>The organisations that begin or join something with an event. A partner that gets another role joins anew.</summary>
+    /// <summary>
+    /// The organisations that begin or join something with an event. A partner that gets another role joins anew.
+    /// </summary>
     public IEnumerable<OrganisationId> OrganisationsJoining(ActivityEvent change) =>
         change switch
         {
@@ -295,16 +315,24 @@ internal sealed partial record Activity
 
     private PlannedSeats CurrentSeatPlan => new(Seats.Physical?.Plan, Seats.Digital?.Plan, SharesUntil);
 
-    /// <summary>The centres with a share of seats, also those that are no longer organisers: an existing share must not block other changes.</summary>
+    /// <summary>
+    /// The centres with a share of seats, also those that are no longer organisers: an existing share must not block
+    /// other changes.
+    /// </summary>
     private IEnumerable<OrganisationId> CentresWithShares =>
-        new[] { Seats.Physical, Seats.Digital }.OfType<SeatPool>().SelectMany(it => it.Plan.Shares).Select(it => it.Centre);
+        new[] { Seats.Physical, Seats.Digital }
+            .OfType<SeatPool>()
+            .SelectMany(it => it.Plan.Shares)
+            .Select(it => it.Centre);
 
     private ConsentState? ConsentOf(OrganisationId centre) => OrganiserList.ConsentOf(centre);
 
     private Refusal? CheckRevision(long? basedOn) =>
         basedOn is { } revision && revision != Revision ? ActivityRefusals.StaleRevision(Revision) : null;
 
-    /// <summary>An invited centre may answer again, also after it declined and can no longer see the activity.</summary>
+    /// <summary>
+    /// An invited centre may answer again, also after it declined and can no longer see the activity.
+    /// </summary>
     private Refusal? CheckCanAnswer(Caller by, OrganisationId centre) =>
         (by.MayReadFor(centre) && ConsentOf(centre) is not null ? null : CheckVisible(by))
         ?? CheckIsEditorOf(by, centre)

@@ -1,7 +1,4 @@
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
@@ -10,13 +7,17 @@ internal sealed partial record Activity
 {
     /// <summary>Repeats a cancellation. It was made in time, also if the activity has begun since.</summary>
     public Decision<ActivityEvent> RepeatCancellation(RegistrationId id, SeatCause cause, DateTimeOffset now) =>
-        Seats.FindRegistration(id) is { State: not RegistrationState.Cancelled } who ? EndRegistration(who, cause, now) : Decision.AlreadySo;
+        Seats.FindRegistration(id) is { State: not RegistrationState.Cancelled } who
+            ? EndRegistration(who, cause, now)
+            : Decision.AlreadySo;
 
     /// <summary>Repeats that a centre or a member left, or declined.</summary>
     public Decision<ActivityEvent> RepeatLeaving(OrganisationId organiser, DateTimeOffset now) =>
         OrganiserList.ToMemberAnswer(DeclineOrWithdraw(Caller.System, organiser), organiser, now);
 
-    /// <summary>Drops a day of a course. Participants were told the first time, so they are asked nothing.</summary>
+    /// <summary>
+    /// Drops a day of a course. Participants were notified the first time, so they are asked nothing.
+    /// </summary>
     public Decision<ActivityEvent> RepeatDayCancellation(DateOnly day, DateTimeOffset now) =>
         Schedule.WithoutDay(day, now).Value is { } facts ? new ActivityChanged(facts, Rules, now) : Decision.AlreadySo;
 
@@ -47,7 +48,9 @@ internal sealed partial record Activity
                 who with
                 {
                     OfferUntil =
-                        who.OfferUntil <= resumed ? SeatAllocatorAt(now).OfferExpiresAt ?? ChoiceDeadline(now) : who.OfferUntil,
+                        who.OfferUntil <= resumed
+                            ? SeatAllocatorAt(now).OfferExpiresAt ?? ChoiceDeadline(now)
+                            : who.OfferUntil,
                     ChooseUntil = who.ChooseUntil <= resumed ? ChoiceDeadline(now) : who.ChooseUntil,
                 }
             );
@@ -63,7 +66,10 @@ internal sealed partial record Activity
         return RestartAnswerDeadlines(now, [.. expiring.Select(it => (it.Id, it.OfferUntil ?? it.ChooseUntil))], now);
     }
 
-    /// <summary>When an offer would expire if its time to answer began now, but no sooner than it does. Null without an offer, and after the start.</summary>
+    /// <summary>
+    /// When an offer would expire if its time to answer began now, but no sooner than it does. Null without an offer,
+    /// and after the start.
+    /// </summary>
     public DateTimeOffset? RestartedOfferDeadline(RegistrationId id, DateTimeOffset now)
     {
         if (!IsAllocatingSeats(now) || Seats.FindRegistration(id) is not { State: RegistrationState.Offered } who)
@@ -78,7 +84,10 @@ internal sealed partial record Activity
     /// <summary>Gives an offer the deadline that its delayed e-mail has stated.</summary>
     public Decision<ActivityEvent> ExtendSeatOffer(MailedOffer offer, DateTimeOffset now)
     {
-        if (!IsAllocatingSeats(now) || Seats.FindRegistration(offer.Registration) is not { State: RegistrationState.Offered } who)
+        if (
+            !IsAllocatingSeats(now)
+            || Seats.FindRegistration(offer.Registration) is not { State: RegistrationState.Offered } who
+        )
         {
             return Decision.AlreadySo;
         }

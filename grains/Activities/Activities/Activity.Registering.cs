@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
@@ -26,8 +22,8 @@ internal sealed partial record Activity
         }.Min();
 
     /// <summary>
-    /// The time at which the link between registrations and persons is deleted. For an activity postponed without a date, the period counts from the
-    /// postponement if that is later than the end.
+    /// The time at which the link between registrations and persons is deleted. For an activity postponed without a
+    /// date, the period counts from the postponement if that is later than the end.
     /// </summary>
     [JsonIgnore]
     public DateTimeOffset? RegistrantsErasedAt =>
@@ -35,7 +31,9 @@ internal sealed partial record Activity
             ? null
             : (Halt == ActivityHaltState.Postponed && Changed > ends ? Changed : ends).AddDays(Rules.RetentionDays);
 
-    /// <summary>When the details of one registrant are erased; null if that has happened, or if the activity has no end yet.</summary>
+    /// <summary>
+    /// When the details of one registrant are erased; null if that has happened, or if the activity has no end yet.
+    /// </summary>
     public DateTimeOffset? ErasureTimeOf(Registration who)
     {
         if (IsForgotten || who.Cause == SeatCause.Erased)
@@ -48,8 +46,8 @@ internal sealed partial record Activity
     }
 
     /// <summary>
-    /// Cancels a registration before the last day starts; afterwards it counts as attendance data and stays. For organisers and the registrant; the grain
-    /// checks which of them calls.
+    /// Cancels a registration before the last day starts; afterwards it counts as attendance data and stays. For
+    /// organisers and the registrant; the grain checks which of them calls.
     /// </summary>
     public Decision<ActivityEvent> CancelRegistration(RegistrationId id, bool isOwn, DateTimeOffset now) =>
         Seats.FindRegistration(id) switch
@@ -60,7 +58,10 @@ internal sealed partial record Activity
             { } who => EndRegistration(who, isOwn ? SeatCause.Withdrawal : SeatCause.Removal, now),
         };
 
-    /// <summary>Ends the registrations of erased people, and gives their seats to the waiting list. From the last day on they stay in the counts.</summary>
+    /// <summary>
+    /// Ends the registrations of erased people, and gives their seats to the waiting list. From the last day on they
+    /// stay in the counts.
+    /// </summary>
     public Decision<ActivityEvent> ReleaseSeatsOfErased(ImmutableArray<RegistrationId> erased, DateTimeOffset now)
     {
         if (HasTakenPlace(now))
@@ -72,7 +73,9 @@ internal sealed partial record Activity
             .Select(Seats.FindRegistration)
             .OfType<Registration>()
             .Where(it => IsExpectedToAttend(it, now))
-            .Aggregate(SeatAllocation.Unchanged(Seats), (current, who) => current.WithChangedRegistration(CancelAsErased(who)));
+            .Aggregate(SeatAllocation.Unchanged(Seats), (current, who) =>
+                current.WithChangedRegistration(CancelAsErased(who))
+            );
         return ToSeatDecision(
             IsAllocatingSeats(now) && !allocation.ChangedRegistrations.IsEmpty
                 ? SeatAllocatorAt(now).FillFreeSeats(allocation, SeatCause.Withdrawal)
@@ -93,12 +96,20 @@ internal sealed partial record Activity
             { } who => ToSeatDecision(
                 SeatAllocation
                     .Unchanged(Seats)
-                    .WithChangedRegistration(who with { State = RegistrationState.Registered, OfferUntil = null, ChooseUntil = null })
+                    .WithChangedRegistration(
+                        who with
+                        {
+                            State = RegistrationState.Registered,
+                            OfferUntil = null,
+                            ChooseUntil = null,
+                        }
+                    )
             ),
         };
 
     /// <summary>
-    /// Changes the number of people. Whoever has a seat keeps it: a larger group needs free seats. On the waiting list the place stays the same.
+    /// Changes the number of people. Whoever has a seat keeps it: a larger group needs free seats. On the waiting list
+    /// the place stays the same.
     /// </summary>
     public Decision<ActivityEvent> ResizeParty(RegistrationId id, int party, DateTimeOffset now)
     {
@@ -135,16 +146,22 @@ internal sealed partial record Activity
         }
 
         var allocation = SeatAllocation.Unchanged(Seats).WithChangedRegistration(resized);
-        return ToSeatDecision(IsAllocatingSeats(now) ? SeatAllocatorAt(now).FillFreeSeats(allocation, SeatCause.Withdrawal) : allocation);
+        return ToSeatDecision(
+            IsAllocatingSeats(now) ? SeatAllocatorAt(now).FillFreeSeats(allocation, SeatCause.Withdrawal) : allocation
+        );
     }
 
-    /// <summary>A repeat that the pool does not count has no seats to give back. It is told the same as if it had.</summary>
+    /// <summary>
+    /// A repeat that the pool does not count has no seats to give back. It gets the same answer as if it had.
+    /// </summary>
     private bool HasRoomToGrow(SeatPool pool, Registration who, Registration enlarged) =>
         who.RepeatOf is null
             ? pool.Remove(who).HasRoomFor(enlarged, Rules.MostPasses)
             : pool.HasRoomFor(enlarged with { Party = enlarged.Party - who.Party }, Rules.MostPasses);
 
-    /// <summary>Confirms the mode of attendance after a format or schedule change, or switches to the other mode.</summary>
+    /// <summary>
+    /// Confirms the mode of attendance after a format or schedule change, or switches to the other mode.
+    /// </summary>
     public Decision<ActivityEvent> ChooseAttendanceMode(RegistrationId id, AttendanceMode mode, DateTimeOffset now)
     {
         if (Seats.FindRegistration(id) is not { } who)
@@ -171,7 +188,9 @@ internal sealed partial record Activity
         {
             return who.ChooseUntil is null
                 ? Decision.AlreadySo
-                : ToSeatDecision(SeatAllocation.Unchanged(Seats).WithChangedRegistration(who with { ChooseUntil = null }));
+                : ToSeatDecision(
+                    SeatAllocation.Unchanged(Seats).WithChangedRegistration(who with { ChooseUntil = null })
+                );
         }
 
         // A registration that switches modes goes to the end of the order there.
@@ -201,17 +220,23 @@ internal sealed partial record Activity
     }
 
     /// <summary>
-    /// Records that a registrant attended, of an activity over several days on the given one or the one that it is. Somebody from the waiting list who came
-    /// anyway counts, even if the seats are full.
+    /// Records that a registrant attended, of an activity over several days on the given one or the one that it is.
+    /// Somebody from the waiting list who came anyway counts, even if the seats are full.
     /// </summary>
-    public Decision<ActivityEvent> RecordAttendance(Caller by, RegistrationId id, DateTimeOffset now, DateOnly? day = null) =>
+    public Decision<ActivityEvent> RecordAttendance(
+        Caller by,
+        RegistrationId id,
+        DateTimeOffset now,
+        DateOnly? day = null
+    ) =>
         (CheckIsOrganiser(by), Seats.FindRegistration(id)) switch
         {
             ({ } refusal, _) => refusal,
             (_, null) => ActivityRefusals.NoRegistration,
             _ when !TakesPlaceOn(day) => ActivityRefusals.NotADay,
             (_, { State: RegistrationState.Attended } who)
-                when DayToRecordAttendance(day, now) is not { } on || DaysAttendedBy(who).Contains(on) => Decision.AlreadySo,
+                when DayToRecordAttendance(day, now) is not { } on || DaysAttendedBy(who).Contains(on) =>
+                Decision.AlreadySo,
             (_, { State: RegistrationState.Cancelled }) => ActivityRefusals.WasCancelled,
             _ when Halt != ActivityHaltState.None => ActivityRefusals.IsHalted,
             _ when !Schedule.HasBegun(now + DoorsOpenBefore) || day > Oslo.DayOf(now + DoorsOpenBefore) =>
@@ -226,15 +251,17 @@ internal sealed partial record Activity
                             OfferUntil = null,
                             ChooseUntil = null,
                             Cause = who.IsWaiting ? SeatCause.CameAnyway : who.Cause,
-                            Days = DayToRecordAttendance(day, now) is { } on ? [.. DaysAttendedBy(who).Append(on).Order()] : who.Days,
+                            Days = DayToRecordAttendance(day, now) is { } on
+                                ? [.. DaysAttendedBy(who).Append(on).Order()]
+                                : who.Days,
                         }
                     )
             ),
         };
 
     /// <summary>
-    /// Reverts a recorded attendance, for example after a tick at the wrong name; of several days the given one, or the last. Nobody is notified, because no
-    /// seat was given or taken.
+    /// Reverts a recorded attendance, for example after a tick at the wrong name; of several days the given one, or the
+    /// last. Nobody is notified, because no seat was given or taken.
     /// </summary>
     public Decision<ActivityEvent> TakeBackAttendance(Caller by, RegistrationId id, DateOnly? day = null) =>
         (CheckIsOrganiser(by), Seats.FindRegistration(id)) switch
@@ -247,7 +274,9 @@ internal sealed partial record Activity
                 Decision.AlreadySo,
             _ when Phase == ActivityPhase.Reported => ActivityRefusals.IsOver,
             (_, { } who) when DaysAttendedBy(who) is { Length: > 1 } days => ToSeatDecision(
-                SeatAllocation.Unchanged(Seats).WithChangedRegistration(who with { Days = days.Remove(day ?? days[^1]) })
+                SeatAllocation
+                    .Unchanged(Seats)
+                    .WithChangedRegistration(who with { Days = days.Remove(day ?? days[^1]) })
             ),
             (_, { } who) => ToSeatDecision(
                 SeatAllocation
@@ -284,12 +313,14 @@ internal sealed partial record Activity
             return null;
         }
 
-        return days.Length < needed ? ActivityRefusals.TooFewDaysAttended(days.Length, DaysIfMultiDay.Length, needed) : null;
+        return days.Length < needed
+            ? ActivityRefusals.TooFewDaysAttended(days.Length, DaysIfMultiDay.Length, needed)
+            : null;
     }
 
     /// <summary>
-    /// Applies all changes that are due: expires offers and choices, releases the shares, and deletes the link between registrations and persons, for those
-    /// who signed off a week after that.
+    /// Applies all changes that are due: expires offers and choices, releases the shares, and deletes the link between
+    /// registrations and persons, for those who signed off a week after that.
     /// </summary>
     public Decision<ActivityEvent> ApplyDueChanges(DateTimeOffset now)
     {
@@ -331,7 +362,9 @@ internal sealed partial record Activity
         }
         else if (!activity.IsForgotten)
         {
-            Add(ToChangeEvents(activity.Seats, MarkDueRegistrantsErased(SeatAllocation.Unchanged(activity.Seats), now)));
+            Add(
+                ToChangeEvents(activity.Seats, MarkDueRegistrantsErased(SeatAllocation.Unchanged(activity.Seats), now))
+            );
         }
 
         return events.Count == 0 ? Decision.AlreadySo : events.ToImmutableArray();
@@ -339,7 +372,9 @@ internal sealed partial record Activity
 
     /// <summary>Gives free seats to the waiting list.</summary>
     private ImmutableArray<ActivityEvent> FillFreeSeats(SeatCause cause, DateTimeOffset now) =>
-        IsAllocatingSeats(now) ? ToChangeEvents(Seats, SeatAllocatorAt(now).FillFreeSeats(SeatAllocation.Unchanged(Seats), cause)) : [];
+        IsAllocatingSeats(now)
+            ? ToChangeEvents(Seats, SeatAllocatorAt(now).FillFreeSeats(SeatAllocation.Unchanged(Seats), cause))
+            : [];
 
     /// <summary>True if the public sees a free seat.</summary>
     private bool HasFreeSeat =>
@@ -368,7 +403,8 @@ internal sealed partial record Activity
 
     /// <summary>Somebody who has attended one day of a course is still expected on the others.</summary>
     private bool IsExpectedToAttend(Registration who, DateTimeOffset now) =>
-        who.IsNeitherCancelledNorAttended || (who.State == RegistrationState.Attended && !DaysIfMultiDay.IsEmpty && !HasTakenPlace(now));
+        who.IsNeitherCancelledNorAttended
+        || (who.State == RegistrationState.Attended && !DaysIfMultiDay.IsEmpty && !HasTakenPlace(now));
 
     private SeatAllocation WithOffersUntilNextDay(SeatAllocation allocation, DateTimeOffset now)
     {
@@ -386,7 +422,9 @@ internal sealed partial record Activity
     /// <summary>How long before the start organisers can record attendance.</summary>
     private static readonly TimeSpan DoorsOpenBefore = TimeSpan.FromHours(3);
 
-    /// <summary>The allocator with the activity's rules. An offer never lasts beyond the start of the next day.</summary>
+    /// <summary>
+    /// The allocator with the activity's rules. An offer never lasts beyond the start of the next day.
+    /// </summary>
     private SeatAllocator SeatAllocatorAt(DateTimeOffset now) =>
         new(
             Rules.MostPasses,
@@ -398,11 +436,19 @@ internal sealed partial record Activity
 
     private static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset? other) => other < one ? other.Value : one;
 
-    /// <summary>Cancels registrations whose offer expired. Those that did not choose in time are kept or lose their seats, as announced to them.</summary>
+    /// <summary>
+    /// Cancels registrations whose offer expired. Those that did not choose in time are kept or lose their seats, as
+    /// announced to them.
+    /// </summary>
     private ImmutableArray<ActivityEvent> ExpireOffersAndChoices(DateTimeOffset now)
     {
         var allocation = SeatAllocation.Unchanged(Seats);
-        foreach (var who in Seats.ExpiredBy(now).Select(it => allocation.ResultingSeats.FindRegistration(it.Id)!).Where(it => it.IsNeitherCancelledNorAttended))
+        foreach (
+            var who in Seats
+                .ExpiredBy(now)
+                .Select(it => allocation.ResultingSeats.FindRegistration(it.Id)!)
+                .Where(it => it.IsNeitherCancelledNorAttended)
+        )
         {
             allocation = who.State switch
             {
@@ -415,10 +461,15 @@ internal sealed partial record Activity
         var cause = allocation.ChangedRegistrations.Any(it => it.Cause == SeatCause.OfferExpired)
             ? SeatCause.OfferExpired
             : SeatCause.NotChosen;
-        return ToChangeEvents(Seats, IsAllocatingSeats(now) ? SeatAllocatorAt(now).FillFreeSeats(allocation, cause) : allocation);
+        return ToChangeEvents(
+            Seats,
+            IsAllocatingSeats(now) ? SeatAllocatorAt(now).FillFreeSeats(allocation, cause) : allocation
+        );
     }
 
-    /// <summary>Cancels the registrations whose registrant is no longer known, because they can neither attend nor be notified.</summary>
+    /// <summary>
+    /// Cancels the registrations whose registrant is no longer known, because they can neither attend nor be notified.
+    /// </summary>
     private static SeatAllocation CancelAllAsErased(SeatAllocation allocation) =>
         allocation
             .ResultingSeats.All.Values.Where(it => it.IsNeitherCancelledNorAttended)
@@ -437,13 +488,17 @@ internal sealed partial record Activity
         allocation
             .ResultingSeats.DueForErasureBy(now)
             .ToArray()
-            .Aggregate(allocation, (current, who) => current.WithChangedRegistration(who with { Cause = SeatCause.Erased }));
+            .Aggregate(allocation, (current, who) =>
+                current.WithChangedRegistration(who with { Cause = SeatCause.Erased })
+            );
 
     private Decision<ActivityEvent> EndRegistration(Registration who, SeatCause cause, DateTimeOffset now)
     {
         var withDays = DaysAttendedBy(who) is { IsEmpty: false } days ? who with { Days = days } : who;
         var allocation = CancelWithRepeats(SeatAllocation.Unchanged(Seats), withDays, cause, now);
-        return ToSeatDecision(IsAllocatingSeats(now) ? SeatAllocatorAt(now).FillFreeSeats(allocation, cause) : allocation);
+        return ToSeatDecision(
+            IsAllocatingSeats(now) ? SeatAllocatorAt(now).FillFreeSeats(allocation, cause) : allocation
+        );
     }
 
     /// <summary>Cancels a registration and its repeats.</summary>
@@ -486,9 +541,12 @@ internal sealed partial record Activity
                     registration.Cause,
                     registration.OfferUntil,
                     registration.ChooseUntil,
-                    Goes: before.FindRegistration(registration.Id)!.Order != registration.Order && gone.Add(registration.Order),
+                    Goes: before.FindRegistration(registration.Id)!.Order != registration.Order
+                        && gone.Add(registration.Order),
                     Left: registration.Left,
-                    Party: before.FindRegistration(registration.Id)!.Party == registration.Party ? null : registration.Party,
+                    Party: before.FindRegistration(registration.Id)!.Party == registration.Party
+                        ? null
+                        : registration.Party,
                     Days: before.FindRegistration(registration.Id)!.Days == registration.Days ? null : registration.Days
                 ))
                 .Chunk(MaxChangesPerEvent)

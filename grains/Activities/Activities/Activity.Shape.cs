@@ -1,29 +1,30 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>Changes of the format or schedule, with their effect on all registrations.</summary>
 internal sealed partial record Activity
 {
-    /// <summary>The organisers that have not seen the last change of time, format or state yet. They have booked rooms and people for it.</summary>
+    /// <summary>
+    /// The organisers that have not seen the last change of time, format or state yet. They have booked rooms and
+    /// people for it.
+    /// </summary>
     public ImmutableArray<OrganisationId> Unaware { get; init; } = [];
 
-    /// <summary>Changes the format or schedule, and in the same events the state of each affected registration. No registration is lost.</summary>
+    /// <summary>
+    /// Changes the format or schedule, and in the same events the state of each affected registration. No registration
+    /// is lost.
+    /// </summary>
     /// <param name="basedOn">The revision that the change is based on.</param>
     /// <param name="change">The requested change.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
-    /// <param name="surroundings">The houses, if the place may change.</param>
-    /// <param name="isHouseMissing">True if a newly named house does not exist.</param>
+    /// <param name="surroundings">The centres that can be venues, if the place may change.</param>
+    /// <param name="isHouseMissing">True if a centre that is newly named as the venue does not exist.</param>
     public Decision<ActivityEvent> ChangeFormatOrSchedule(
         Caller by,
         long? basedOn,
@@ -49,12 +50,17 @@ internal sealed partial record Activity
         var hasOtherMeeting = change.Meeting is { } meeting && meeting != (Facts.Meeting ?? "");
         var edit = ActivityChange.None with { Profile = profile, Meeting = change.Meeting };
         var context = ActivityContext.Empty with { Venues = surroundings ?? VenueLookup.None };
-        var edited = hasOtherPlace || hasOtherMeeting ? ChangeFactsSeatsAndRules(by, basedOn, edit, context, now) : Decision.AlreadySo;
+        var edited =
+            hasOtherPlace || hasOtherMeeting
+                ? ChangeFactsSeatsAndRules(by, basedOn, edit, context, now)
+                : Decision.AlreadySo;
         var reshaped =
             !hasOtherPlace && ChangesOnlyReason(change) && reasonHash != ReasonHash
                 ? edited.Then(_ => CorrectReshapeReason(reasonHash, now))
                 : edited.Then(events => With(events).ChangeShapeWithReason(by, change, reasonHash, hasOtherPlace, now));
-        return reshaped.Then(_ => ConfirmScheduleAfterRestore(HasTimeAndPlace(change), now)).UnlessRefused(CheckVenueExists(isHouseMissing));
+        return reshaped
+            .Then(_ => ConfirmScheduleAfterRestore(HasTimeAndPlace(change), now))
+            .UnlessRefused(CheckVenueExists(isHouseMissing));
     }
 
     /// <summary>An edit together with the format, state and schedule: all of it is recorded, or nothing.</summary>
@@ -76,7 +82,7 @@ internal sealed partial record Activity
 
         if (shape.Location is not null)
         {
-            // Staff have said whose house it is, so that is not inferred from the address.
+            // Staff have said which centre is the venue, so that is not inferred from the address.
             context = context with { Venues = VenueLookup.None };
         }
 
@@ -84,10 +90,15 @@ internal sealed partial record Activity
         var hasOtherPlace =
             !change.IsPlaceCorrection
             && (profile.Place, profile.Location) != (Facts.Profile.Place, Facts.Profile.Location);
-        var seats = change.Pools is { } pools ? ActivityInputValidation.ParseSeats(pools, CurrentSeatPlan, change.KeptShares).Seats : null;
+        var seats = change.Pools is { } pools
+            ? ActivityInputValidation.ParseSeats(pools, CurrentSeatPlan, change.KeptShares).Seats
+            : null;
 
         // The new seats are tried out below, before they are checked, and a pool has one share per centre.
-        if (ActivityInputValidation.HasDuplicateShare(seats?.Physical) || ActivityInputValidation.HasDuplicateShare(seats?.Digital))
+        if (
+            ActivityInputValidation.HasDuplicateShare(seats?.Physical)
+            || ActivityInputValidation.HasDuplicateShare(seats?.Digital)
+        )
         {
             return ActivityRefusals.InvalidShares;
         }
@@ -101,7 +112,8 @@ internal sealed partial record Activity
         var isExplainedMove = isExplained && (hasOtherPlace || hasOtherDays);
         var setsTimes = shape is not { Starts: null, Ends: null, Days.IsEmpty: true, AddedDay: null };
         var programmeMovesTimes = change.Programme is not null && schedule.Value?.Times != Times;
-        var reshapes = shape.To != FormatOrHalt || setsTimes || programmeMovesTimes || TakesSeatsAway() || isExplainedMove;
+        var reshapes =
+            shape.To != FormatOrHalt || setsTimes || programmeMovesTimes || TakesSeatsAway() || isExplainedMove;
         if (!reshapes)
         {
             var edited = ChangeFactsSeatsAndRules(by, basedOn, change, context, now).Then(FollowAccess);
@@ -113,7 +125,9 @@ internal sealed partial record Activity
         return DecideReshapeEvents(by, shape, schedule, reasonHash, hasOtherPlace, now, seats?.SharesUntil)
             .Then(events => With(events).ChangeAfterShape(by, change, context, now))
             .Then(events => With(events).ConfirmScheduleAfterRestore(HasTimeAndPlace(shape), now))
-            .Then(events => change.RemovesReason ? With(events).CorrectReshapeReason(reasonHash, now) : Decision.AlreadySo)
+            .Then(events =>
+                change.RemovesReason ? With(events).CorrectReshapeReason(reasonHash, now) : Decision.AlreadySo
+            )
             .Then(FollowAccess);
 
         bool TakesSeatsAway() => IsPublic && seats is not null && WouldTakeSeatsAway(seats);
@@ -190,7 +204,13 @@ internal sealed partial record Activity
             return moved;
         }
 
-        var (planned, refusal) = ActivityInputValidation.ParseFacts(Facts.Profile, time: null, moved.Value.Times, programme, []);
+        var (planned, refusal) = ActivityInputValidation.ParseFacts(
+            Facts.Profile,
+            time: null,
+            moved.Value.Times,
+            programme,
+            []
+        );
         var facts = moved.Value with { Programme = planned?.Programme ?? [] };
         refusal ??= Schedule.CheckKeepsAttendedDays(facts, now) ?? CheckTextLimits(facts);
         return refusal is null ? facts : refusal;
@@ -232,7 +252,12 @@ internal sealed partial record Activity
             ActivityShape.Hybrid => ActivityFormat.Hybrid,
             _ => Format,
         };
-        var (seats, unplanned) = SeatPlanAfterChange(change, format, halts, SharesReleaseTime(times, now) ?? newSharesUntil);
+        var (seats, unplanned) = SeatPlanAfterChange(
+            change,
+            format,
+            halts,
+            SharesReleaseTime(times, now) ?? newSharesUntil
+        );
         if (Phase >= ActivityPhase.Held)
         {
             return ActivityRefusals.IsOver;
@@ -241,7 +266,16 @@ internal sealed partial record Activity
         var refusal = schedule.Refusal
             ?? unplanned
             ?? CheckAttendeesKeepSeats(seats!)
-            ?? (halts ? null : ActivityInputValidation.Check(seats!, format, [.. OwnerAndAcceptedCentres, .. CentresWithShares], times!));
+            ?? (
+                halts
+                    ? null
+                    : ActivityInputValidation.Check(
+                        seats!,
+                        format,
+                        [.. OwnerAndAcceptedCentres, .. CentresWithShares],
+                        times!
+                    )
+            );
         if (refusal is not null)
         {
             return refusal;
@@ -292,20 +326,26 @@ internal sealed partial record Activity
             yield return planned;
         }
 
-        // An activity that was not postponed in time has kept its seats for the attendance counts. They are released once it is resumed.
+        // An activity that was not postponed in time has kept its seats for the attendance counts. They are released
+        // once it is resumed.
         var known = reshaped.IsForgotten
             ? CancelAllAsErased(SeatAllocation.Unchanged(reshaped.Seats))
             : SeatAllocation.Unchanged(reshaped.Seats);
         var asksAgain = Unanswered == Unanswered.Keep && reshaped.Unanswered == Unanswered.Release;
         var isHalted = reshaped.Halt != ActivityHaltState.None;
-        var allocation = isHalted ? SuspendOffersAndChoices(known) : reshaped.ReallocateSeats(known, moved, asksAgain, now);
+        var allocation = isHalted
+            ? SuspendOffersAndChoices(known)
+            : reshaped.ReallocateSeats(known, moved, asksAgain, now);
         foreach (var change in ToChangeEvents(reshaped.Seats, allocation))
         {
             yield return change;
         }
 
         // An activity that was over at the upgrade has kept its concealed repeats, and can get a new date.
-        if ((reshaped with { Seats = allocation.ResultingSeats }).ConvertRepeatsToRealRegistrations(now) is { Repeats.IsEmpty: false } converted)
+        if (
+            (reshaped with { Seats = allocation.ResultingSeats }).ConvertRepeatsToRealRegistrations(now) is
+            { Repeats.IsEmpty: false } converted
+        )
         {
             yield return converted;
         }
@@ -315,7 +355,8 @@ internal sealed partial record Activity
     private static SeatAllocation SuspendOffersAndChoices(SeatAllocation allocation) =>
         allocation
             .ResultingSeats.All.Values.Where(it =>
-                it.State == RegistrationState.Offered || (it.IsNeitherCancelledNorAttended && it.ChooseUntil is not null)
+                it.State == RegistrationState.Offered
+                || (it.IsNeitherCancelledNorAttended && it.ChooseUntil is not null)
             )
             .Aggregate(allocation, (current, who) =>
                 current.WithChangedRegistration(
@@ -333,12 +374,14 @@ internal sealed partial record Activity
             );
 
     /// <summary>
-    /// Moves registrations out of a removed mode into the other one, takes back seats from the last to arrive where there are fewer, and gives the free seats
-    /// to the waiting list.
+    /// Moves registrations out of a removed mode into the other one, takes back seats from the last to arrive where
+    /// there are fewer, and gives the free seats to the waiting list.
     /// </summary>
     /// <param name="allocation">The changes so far.</param>
     /// <param name="moved">True if the date changed.</param>
-    /// <param name="asksAgain">True if not choosing now costs the seat, and did not when registrants were first asked.</param>
+    /// <param name="asksAgain">
+    /// True if not choosing now costs the seat, and did not when registrants were first asked.
+    /// </param>
     private SeatAllocation ReallocateSeats(SeatAllocation allocation, bool moved, bool asksAgain, DateTimeOffset now)
     {
         var allocator = SeatAllocatorAt(now);
@@ -352,7 +395,11 @@ internal sealed partial record Activity
             allocation = allocation.WithChangedRegistration(who with { Mode = OppositeMode(who.Mode), Cause = cause });
         }
 
-        foreach (var who in allocation.ResultingSeats.All.Values.Where(it => it.IsNeitherCancelledNorAttended && Seats.Of(it.Mode) is null))
+        foreach (
+            var who in allocation.ResultingSeats.All.Values.Where(it =>
+                it.IsNeitherCancelledNorAttended && Seats.Of(it.Mode) is null
+            )
+        )
         {
             allocation = allocator.MoveInFromOtherMode(
                 allocation,
@@ -373,7 +420,8 @@ internal sealed partial record Activity
         var asked = displaced
             .ChangedRegistrations[allocation.ChangedRegistrations.Length..]
             .Aggregate(displaced, (current, who) => current.WithChangedRegistration(who with { ChooseUntil = until }));
-        var reminded = moved || asksAgain ? AskToChoose(asked, until, it => moved || it.ChooseUntil is not null) : asked;
+        var reminded =
+            moved || asksAgain ? AskToChoose(asked, until, it => moved || it.ChooseUntil is not null) : asked;
         reminded = WithOffersUntilNextDay(reminded, now);
         return IsAllocatingSeats(now) ? allocator.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
     }
@@ -385,7 +433,9 @@ internal sealed partial record Activity
         Func<Registration, bool> isIncluded
     ) =>
         allocation
-            .ResultingSeats.All.Values.Where(it => it.IsNeitherCancelledNorAttended && isIncluded(it) && it.ChooseUntil != until)
+            .ResultingSeats.All.Values.Where(it =>
+                it.IsNeitherCancelledNorAttended && isIncluded(it) && it.ChooseUntil != until
+            )
             .Aggregate(allocation, (current, who) =>
                 current.WithChangedRegistration(who with { ChooseUntil = until, Cause = SeatCause.Reshaped })
             );
@@ -404,7 +454,8 @@ internal sealed partial record Activity
     }
 
     /// <summary>
-    /// When the reserved seats are released after a change of the start time: as long before it as planned. If that is over, halfway to the start.
+    /// When the reserved seats are released after a change of the start time: as long before it as planned. If that is
+    /// over, halfway to the start.
     /// </summary>
     private DateTimeOffset? SharesReleaseTime(PlannedTime? times, DateTimeOffset now)
     {

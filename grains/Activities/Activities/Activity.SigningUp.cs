@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
@@ -15,7 +11,9 @@ internal sealed partial record Activity
     /// <param name="id">The id of the new registration.</param>
     /// <param name="registration">The requested registration.</param>
     /// <param name="earlier">The same person's earlier registrations.</param>
-    /// <param name="repeats">The registration that the same person has already, if that is no reason to refuse this one.</param>
+    /// <param name="repeats">
+    /// The registration that the same person has already, if that is no reason to refuse this one.
+    /// </param>
     public Decision<ActivityEvent> Register(
         Caller by,
         RegistrationId id,
@@ -75,7 +73,9 @@ internal sealed partial record Activity
 
     private Refusal? CheckNotRegistered(ImmutableArray<RegistrationId> earlier, DateTimeOffset now)
     {
-        var isRegistered = earlier.Any(id => Seats.FindRegistration(id) is { } registration && IsExpectedToAttend(registration, now));
+        var isRegistered = earlier.Any(id =>
+            Seats.FindRegistration(id) is { } registration && IsExpectedToAttend(registration, now)
+        );
         return isRegistered ? ActivityRefusals.AlreadyRegistered : null;
     }
 
@@ -142,5 +142,7 @@ internal sealed partial record Activity
 }
 
 /// <summary>The registration that a person already has when they are registered again.</summary>
-/// <param name="IsKnownToCaller">True if whoever registers them again may know of it. Only then does the new one take no seat.</param>
+/// <param name="IsKnownToCaller">
+/// True if whoever registers them again may know of it. Only then does the new one take no seat.
+/// </param>
 internal sealed record EarlierRegistrationOfPerson(RegistrationId Id, bool IsKnownToCaller);

@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
@@ -56,9 +51,12 @@ internal sealed partial record Activity
     /// </summary>
     public ImmutableArray<CentreConsent> InvitedMembers { get; init; } = [];
 
-    /// <summary>The invited member organisations with their answers, and the owner if it is a member organisation.</summary>
+    /// <summary>
+    /// The invited member organisations with their answers, and the owner if it is a member organisation.
+    /// </summary>
     [JsonIgnore]
-    public ImmutableArray<CentreConsent> MemberConsentsIncludingOwner => InvitedMembers.WithOwnerIfMember(Owner, IsOfMember);
+    public ImmutableArray<CentreConsent> MemberConsentsIncludingOwner =>
+        InvitedMembers.WithOwnerIfMember(Owner, IsOfMember);
 
     /// <summary>The centres among its organisers.</summary>
     [JsonIgnore]
@@ -66,7 +64,8 @@ internal sealed partial record Activity
 
     /// <summary>All that readers see as its organisers, the owner first.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> PubliclyShownOrganisers => OwnerAndAcceptedCentres.Concat(InvitedMembers.AcceptedIds);
+    public IEnumerable<OrganisationId> PubliclyShownOrganisers =>
+        OwnerAndAcceptedCentres.Concat(InvitedMembers.AcceptedIds);
 
     public Mentions Mentions { get; init; } = Mentions.None;
 
@@ -75,7 +74,8 @@ internal sealed partial record Activity
 
     /// <summary>Its host and its partners, as far as they are not invited. None for a draft.</summary>
     [JsonIgnore]
-    public IEnumerable<NamedOrganisation> MentionedOrganisations => OrganiserList.MentionedOrganisations(VenueCentre, Mentions);
+    public IEnumerable<NamedOrganisation> MentionedOrganisations =>
+        OrganiserList.MentionedOrganisations(VenueCentre, Mentions);
 
     /// <summary>The centre whose premises it names, unless it is only online.</summary>
     [JsonIgnore]
@@ -86,20 +86,32 @@ internal sealed partial record Activity
     public Unanswered Unanswered { get; init; }
     public string? ReasonHash { get; init; }
 
-    /// <summary>The format and schedule changes since the activity became public, oldest first. Earlier ones are internal to the organisers.</summary>
+    /// <summary>
+    /// The format and schedule changes since the activity became public, oldest first. Earlier ones are internal to the
+    /// organisers.
+    /// </summary>
     public ImmutableArray<PastFormatChange> Shapes { get; init; } = [];
 
-    /// <summary>What the last format or schedule change altered; null if the activity has not changed since it became public.</summary>
+    /// <summary>
+    /// What the last format or schedule change altered; null if the activity has not changed since it became public.
+    /// </summary>
     public ReshapeEffects? Reshaping { get; init; }
 
-    /// <summary>True once the activity was public before its end. From then on the organisers' feeds include it.</summary>
+    /// <summary>
+    /// True once the activity was public before its end. From then on the organisers' feeds include it.
+    /// </summary>
     public bool IsAnnounced { get; init; }
 
-    /// <summary>True if no update announces the activity, because the caller who confirmed it opted out or may not publish.</summary>
+    /// <summary>
+    /// True if no update announces the activity, because the caller who confirmed it opted out or may not publish.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsQuiet { get; init; }
 
-    /// <summary>How often its announcement was withdrawn because it became unlisted. A withdrawn update never returns, so each time needs a new one.</summary>
+    /// <summary>
+    /// How often its announcement was withdrawn because it became unlisted. A withdrawn update never returns, so each
+    /// time needs a new one.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int TimesUnlisted { get; init; }
 
@@ -127,7 +139,9 @@ internal sealed partial record Activity
     /// <summary>The SEQUENCE of iCalendar (RFC 5545, section 3.8.7.4).</summary>
     public int Sequence { get; init; }
 
-    /// <summary>True once the link between registrations and persons is deleted. A later registration resets it.</summary>
+    /// <summary>
+    /// True once the link between registrations and persons is deleted. A later registration resets it.
+    /// </summary>
     public bool IsForgotten { get; init; }
 
     [JsonIgnore]
@@ -157,7 +171,8 @@ internal sealed partial record Activity
 
     /// <summary>Its days. Only an activity that exists has any.</summary>
     [JsonIgnore]
-    public Schedule Schedule => new(Facts!, History, IsPublic, IsPostponedOrCancelled: Halt != ActivityHaltState.None, AttendedDays());
+    public Schedule Schedule =>
+        new(Facts!, History, IsPublic, IsPostponedOrCancelled: Halt != ActivityHaltState.None, AttendedDays());
 
     /// <summary>The owner, and the centres that accepted.</summary>
     [JsonIgnore]
@@ -167,8 +182,11 @@ internal sealed partial record Activity
     [JsonIgnore]
     public IEnumerable<OrganisationId> OrganisersAndInvitees => OrganiserList.OrganisersAndInvitees;
 
-    /// <summary>True for callers who see more than the public: staff of the organisers and of invited centres.</summary>
-    public bool IsOrganiserOrInvitee(Caller by) => Phase != ActivityPhase.Unknown && OrganisersAndInvitees.Any(by.MayReadFor);
+    /// <summary>
+    /// True for callers who see more than the public: staff of the organisers and of invited centres.
+    /// </summary>
+    public bool IsOrganiserOrInvitee(Caller by) =>
+        Phase != ActivityPhase.Unknown && OrganisersAndInvitees.Any(by.MayReadFor);
 
     /// <summary>Why the caller cannot see the activity; null if they can.</summary>
     public Refusal? CheckVisible(Caller by) => IsPublic || IsOrganiserOrInvitee(by) ? null : ActivityRefusals.NotFound;
@@ -186,7 +204,9 @@ internal sealed partial record Activity
             return null;
         }
 
-        return OwnerAndAcceptedCentres.Any(by.MayReadFor) ? CommonRefusals.NotAnEditor : ActivityRefusals.NotAnOrganiser;
+        return OwnerAndAcceptedCentres.Any(by.MayReadFor)
+            ? CommonRefusals.NotAnEditor
+            : ActivityRefusals.NotAnOrganiser;
     }
 
     /// <summary>True for editors of a partner that co-organises the activity.</summary>
@@ -200,7 +220,9 @@ internal sealed partial record Activity
             registration?.State is RegistrationState.Registered or RegistrationState.Attended
             || registration is { LeftAfterAttending: true };
 
-        var seat = IsCommissioner(by) ? null : registrations.Select(Seats.FindRegistration).FirstOrDefault(IsParticipant)?.Id;
+        var seat = IsCommissioner(by)
+            ? null
+            : registrations.Select(Seats.FindRegistration).FirstOrDefault(IsParticipant)?.Id;
         return new(
             State,
             Halt == ActivityHaltState.None && Schedule.HasBegun(now),
@@ -221,7 +243,9 @@ internal sealed partial record Activity
     }
 
     /// <summary>Records a message to the participants. Each one is new, also with the same text.</summary>
-    /// <param name="rawText">The text before it was normalised, to which the limit applies; null if it is the same.</param>
+    /// <param name="rawText">
+    /// The text before it was normalised, to which the limit applies; null if it is the same.
+    /// </param>
     public Decision<ActivityEvent> SendMessageToParticipants(
         Caller by,
         string text,
@@ -268,17 +292,29 @@ internal sealed partial record Activity
                     InvitedMembers = OrganiserList.MemberConsentsAfterEdit(changed.Facts.Profile),
                     TimesUnlisted =
                         IsAnnounced && IsListed && changed.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
-                    History = Schedule.CourseHistoryAfterChange(changed.Facts.Times, changed.Facts.Programme, Format, changed.At),
+                    History = Schedule.CourseHistoryAfterChange(
+                        changed.Facts.Times,
+                        changed.Facts.Programme,
+                        Format,
+                        changed.At
+                    ),
                 }
             ).MarkAnnouncedIfEligible(changed.At),
-            OrganisersInvited invited => this with { Others = Others.WithInvited(invited.Centres), Revision = Revision + 1 },
+            OrganisersInvited invited => this with
+            {
+                Others = Others.WithInvited(invited.Centres),
+                Revision = Revision + 1,
+            },
             MembersInvited invited => this with
             {
                 InvitedMembers = InvitedMembers.WithInvited(invited.Members, areMembers: true),
                 Revision = Revision + 1,
             },
             MemberAnswered answered => ApplyEvent(answered),
-            OrganisationsNamed named => this with { Mentions = Mentions.WithNotified(named.Organisations, named.Change) },
+            OrganisationsNamed named => this with
+            {
+                Mentions = Mentions.WithNotified(named.Organisations, named.Change),
+            },
             OrganisersTold told => this with { Unaware = [.. Unaware.Union(told.Organisers)] },
             MentionAnswered answered => ApplyEvent(answered),
             ActivityNetworkRemoved removed => ApplyEvent(removed),
@@ -347,10 +383,17 @@ internal sealed partial record Activity
                     },
                     Sequence = IsPublic ? Sequence + 1 : Sequence,
                     Unanswered = reshaped.Unanswered,
-                    Shapes = IsPublic ? Shapes.Add(new PastFormatChange(reshaped.To, reshaped.At, reshaped.ReasonHash)) : Shapes,
+                    Shapes = IsPublic
+                        ? Shapes.Add(new PastFormatChange(reshaped.To, reshaped.At, reshaped.ReasonHash))
+                        : Shapes,
                     Reshaping = IsPublic ? ReshapeEffects.Of(this, reshaped) : null,
                     Unaware = reshaped.Told ?? Unaware,
-                    History = Schedule.CourseHistoryAfterChange(reshaped.Times, reshaped.Programme, Format, reshaped.At),
+                    History = Schedule.CourseHistoryAfterChange(
+                        reshaped.Times,
+                        reshaped.Programme,
+                        Format,
+                        reshaped.At
+                    ),
                 }
             ).MarkAnnouncedIfEligible(reshaped.At),
             ActivityReasonCorrected corrected => WithNextRevision(corrected.At) with
@@ -396,7 +439,9 @@ internal sealed partial record Activity
                         RepeatOf = registered.RepeatOf,
                         IsConcealed = registered.IsConcealed,
                         EnteredWith = registered.EnteredWith,
-                        DuplicateOf = registered.DuplicateOf is { } same ? Seats.FindRegistration(same)?.DuplicateOf ?? same : null,
+                        DuplicateOf = registered.DuplicateOf is { } same
+                            ? Seats.FindRegistration(same)?.DuplicateOf ?? same
+                            : null,
                     }
                 ),
             },
@@ -414,7 +459,9 @@ internal sealed partial record Activity
             },
             RepeatsConverted converted => this with
             {
-                Seats = converted.Repeats.Aggregate(Seats, (seats, repeat) => WithConvertedRepeat(seats, repeat, converted.At)),
+                Seats = converted.Repeats.Aggregate(Seats, (seats, repeat) =>
+                    WithConvertedRepeat(seats, repeat, converted.At)
+                ),
                 HasRepeatsToConvert = false,
             },
             RegistrantsForgotten => this with { IsForgotten = true },
@@ -437,7 +484,9 @@ internal sealed partial record Activity
 
     private Activity ApplyEvent(MentionAnswered answer)
     {
-        var answered = Mentions.IsVisiblyChangedBy(answer.Organisation, answer.Agrees) ? WithNextRevision(answer.At, Doubts) : this;
+        var answered = Mentions.IsVisiblyChangedBy(answer.Organisation, answer.Agrees)
+            ? WithNextRevision(answer.At, Doubts)
+            : this;
         var profile = Facts!.Profile with { Partners = OrganiserList.PartnersAfterAnswer(answer) };
         return answered with
         {
@@ -467,7 +516,8 @@ internal sealed partial record Activity
 
     private static PoolPlan? WithoutShares(SeatPool? pool) => pool is null ? null : pool.Plan with { Shares = [] };
 
-    private bool ChangesTimeOrPlace(ActivityFacts facts) => facts.Times != Times || facts.Profile.Place != Facts!.Profile.Place;
+    private bool ChangesTimeOrPlace(ActivityFacts facts) =>
+        facts.Times != Times || facts.Profile.Place != Facts!.Profile.Place;
 
     private Activity MarkAnnouncedIfEligible(DateTimeOffset at) =>
         IsAnnounced || IsQuiet || !IsPublic || Schedule.IsPast(at) ? this : this with { IsAnnounced = true };

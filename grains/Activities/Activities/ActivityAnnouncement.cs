@@ -39,7 +39,7 @@ internal static partial class ActivityAnnouncement
     /// <param name="activity">The activity.</param>
     /// <param name="organisers">The organisers' names, the owner's first.</param>
     /// <param name="reason">The reason for the last format or schedule change.</param>
-    /// <param name="house">The name of the centre in whose house it is.</param>
+    /// <param name="house">The name of the centre on whose premises it takes place.</param>
     /// <param name="inDoubt">The coming days on which people should ring first.</param>
     public static UpdateText Compose(
         Activity activity,
@@ -140,7 +140,8 @@ internal static partial class ActivityAnnouncement
         return hasPunctuation ? EscapeMarkdown($"{label}: {line}") : EscapeMarkdown($"{label}: {line}.");
     }
 
-    private static string EscapeMarkdown(string text) => string.Join('\n', MarkdownInlines.RenderLines([new TextInline(text)]));
+    private static string EscapeMarkdown(string text) =>
+        string.Join('\n', MarkdownInlines.RenderLines([new TextInline(text)]));
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex WhitespacePattern();

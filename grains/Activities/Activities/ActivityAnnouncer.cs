@@ -1,8 +1,6 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
@@ -24,7 +22,7 @@ internal sealed class ActivityAnnouncer(
         AnnounceActivityMessage message
     )
     {
-        var activity = journal.DurableState.State;
+        var activity = journal.LastCommit.State;
         var text = await ComposeText(journal.Stream, activity, await DaysInDoubt(id, activity));
         Announcement wanted = new(activity.Owner, text)
         {
@@ -44,7 +42,16 @@ internal sealed class ActivityAnnouncer(
         var reason = new AnnouncementWords(text.Language).IsUnlisted;
         foreach (var earlier in ActivityAnnouncement.IdsFor(id, activity).SkipLast(1))
         {
-            await SendToUpdate(id, earlier, $"{version}", wanted with { State = UpdateState.Withdrawn, Reason = reason });
+            await SendToUpdate(
+                id,
+                earlier,
+                $"{version}",
+                wanted with
+                {
+                    State = UpdateState.Withdrawn,
+                    Reason = reason,
+                }
+            );
             wanted = await InheritWithdrawals(wanted, earlier);
         }
 
@@ -57,7 +64,7 @@ internal sealed class ActivityAnnouncer(
     /// <summary>Renews only the text. An edit stays, unless changed days mean that people have to ring first.</summary>
     public async Task RefreshText(ActivityId id, IJournal<Activity, ActivityEvent> journal, bool haveDaysChanged)
     {
-        var activity = journal.DurableState.State;
+        var activity = journal.LastCommit.State;
         if (!activity.IsAnnounced || !activity.IsListed)
         {
             return;
@@ -81,7 +88,7 @@ internal sealed class ActivityAnnouncer(
             labels = labels.Union(AnnounceActivityMessage.LabelsOf(activity));
         }
 
-        return labels.Except(AnnounceActivityMessage.LabelsOf(journal.DurableState.State));
+        return labels.Except(AnnounceActivityMessage.LabelsOf(journal.LastCommit.State));
     }
 
     private Task SendToUpdate(ActivityId id, UpdateId update, string occasion, Announcement wanted)
@@ -117,7 +124,9 @@ internal sealed class ActivityAnnouncer(
         }
 
         var standings = await grains.NetworkQueries.Standings(labels.Networks, activity.Owner, CancellationToken.None);
-        var open = standings.Where(it => PostingRule.PermissionFor(it, isCentre: true, isNews: true) == PostingPermission.Allowed);
+        var open = standings.Where(it =>
+            PostingRule.PermissionFor(it, isCentre: true, isNews: true) == PostingPermission.Allowed
+        );
         return labels with { Networks = [.. open.Select(it => it.Id)] };
     }
 

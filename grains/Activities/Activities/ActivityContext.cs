@@ -1,14 +1,13 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>Facts from other grains that an activity needs for a decision.</summary>
 /// <param name="OrganisersThatAreNotCentres">The named organisers that are not centres.</param>
-/// <param name="UnknownPartnersAndSpeakers">The named partners and speakers that are neither centres nor members.</param>
+/// <param name="UnknownPartnersAndSpeakers">
+/// The named partners and speakers that are neither centres nor members.
+/// </param>
 /// <param name="NamedNetworkExists">False if the named network does not exist.</param>
 internal sealed record ActivityContext(
     ImmutableArray<OrganisationId> OrganisersThatAreNotCentres,
@@ -16,7 +15,8 @@ internal sealed record ActivityContext(
     bool NamedNetworkExists
 )
 {
-    public static ActivityContext Empty { get; } = new(OrganisersThatAreNotCentres: [], UnknownPartnersAndSpeakers: [], NamedNetworkExists: true);
+    public static ActivityContext Empty { get; } =
+        new(OrganisersThatAreNotCentres: [], UnknownPartnersAndSpeakers: [], NamedNetworkExists: true);
 
     /// <summary>True if the owner of a new activity is a member organisation.</summary>
     public bool IsOfMember { get; init; }
@@ -48,5 +48,7 @@ internal sealed record ActivityContext(
     }
 }
 
-/// <summary>The picture and the offering that a command newly names. One that the caller may not use counts as missing.</summary>
+/// <summary>
+/// The picture and the offering that a command newly names. One that the caller may not use counts as missing.
+/// </summary>
 internal sealed record ActivityReferenceLookups(bool IsPictureMissing = false, bool IsOfferingMissing = false);

@@ -1,16 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
@@ -45,7 +41,10 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     public ImmutableArray<string> EditEventTypes { get; } =
     ["activity.proposed", "activity.changed", "activity.seats_planned", "activity.reshaped"];
 
-    /// <summary>The place and the times stay in the event log: whether a change moves the activity depends on them, also when events are replayed.</summary>
+    /// <summary>
+    /// The place and the times stay in the event log: whether a change moves the activity depends on them, also when
+    /// events are replayed.
+    /// </summary>
     public EventTexts TextLocations { get; } =
         EventTexts.AtPaths([
             .. NewActivityFields.All.ErasablePaths("facts"),
@@ -66,7 +65,8 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         {
             ActivityProposed proposed => $"proposed the activity {id} for {proposed.Owner}",
             ActivityChanged => $"changed the details of the activity {id}",
-            OrganisersInvited invited => $"invited {Actor.JoinWithAnd(invited.Centres)} to co-organise the activity {id}",
+            OrganisersInvited invited =>
+                $"invited {Actor.JoinWithAnd(invited.Centres)} to co-organise the activity {id}",
             OrganiserAccepted accepted => $"accepted for {accepted.Centre} to co-organise the activity {id}",
             OrganiserDeclined declined => $"declined for {declined.Centre} to co-organise the activity {id}",
             OrganiserWithdrew withdrew => $"withdrew {withdrew.Centre} as organiser of the activity {id}",
@@ -135,7 +135,10 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    /// <summary>If the current description is among the texts, because its correction came after the backup, a placeholder takes its place.</summary>
+    /// <summary>
+    /// If the current description is among the texts, because its correction came after the backup, a placeholder takes
+    /// its place.
+    /// </summary>
     public IEnumerable<ActivityEvent> RepeatedErasureEvents(RepeatedErasure<Activity, ActivityEvent> erased)
     {
         yield return new ActivityRedacted(erased.ErasedTextHashes, erased.Reason.Body);
@@ -189,14 +192,23 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             .. FollowUpRows.Of(happened),
             .. ActivityNotices.StatementsFor(happened),
             .. PublicChangeStatements(happened),
-            .. PictureUses.StatementsFor(GrainTypeName, happened.Id, PictureAndAudienceOf(happened.Before), PictureAndAudienceOf(happened.After)),
+            .. PictureUses.StatementsFor(
+                GrainTypeName,
+                happened.Id,
+                PictureAndAudienceOf(happened.Before),
+                PictureAndAudienceOf(happened.After)
+            ),
             .. SearchDocument.RowsForChange(
                 $"activity/a:{happened.Id}",
                 happened.Id,
                 SearchDocumentOf(happened.Before),
                 SearchDocumentOf(happened.After)
             ),
-            .. Deadlines.RowsForChange($"activity/a:{happened.Id}", happened.Before.NextAutomaticChangeAt, happened.After.NextAutomaticChangeAt),
+            .. Deadlines.RowsForChange(
+                $"activity/a:{happened.Id}",
+                happened.Before.NextAutomaticChangeAt,
+                happened.After.NextAutomaticChangeAt
+            ),
         ];
 
     /// <summary>Sign-ups come by the thousand, and must not depend on other gateways.</summary>
@@ -208,7 +220,8 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
 
     public bool HasOutbox => true;
 
-    public string? OutboxMessageFor(Activity before, Activity after) => ActivityOutbox.OutboxMessageForChange(before, after);
+    public string? OutboxMessageFor(Activity before, Activity after) =>
+        ActivityOutbox.OutboxMessageForChange(before, after);
 
     private static SearchDocument? SearchDocumentOf(Activity activity)
     {
@@ -237,7 +250,10 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             .. facts.Programme.SelectMany(it => ShownSessionFields.All.Searched(it)),
         ];
 
-    /// <summary>The public change events: what the activity is, its state, and whether it is full. Never that somebody registered.</summary>
+    /// <summary>
+    /// The public change events: what the activity is, its state, and whether it is full. Never that somebody
+    /// registered.
+    /// </summary>
     private static IEnumerable<Statement> PublicChangeStatements(AppliedEvent<Activity, ActivityEvent> applied)
     {
         if (applied is { Before.IsListed: true, After.IsListed: false })

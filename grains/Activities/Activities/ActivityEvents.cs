@@ -1,14 +1,15 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Agendas;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>The events of an activity and its seats. Their names are stored in the journal permanently. No event identifies a registrant.</summary>
+/// <summary>
+/// The events of an activity and its seats. Their names are stored in the journal permanently. No event identifies a
+/// registrant.
+/// </summary>
 [JsonDerivedType(typeof(ActivityProposed), "activity.proposed")]
 [JsonDerivedType(typeof(ActivityChanged), "activity.changed")]
 [JsonDerivedType(typeof(OrganisersInvited), "activity.organisers_invited")]
@@ -79,7 +80,7 @@ internal sealed record MembersInvited(ImmutableArray<OrganisationId> Members) : 
 /// <summary>A member that accepts becomes a partner with the role of a co-organiser, until it withdraws.</summary>
 internal sealed record MemberAnswered(OrganisationId Member, ConsentState Consent, DateTimeOffset At) : ActivityEvent;
 
-/// <summary>The published activity began to name these as partners or as its host, and they are told.</summary>
+/// <summary>The published activity began to name these as partners or as its host, and they are notified.</summary>
 internal sealed record OrganisationsNamed(ImmutableArray<OrganisationId> Organisations) : ActivityEvent
 {
     /// <summary>What has changed for the host, if it was named before.</summary>
@@ -131,7 +132,7 @@ internal sealed record ActivityHeld(DateTimeOffset At) : ActivityEvent
 /// <summary>Heads were counted while days of a course remain. The day is the last one that had begun.</summary>
 internal sealed record ActivityCounted(HeadCount Counted, DateOnly Day, DateTimeOffset At) : ActivityEvent;
 
-/// <summary>An organiser said that a day takes place in a closed house, or took that back.</summary>
+/// <summary>An organiser said that a day takes place at a centre that is closed that day, or took that back.</summary>
 internal sealed record ClosingOverruled(OverruledClosing Closing, bool GoesOn, DateTimeOffset At) : ActivityEvent;
 
 /// <summary>A restore lost a change of time or place.</summary>
@@ -142,7 +143,9 @@ internal sealed record ScheduleConfirmed(DateTimeOffset At) : ActivityEvent;
 
 internal sealed record ActivityReported(DateTimeOffset At) : ActivityEvent;
 
-/// <summary>The format, schedule or state changed. The events appended with it hold the effect on registrations.</summary>
+/// <summary>
+/// The format, schedule or state changed. The events appended with it hold the effect on registrations.
+/// </summary>
 /// <param name="To">The new format or state.</param>
 /// <param name="Format">The resulting format.</param>
 /// <param name="Times">The resulting times.</param>
@@ -160,7 +163,10 @@ internal sealed record ActivityReshaped(
     DateTimeOffset At
 ) : ActivityEvent
 {
-    /// <summary>The organisers that get a task about it: all but the one that made the change. Null if there are none, or if only the seats changed.</summary>
+    /// <summary>
+    /// The organisers that get a task about it: all but the one that made the change. Null if there are none, or if
+    /// only the seats changed.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public ImmutableArray<OrganisationId>? Told { get; init; }
 
@@ -168,7 +174,9 @@ internal sealed record ActivityReshaped(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasOtherPlace { get; init; }
 
-    /// <summary>True if <see cref="ParticipantsNotified"/> says who is told. Before release 0.6.0, everybody was.</summary>
+    /// <summary>
+    /// True if <see cref="ParticipantsNotified"/> says who is notified. Before release 0.6.0, everybody was.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsCompared { get; init; }
 
@@ -177,9 +185,11 @@ internal sealed record ActivityReshaped(
     public DateOnly? SignUpUntil { get; init; }
 }
 
-/// <summary>Coming days differ after an edit, or after a change to the house or the offering.</summary>
+/// <summary>Coming days differ after an edit, or after a change to the host centre or the offering.</summary>
 /// <param name="Told">The organisers that get a task about it.</param>
-/// <param name="Revision">The activity's revision afterwards. An edit in the same transaction has raised it already.</param>
+/// <param name="Revision">
+/// The activity's revision afterwards. An edit in the same transaction has raised it already.
+/// </param>
 /// <param name="Sequence">The same for its sequence number in calendars.</param>
 /// <param name="At">The time of the change.</param>
 /// <param name="IsCorrection">True if only calendars need to know.</param>
@@ -212,7 +222,9 @@ internal sealed record ParticipantsNotified(
 /// <summary>An organiser has contacted a participant.</summary>
 internal sealed record ParticipantContacted(RegistrationId Registration, FollowUpKind Kind) : ActivityEvent;
 
-/// <summary>Concealed repeats of earlier releases became registrations of their own. Empty if the activity was over.</summary>
+/// <summary>
+/// Concealed repeats of earlier releases became registrations of their own. Empty if the activity was over.
+/// </summary>
 internal sealed record RepeatsConverted(ImmutableArray<ConvertedRepeat> Repeats, DateTimeOffset At) : ActivityEvent;
 
 internal sealed record ConvertedRepeat(RegistrationId Registration, RegistrationState State);
@@ -260,7 +272,7 @@ internal sealed record Registered(
 /// <summary>Registrations changed their state, in this order.</summary>
 internal sealed record SeatsChanged(ImmutableArray<SeatChange> Changes) : ActivityEvent
 {
-    /// <summary>The link with which somebody at the door did it; null for everybody else.</summary>
+    /// <summary>The door link with which somebody did it; null for everybody else.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DoorLinkKey? Door { get; init; }
 
@@ -286,16 +298,22 @@ internal sealed record ActivityRedacted(ImmutableArray<string> Hashes, string Re
 /// <param name="At">When.</param>
 internal sealed record ActivityMessageSent(string TextHash, DateTimeOffset At) : ActivityEvent;
 
-/// <summary>An organiser made a link for the door. It replaces the one before.</summary>
+/// <summary>An organiser made a door link. It replaces the one before.</summary>
 internal sealed record DoorLinkMade(DoorLinkKey Key) : ActivityEvent;
 
-/// <summary>The link for the door was withdrawn.</summary>
+/// <summary>The door link was withdrawn.</summary>
 internal sealed record DoorLinkWithdrawn : ActivityEvent;
 
-/// <summary>An organiser saw a participant's private link. It changes nothing, but what is done with the link looks like the participant's own act.</summary>
+/// <summary>
+/// An organiser saw a participant's private link. It changes nothing, but what is done with the link looks like the
+/// participant's own act.
+/// </summary>
 internal sealed record PrivateLinkShown(RegistrationId Registration) : ActivityEvent;
 
-/// <summary>A participant's private link was replaced, on request or with a new address. The links themselves are outside of the event log.</summary>
+/// <summary>
+/// A participant's private link was replaced, on request or with a new address. The links themselves are outside of the
+/// event log.
+/// </summary>
 internal sealed record PrivateLinkReplaced(RegistrationId Registration) : ActivityEvent;
 
 /// <summary>The new state of one registration.</summary>
@@ -308,7 +326,9 @@ internal sealed record PrivateLinkReplaced(RegistrationId Registration) : Activi
 /// <param name="Goes">True if it moves to the end of the waiting list.</param>
 /// <param name="Left">When it was cancelled; null if it was not, and in events of releases before 0.4.0.</param>
 /// <param name="Party">The new number of people; null if it did not change.</param>
-/// <param name="Days">The days on which they were there, of an activity over several; null if they did not change.</param>
+/// <param name="Days">
+/// The days on which they were there, of an activity over several; null if they did not change.
+/// </param>
 internal sealed record SeatChange(
     RegistrationId Registration,
     RegistrationState State,

@@ -1,10 +1,10 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>The activities in exports. One without a title had it erased after the position: the change log has the correction.</summary>
+/// <summary>
+/// The activities in exports. One without a title had it erased after the position: the change log has the correction.
+/// </summary>
 internal sealed class ActivityExport(HistoricalStates<Activity, ActivityEvent> activities, IEventStore store)
     : IExportSource<ActivityView>
 {

@@ -1,7 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Activities;
 
@@ -11,7 +9,7 @@ internal sealed partial class ActivityGrain
     public async Task<Outcome<NewActivity>> Again(Caller by, ActivityAgain again, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        var (plan, refusal) = Journal.DurableState.State.PlanCopy(by, again);
+        var (plan, refusal) = Committed.PlanCopy(by, again);
         if (plan is null)
         {
             return refusal!;
@@ -23,7 +21,10 @@ internal sealed partial class ActivityGrain
             Profile = plan.Profile with { Partners = plan.Profile.Partners.RemoveAll(it => closed.Contains(it.Id)) },
         };
 
-        if (plan.Profile.Network is { } network && !await GrainFactory.MayAddNetworks(by, plan.Owner, [network], cancellation))
+        if (
+            plan.Profile.Network is { } network
+            && !await GrainFactory.MayAddNetworks(by, plan.Owner, [network], cancellation)
+        )
         {
             plan = plan with { Profile = plan.Profile with { Network = null } };
         }

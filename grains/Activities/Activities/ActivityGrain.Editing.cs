@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
@@ -87,7 +82,7 @@ internal sealed partial class ActivityGrain
             return refusal;
         }
 
-        var stored = Journal.DurableState.State.Facts?.Profile;
+        var stored = Committed.Facts?.Profile;
         if (change.Profile is { } profile)
         {
             profile = profile with
@@ -125,10 +120,18 @@ internal sealed partial class ActivityGrain
         var openNetworks = await GrainFactory.NetworkQueries.OpenToNews(owner, cancellation);
         context = context with
         {
-            OrganisersThatAreNotCentres = context.OrganisersThatAreNotCentres.RemoveAll(it => it == owner && members.Contains(it)),
+            OrganisersThatAreNotCentres = context.OrganisersThatAreNotCentres.RemoveAll(it =>
+                it == owner && members.Contains(it)
+            ),
             IsOfMember = members.Contains(owner),
             NamedMemberOrganisations = members,
-            PictureAltTextChange = await AltTextChange.Prepare(GrainFactory, by, profile.Picture, activity.PictureAlt, cancellation),
+            PictureAltTextChange = await AltTextChange.Prepare(
+                GrainFactory,
+                by,
+                profile.Picture,
+                activity.PictureAlt,
+                cancellation
+            ),
             IsVenueMissing = await IsVenueMissing(profile.Location, cancellation),
         };
         var partners = profile.Partners.Select(it => it.Id);
@@ -153,7 +156,13 @@ internal sealed partial class ActivityGrain
             Venues = checks.Venues,
             IsVenueMissing = await IsVenueMissing(profile?.Location, cancellation),
             NamedMemberOrganisations = await GrainFactory.MembersAmong(change.InviteMembers, cancellation),
-            PictureAltTextChange = await AltTextChange.Prepare(GrainFactory, by, picture, change.PictureAlt, cancellation),
+            PictureAltTextChange = await AltTextChange.Prepare(
+                GrainFactory,
+                by,
+                picture,
+                change.PictureAlt,
+                cancellation
+            ),
         };
         return (context, checks with { IsPlaceCorrection = change.IsPlaceCorrection });
     }
@@ -187,7 +196,7 @@ internal sealed partial class ActivityGrain
         CancellationToken cancellation
     )
     {
-        if (PictureOrNull(picture) is { } pictureId && pictureId != Journal.DurableState.State.Facts?.Profile.Picture)
+        if (PictureOrNull(picture) is { } pictureId && pictureId != Committed.Facts?.Profile.Picture)
         {
             var found = await GrainFactory.Picture(pictureId).Get(cancellation);
             if (found.Value is null || !by.MayEditFor(found.Value.Owner))
@@ -196,7 +205,7 @@ internal sealed partial class ActivityGrain
             }
         }
 
-        if (offering is { } offeringId && offeringId != Journal.DurableState.State.Facts?.Profile.Offering)
+        if (offering is { } offeringId && offeringId != Committed.Facts?.Profile.Offering)
         {
             var found = await GrainFactory.Offering(offeringId).Get(by, cancellation);
             return new(IsOfferingMissing: !found.Succeeded);

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
@@ -19,12 +15,7 @@ internal sealed partial class ActivityGrain
 
         async Task<Outcome<Versioned<Activity>>> Remove()
         {
-            var outcome = await Record(
-                command,
-                it => it.RemoveNetwork(removal, Clock.Now()),
-                AppendExtras.None,
-                cancellation
-            );
+            var outcome = await Record(command, it => it.RemoveNetwork(removal, Clock.Now()), cancellation);
             await DispatchOutboxWithBriefWait(outcome, cancellation);
             return outcome;
         }
@@ -45,7 +36,7 @@ internal sealed partial class ActivityGrain
     public async Task<ImmutableArray<NetworkId>> OpenNetworks(Caller by, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        var activity = Journal.DurableState.State;
+        var activity = Committed;
         if (activity.CheckVisible(by) is not null)
         {
             return [];

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
@@ -18,7 +14,7 @@ internal sealed partial class ActivityGrain
     {
         DeactivateSoonIfUnknown();
         var checks = await LoadChecks(by, [], cancellation) with { IsPlaceCorrection = change.IsPlaceCorrection };
-        var activity = Journal.DurableState.State;
+        var activity = Committed;
         var context = ActivityContext.Empty with { Venues = checks.Venues };
         var edit = shape is null
             ? activity.ChangeFactsSeatsAndRules(by, basedOn: null, change, context, Clock.Now())
@@ -55,9 +51,9 @@ internal sealed partial class ActivityGrain
     {
         var surroundings = await LoadVenueLookup(cancellation);
         var view = (await Get(by, cancellation)).Value;
-        var decision = Journal.DurableState.State.OnVenueOrOfferingChanged(change, surroundings, Clock.Now());
+        var decision = Committed.OnVenueOrOfferingChanged(change, surroundings, Clock.Now());
         var affected = await AffectedParticipants(decision.Events, cancellation);
-        var isHidden = view is { IsUnlisted: true } && !Journal.DurableState.State.OwnerAndAcceptedCentres.Any(by.MayReadFor);
+        var isHidden = view is { IsUnlisted: true } && !Committed.OwnerAndAcceptedCentres.Any(by.MayReadFor);
         return new(isHidden ? null : view, affected);
     }
 
@@ -67,7 +63,8 @@ internal sealed partial class ActivityGrain
     )
     {
         var notices = events.OfType<ParticipantsNotified>().ToArray();
-        HashSet<RegistrationId> withEmail = notices.Length == 0 ? [] : [.. await followUps.RegistrationsWithEmail(Id, cancellation)];
+        HashSet<RegistrationId> withEmail =
+            notices.Length == 0 ? [] : [.. await followUps.RegistrationsWithEmail(Id, cancellation)];
         return
         [
             .. from notice in notices
@@ -82,7 +79,7 @@ internal sealed partial class ActivityGrain
     /// <summary>True if a newly named venue does not exist.</summary>
     private async Task<bool> IsVenueMissing(Location? location, CancellationToken cancellation)
     {
-        if (location is not { Kind: LocationKind.House } || location == Journal.DurableState.State.Facts?.Profile.Location)
+        if (location is not { Kind: LocationKind.House } || location == Committed.Facts?.Profile.Location)
         {
             return false;
         }

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Participants;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
@@ -53,7 +48,9 @@ internal sealed partial class ActivityGrain
         int party,
         DateOnly? day,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().EntriesByName.RegisterAndRecordAttendance(command, centre, details, party, day, cancellation);
+    ) =>
+        GetOrCreateParticipants()
+            .EntriesByName.RegisterAndRecordAttendance(command, centre, details, party, day, cancellation);
 
     public Task<Outcome<bool>> BeginList(Command command, CancellationToken cancellation) =>
         GetOrCreateParticipants().EntriesByName.BeginParticipantList(command, cancellation);
@@ -63,7 +60,9 @@ internal sealed partial class ActivityGrain
         RegistrationId id,
         RegistrantDetails details,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Corrections.CorrectDetailsAndPartySize(command, id, details, party: null, cancellation);
+    ) =>
+        GetOrCreateParticipants()
+            .Corrections.CorrectDetailsAndPartySize(command, id, details, party: null, cancellation);
 
     public Task<Outcome<RegistrationView>> CorrectParty(
         Command command,
@@ -214,13 +213,13 @@ internal sealed partial class ActivityGrain
     {
         await Journal.WaitUntilSettled(cancellation);
         DeactivateSoonIfUnknown();
-        if (Journal.DurableState.State.CheckVisible(by) is { } hidden)
+        if (Committed.CheckVisible(by) is { } hidden)
         {
             return hidden;
         }
 
         var own = await registrants.FindOwnRegistrations(Id, by, cancellation);
-        return Journal.DurableState.State.StatusForCaller(by, own, Clock.Now());
+        return Committed.StatusForCaller(by, own, Clock.Now());
     }
 
     private async Task<Outcome<RegistrationView>> RecordAttendance(
@@ -228,7 +227,7 @@ internal sealed partial class ActivityGrain
         RegistrationId id,
         Func<Activity, Decision<ActivityEvent>> decide,
         CancellationToken cancellation
-    ) => (await Record(command, decide, AppendExtras.None, cancellation)).Select(it => it.View(id));
+    ) => (await Record(command, decide, cancellation)).Select(it => it.View(id));
 
     /// <summary>Also lets the grain of an invented id go, because many of these calls record nothing.</summary>
     private ParticipantComponents GetOrCreateParticipants()

@@ -1,7 +1,5 @@
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
@@ -29,7 +27,7 @@ internal sealed partial class ActivityGrain
     protected override async Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation)
     {
         var renewed = await registrants.LoadRenewedDeadlines(Id, cancellation);
-        Command command = new(Caller.System, $"{Id}:renew@{Journal.DurableState.Version}", "");
+        Command command = new(Caller.System, $"{Id}:renew@{Journal.LastCommit.Version}", "");
         var outcome = await Record(command, Decide, AppendExtras.SkipIfNoEvents, cancellation);
         if (!outcome.Succeeded)
         {
@@ -49,14 +47,18 @@ internal sealed partial class ActivityGrain
 
             // Other changes of a seat send their own notice.
             var asked = changes.Where(it => it.State != RegistrationState.Offered || it.Cause == SeatCause.Reshaped);
-            var mail = ParticipantMail.QueueForParticipants(asked.Select(it => it.Registration), ParticipantMail.Reshaped, Clock.Now());
+            var mail = ParticipantMail.QueueForParticipants(
+                asked.Select(it => it.Registration),
+                ParticipantMail.Reshaped,
+                Clock.Now()
+            );
             return decision with { ExtraStatements = [.. marks, .. mail] };
         }
     }
 
     private async Task RenewUnsentOffers(DateTimeOffset now, CancellationToken cancellation)
     {
-        var offers = Journal.DurableState.State.Seats.ExpiredBy(now).Where(it => it.State == RegistrationState.Offered);
+        var offers = Committed.Seats.ExpiredBy(now).Where(it => it.State == RegistrationState.Offered);
         if (!offers.Any())
         {
             return;
@@ -69,8 +71,13 @@ internal sealed partial class ActivityGrain
             return;
         }
 
-        Command command = new(Caller.System, $"{Id}:unsent@{Journal.DurableState.Version}", "");
-        var outcome = await Record(command, it => it.RestartUnsentOffers(unsent, now), AppendExtras.SkipIfNoEvents, cancellation);
+        Command command = new(Caller.System, $"{Id}:unsent@{Journal.LastCommit.Version}", "");
+        var outcome = await Record(
+            command,
+            it => it.RestartUnsentOffers(unsent, now),
+            AppendExtras.SkipIfNoEvents,
+            cancellation
+        );
         if (!outcome.Succeeded)
         {
             throw StorageException.Contended();

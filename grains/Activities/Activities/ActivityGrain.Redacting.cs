@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
@@ -55,7 +51,10 @@ internal sealed partial class ActivityGrain
 
             // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
             var hasNothingToErase = replaced.IsEmpty && loose.IsEmpty && !await outbox.HasEarlierTexts(Id, before);
-            extras = extras with { ExtraStatements = [.. extras.ExtraStatements, .. loose.Keys.Select(DeleteUnlessQueued)] };
+            extras = extras with
+            {
+                ExtraStatements = [.. extras.ExtraStatements, .. loose.Keys.Select(DeleteUnlessQueued)],
+            };
             return new(hasNothingToErase ? Decision.AlreadySo : new ActivityRedacted(replaced, reason), extras);
         }
     }
@@ -74,7 +73,9 @@ internal sealed partial class ActivityGrain
             DELETE FROM content WHERE stream = {Journal.Stream} AND hash = {hash}
               AND NOT EXISTS (
                 SELECT 1 FROM mail m JOIN registrant r ON r.registration = m.recipient
-                WHERE r.activity = {Id.Value} AND m.type = {ParticipantMail.MessageTypeFor(hash)} AND m.next IS NOT NULL)
+                WHERE r.activity = {Id.Value} AND m.type = {ParticipantMail.MessageTypeFor(
+                hash
+            )} AND m.next IS NOT NULL)
             """
         ) with
         {

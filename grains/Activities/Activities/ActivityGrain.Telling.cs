@@ -1,6 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
@@ -36,7 +33,5 @@ internal sealed partial class ActivityGrain
     }
 
     private IEnumerable<RegistrationId> ParticipantsInStates(params RegistrationState[] states) =>
-        Journal
-            .DurableState.State.Seats.All.Values.Where(it => it.IsSeatedOrWaiting && states.Contains(it.State))
-            .Select(it => it.Id);
+        Committed.Seats.All.Values.Where(it => it.IsSeatedOrWaiting && states.Contains(it.State)).Select(it => it.Id);
 }

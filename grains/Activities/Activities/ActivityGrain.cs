@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
@@ -34,7 +29,7 @@ internal sealed partial class ActivityGrain(
 
     private ActivityId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.NextAutomaticChangeAt;
+    protected override DateTimeOffset? NextDeadline => Committed.NextAutomaticChangeAt;
 
     public async Task<Outcome<ActivityView>> Propose(
         Command command,
@@ -66,7 +61,7 @@ internal sealed partial class ActivityGrain(
     {
         await Journal.WaitUntilSettled(cancellation);
         DeactivateSoonIfUnknown();
-        var activity = Journal.DurableState.State;
+        var activity = Committed;
         return activity.CheckVisible(by) is { } hidden
             ? hidden
             : ActivityViews.Of(Id, activity, await LoadReasonText(activity, cancellation), by);
@@ -75,7 +70,7 @@ internal sealed partial class ActivityGrain(
     public async Task<Outcome<ActivityAccount>> Account(Caller by, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        var activity = Journal.DurableState.State;
+        var activity = Committed;
         if (activity.CheckVisible(by) is { } hidden)
         {
             return hidden;
@@ -142,7 +137,11 @@ internal sealed partial class ActivityGrain(
         RecordOrganiserCommand(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> ConfirmQuietly(Command command, long? basedOn, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.Confirm(command.By, basedOn, Clock.Now(), isQuiet: true), cancellation);
+        RecordOrganiserCommand(
+            command,
+            it => it.Confirm(command.By, basedOn, Clock.Now(), isQuiet: true),
+            cancellation
+        );
 
     public Task<Outcome<ActivityView>> Open(Command command, long? basedOn, CancellationToken cancellation) =>
         RecordOrganiserCommand(command, it => it.OpenRegistration(command.By, basedOn, Clock.Now()), cancellation);
@@ -205,7 +204,7 @@ internal sealed partial class ActivityGrain(
         var reason = WrittenText.FromBody(written.Text.Trim());
         var checks = await LoadChecks(command.By, [], cancellation);
         var isHouseMissing = await IsVenueMissing(change.Location, cancellation);
-        var before = Journal.DurableState.State;
+        var before = Committed;
         change = change with { Reason = reason.Body };
         if (isDryRun)
         {
@@ -252,8 +251,8 @@ internal sealed partial class ActivityGrain(
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
         var now = Clock.Now();
         await RenewUnsentOffers(now, cancellation);
-        Command command = new(Caller.System, $"{Id}:due@{Journal.DurableState.Version}", "") { IsExpiry = true };
-        var erased = RegistrantErasure.Of(Journal.DurableState.State.ApplyDueChanges(now));
+        Command command = new(Caller.System, $"{Id}:due@{Journal.LastCommit.Version}", "") { IsExpiry = true };
+        var erased = RegistrantErasure.Of(Committed.ApplyDueChanges(now));
         var messages = erased.ErasesEverybody ? await StatementsToDeleteMessages(cancellation) : [];
         AppendExtras extras = new(Texts: [], [.. erased.ToStatements(Id), .. messages], SkipsEmptyCommand: true);
         await Record(command, Decide, extras, cancellation);
@@ -266,7 +265,10 @@ internal sealed partial class ActivityGrain(
         }
     }
 
-    /// <summary>Also releases the seats of people who were erased since the last call: their erasure sets a deadline of the activity.</summary>
+    /// <summary>
+    /// Also releases the seats of people who were erased since the last call: their erasure sets a deadline of the
+    /// activity.
+    /// </summary>
     async Task IActsWhenDue.Act(CancellationToken cancellation)
     {
         await Act(cancellation);
@@ -276,26 +278,34 @@ internal sealed partial class ActivityGrain(
         }
 
         // First the registrations, then the people: whoever registers meanwhile is in neither list.
-        var (activity, version) = Journal.DurableState;
+        var (activity, version) = Journal.LastCommit;
         var registered = activity
             .Seats.All.Values.Where(it => it.State != RegistrationState.Cancelled)
             .Select(it => it.Id);
-        ImmutableArray<RegistrationId> erased = [.. registered.Except(await registrants.RegistrationsNotErased(Id, cancellation))];
+        ImmutableArray<RegistrationId> erased =
+        [
+            .. registered.Except(await registrants.RegistrationsNotErased(Id, cancellation)),
+        ];
         await Record(
             new Command(Caller.System, $"{Id}:erased@{version}", ""),
             it => it.ReleaseSeatsOfErased(erased, Clock.Now()),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );
-        await store.Write(Registrants.ResetDeadlineAfterRelease(Journal.Stream, NextDeadline), Clock.Now(), cancellation);
+        await store.Write(
+            Registrants.ResetDeadlineAfterRelease(Journal.Stream, NextDeadline),
+            Clock.Now(),
+            cancellation
+        );
     }
 
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
-    public Task<bool> RefreshAnnouncement(CancellationToken cancellation) => outbox.RefreshAnnouncementCall(Id, Journal, cancellation);
+    public Task<bool> RefreshAnnouncement(CancellationToken cancellation) =>
+        outbox.RefreshAnnouncementCall(Id, Journal, cancellation);
 
     public Task<ImmutableArray<UpdateView>> Announcements(Caller by, CancellationToken cancellation) =>
-        outbox.LoadAnnouncements(Id, Journal.DurableState.State, by, cancellation);
+        outbox.LoadAnnouncements(Id, Committed, by, cancellation);
 
     private ShapeOutcome ShapeOutcomeOf(Activity before, Activity after, string reason, Caller by, bool isDryRun)
     {
@@ -364,9 +374,13 @@ internal sealed partial class ActivityGrain(
     ) => Record(command, it => checks.EnforceAndAddNotifications(it, decide(it), Clock.Now()), extras, cancellation);
 
     /// <summary>Reads what the checks need of other grains, also about organisations that a command names.</summary>
-    private async Task<OrganiserCommandChecks> LoadChecks(Caller by, OrganisationId[] named, CancellationToken cancellation)
+    private async Task<OrganiserCommandChecks> LoadChecks(
+        Caller by,
+        OrganisationId[] named,
+        CancellationToken cancellation
+    )
     {
-        var activity = Journal.DurableState.State;
+        var activity = Committed;
         OrganisationId[] centres = [activity.Owner, .. activity.Others.Select(it => it.Id), .. named];
         var closed = await GrainFactory.ClosedAmong(centres, by, cancellation);
         return new(by, closed, await OpenNetworks(by, cancellation), await LoadVenueLookup(cancellation));
@@ -383,7 +397,9 @@ internal sealed partial class ActivityGrain(
         return outcome.Select(it => ActivityViews.Of(Id, it.State, reason, by));
     }
 
-    /// <summary>Called after changes by organisers only, so that registrations never wait for the delivery of messages.</summary>
+    /// <summary>
+    /// Called after changes by organisers only, so that registrations never wait for the delivery of messages.
+    /// </summary>
     private Task DispatchOutboxWithBriefWait(Outcome<Versioned<Activity>> outcome, CancellationToken cancellation)
     {
         if (outcome is { Succeeded: true, Value.State.Seats.All.IsEmpty: false })

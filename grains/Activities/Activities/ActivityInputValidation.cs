@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
@@ -63,7 +60,10 @@ internal static class ActivityInputValidation
         return refusal is null ? (new(plan.Physical, plan.Digital, until), null) : (null, refusal);
     }
 
-    /// <summary>The planned seats after a change. A mode that it does not name keeps its seats, and so do shares in <paramref name="kept"/>.</summary>
+    /// <summary>
+    /// The planned seats after a change. A mode that it does not name keeps its seats, and so do shares in
+    /// <paramref name="kept"/>.
+    /// </summary>
     public static (PlannedSeats? Seats, Refusal? Refusal) ParseSeats(
         SeatPlan plan,
         PlannedSeats current,
@@ -98,7 +98,10 @@ internal static class ActivityInputValidation
         }
     }
 
-    /// <summary>The link of the online meeting: the given value, null for an empty string, or the previous value if none is given.</summary>
+    /// <summary>
+    /// The link of the online meeting: the given value, null for an empty string, or the previous value if none is
+    /// given.
+    /// </summary>
     public static (string? Meeting, Refusal? Refusal) ParseMeetingLink(string? given, string? was) =>
         given switch
         {
@@ -168,7 +171,10 @@ internal static class ActivityInputValidation
     public static Refusal? CheckSingleLine(string? text) =>
         text is null || OneLine.IsValid(text) ? null : ActivityRefusals.NotOneLine;
 
-    /// <summary>Checks that a certificate needs no more days than there are. While the dates are not known, any number is possible.</summary>
+    /// <summary>
+    /// Checks that a certificate needs no more days than there are. While the dates are not known, any number is
+    /// possible.
+    /// </summary>
     public static Refusal? Check(int? certificateAfter, ActivityFacts facts) =>
         certificateAfter switch
         {

@@ -1,5 +1,3 @@
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
@@ -8,8 +6,8 @@ namespace NetworkBackend.Activities;
 internal static class ActivityNotices
 {
     /// <summary>
-    /// An invitation notifies the invited centres, an answer the other organisers, and a confirmation or change of format or schedule all of them, including
-    /// the centre that made it.
+    /// An invitation notifies the invited centres, an answer the other organisers, and a confirmation or change of
+    /// format or schedule all of them, including the centre that made it.
     /// </summary>
     public static IEnumerable<Statement> StatementsFor(AppliedEvent<Activity, ActivityEvent> applied)
     {
@@ -21,7 +19,10 @@ internal static class ActivityNotices
                 applied.After.OwnerAndAcceptedCentres.Where(centre => centre != answer.Centre)
             ),
             MembersInvited invited => Notify("activity.invited", invited.Members),
-            MemberAnswered { Consent: ConsentState.Accepted } => Notify("activity.accepted", applied.After.OwnerAndAcceptedCentres),
+            MemberAnswered { Consent: ConsentState.Accepted } => Notify(
+                "activity.accepted",
+                applied.After.OwnerAndAcceptedCentres
+            ),
             OrganiserDeclined or MemberAnswered { Consent: ConsentState.Declined } => Notify(
                 "activity.declined",
                 applied.After.OwnerAndAcceptedCentres

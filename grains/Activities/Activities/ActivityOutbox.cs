@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
@@ -20,7 +17,9 @@ internal sealed partial class ActivityOutbox(
     private readonly OutboxDispatcher _dispatcher = new(clock);
     private Task _announcing = Task.CompletedTask;
 
-    /// <summary>The message for a change; null for none. One is enough, because being held changes no announcement.</summary>
+    /// <summary>
+    /// The message for a change; null for none. One is enough, because being held changes no announcement.
+    /// </summary>
     public static string? OutboxMessageForChange(Activity before, Activity after)
     {
         if (after.AsksParticipants && !before.AsksParticipants)
@@ -36,19 +35,31 @@ internal sealed partial class ActivityOutbox(
         return after.IsAnnounced && HaveDaysChanged(before, after) ? DaysChanged : null;
     }
 
-    /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>
+    /// <summary>
+    /// Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.
+    /// </summary>
     public Task DispatchWithBriefWait(
         ActivityId id,
         IJournal<Activity, ActivityEvent> journal,
         CancellationToken cancellation
-    ) => _dispatcher.DispatchAndWaitBriefly(journal, CreateMessageDeliverer(id, journal), e => DeliveryFailed(e, id), cancellation);
+    ) =>
+        _dispatcher.DispatchAndWaitBriefly(
+            journal,
+            CreateMessageDeliverer(id, journal),
+            e => DeliveryFailed(e, id),
+            cancellation
+        );
 
-    /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
+    /// <summary>
+    /// Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is
+    /// left.
+    /// </summary>
     public Task<bool> DispatchAll(
         ActivityId id,
         IJournal<Activity, ActivityEvent> journal,
         CancellationToken cancellation
-    ) => _dispatcher.DispatchAll(journal, CreateMessageDeliverer(id, journal), e => DeliveryFailed(e, id), cancellation);
+    ) =>
+        _dispatcher.DispatchAll(journal, CreateMessageDeliverer(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>True if an announcement of the activity has texts that it no longer shows.</summary>
     public async Task<bool> HasEarlierTexts(ActivityId id, Activity activity)
@@ -105,16 +116,23 @@ internal sealed partial class ActivityOutbox(
     /// <summary>A new programme can move a day without raising the sequence.</summary>
     private static bool HaveDaysChanged(Activity before, Activity after) =>
         after.Sequence != before.Sequence
-        || (after.Revision != before.Revision && !after.Schedule.MeetingDays.SequenceEqual(before.Schedule.MeetingDays));
+        || (
+            after.Revision != before.Revision && !after.Schedule.MeetingDays.SequenceEqual(before.Schedule.MeetingDays)
+        );
 
     private Func<long, string, Task> CreateMessageDeliverer(ActivityId id, IJournal<Activity, ActivityEvent> journal) =>
         (version, message) =>
             message switch
             {
-                AskParticipants => OpenEvaluation(id, journal.DurableState.State),
+                AskParticipants => OpenEvaluation(id, journal.LastCommit.State),
                 DaysChanged => RunOneAtATime(() => announcer.RefreshText(id, journal, haveDaysChanged: true)),
                 _ => RunOneAtATime(() =>
-                    announcer.DeliverAnnouncement(id, journal, version, JournalJson.Read<AnnounceActivityMessage>(message))
+                    announcer.DeliverAnnouncement(
+                        id,
+                        journal,
+                        version,
+                        JournalJson.Read<AnnounceActivityMessage>(message)
+                    )
                 ),
             };
 
@@ -123,7 +141,7 @@ internal sealed partial class ActivityOutbox(
     {
         while (!_announcing.IsCompleted)
         {
-            // Its own caller hears of a failure.
+            // Its own caller is notified of a failure.
             await _announcing.ConfigureAwait(
                 ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing
             );

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -39,7 +35,8 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
         var facts = JournalJson.Read<ActivityFacts>(row.Text("facts"));
         var others = JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"));
         var members = JournalJson.Read<ImmutableArray<CentreConsent>>(row.TextOrNull("members") ?? "[]");
-        var isFull = by.MayReadFor(owner) || others.AcceptedOrInvitedIds.Concat(members.AcceptedOrInvitedIds).Any(by.MayReadFor);
+        var isFull =
+            by.MayReadFor(owner) || others.AcceptedOrInvitedIds.Concat(members.AcceptedOrInvitedIds).Any(by.MayReadFor);
         return new(
             Id: new ActivityId(row.Text("id")),
             Revision: (int)row.Long("revision"),
@@ -83,11 +80,14 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
 }
 
 /// <summary>
-/// Builds the query for a list: only what the caller may see, paginated by keyset, driven by the label that is likely to be the most selective.
+/// Builds the query for a list: only what the caller may see, paginated by keyset, driven by the label that is likely
+/// to be the most selective.
 /// </summary>
 internal sealed class ActivityListQuery
 {
-    /// <summary>What <see cref="ActivityQueries.ReadView"/> reads of the row <c>a</c>, joined <see cref="WithReason"/>.</summary>
+    /// <summary>
+    /// What <see cref="ActivityQueries.ReadView"/> reads of the row <c>a</c>, joined <see cref="WithReason"/>.
+    /// </summary>
     public const string Columns = """
         a.id AS id, a.revision AS revision, a.state AS state, a.owner AS owner, a.facts AS facts, a.format AS format, a.rules AS rules, a.others AS others, a.members AS members,
         a.pools AS pools, a.history AS history, a.created AS created, a.changed AS changed, a.sequence AS sequence, c.body AS reason,
@@ -136,7 +136,10 @@ internal sealed class ActivityListQuery
             where.Add(
                 i == 0
                     ? $"l.kind = {where.AddParameter(kind)} AND {label.ColumnInValuesSql("l.value", where)}"
-                    : (label with { LabelKind = kind }).HasLabelSql("activity_label m WHERE m.activity = l.activity", where)
+                    : (label with { LabelKind = kind }).HasLabelSql(
+                        "activity_label m WHERE m.activity = l.activity",
+                        where
+                    )
             );
         }
 

@@ -1,6 +1,3 @@
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Activities;
 
 /// <summary>The refusals for activities and registrations. Their codes are public and never change.</summary>

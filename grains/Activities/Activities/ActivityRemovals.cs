@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Activities;
@@ -38,13 +34,33 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             select new Removal(RegistrationCancelled, $"{seat.Registration},{seat.Cause.LowerCaseName()}");
         return
         [
-            .. Removal.ForFlagChange(Cancelled, before.Halt == ActivityHaltState.Cancelled, after.Halt == ActivityHaltState.Cancelled),
-            .. Removal.ForFlagChange(Postponed, before.Halt == ActivityHaltState.Postponed, after.Halt == ActivityHaltState.Postponed),
+            .. Removal.ForFlagChange(
+                Cancelled,
+                before.Halt == ActivityHaltState.Cancelled,
+                after.Halt == ActivityHaltState.Cancelled
+            ),
+            .. Removal.ForFlagChange(
+                Postponed,
+                before.Halt == ActivityHaltState.Postponed,
+                after.Halt == ActivityHaltState.Postponed
+            ),
             .. Removal.ForFlagChange(Unlisted, before.Facts!.IsUnlisted, after.Facts!.IsUnlisted),
-            .. Removal.ForLostSubjects(OrganiserLeft, before.Others.AcceptedOrInvitedIds, after.Others.AcceptedOrInvitedIds),
+            .. Removal.ForLostSubjects(
+                OrganiserLeft,
+                before.Others.AcceptedOrInvitedIds,
+                after.Others.AcceptedOrInvitedIds
+            ),
             .. Removal.ForRegainedSubjects(OrganiserLeft, before.Others.AcceptedIds, after.Others.AcceptedIds),
-            .. Removal.ForLostSubjects(OrganiserLeft, before.InvitedMembers.AcceptedOrInvitedIds, after.InvitedMembers.AcceptedOrInvitedIds),
-            .. Removal.ForRegainedSubjects(OrganiserLeft, before.InvitedMembers.AcceptedIds, after.InvitedMembers.AcceptedIds),
+            .. Removal.ForLostSubjects(
+                OrganiserLeft,
+                before.InvitedMembers.AcceptedOrInvitedIds,
+                after.InvitedMembers.AcceptedOrInvitedIds
+            ),
+            .. Removal.ForRegainedSubjects(
+                OrganiserLeft,
+                before.InvitedMembers.AcceptedIds,
+                after.InvitedMembers.AcceptedIds
+            ),
             .. Removal.ForListChange(
                 PartnerRemoved,
                 before.Facts.Profile.Partners.Select(PartnerKey),
@@ -71,15 +87,26 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         var partners = facts.Profile.Partners.RemoveAll(it => PartnerKey(it) == removal.Subject);
         return removal.Kind switch
         {
-            Cancelled when state.Halt != ActivityHaltState.Cancelled => RepeatCancelOrPostpone(state, ActivityShape.Cancelled, context.Now),
-            Postponed when state.Halt != ActivityHaltState.Postponed => RepeatCancelOrPostpone(state, ActivityShape.Postponed, context.Now),
-            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.Subject)) => new MentionAnswered(
-                new OrganisationId(removal.Subject),
-                Agrees: false,
+            Cancelled when state.Halt != ActivityHaltState.Cancelled => RepeatCancelOrPostpone(
+                state,
+                ActivityShape.Cancelled,
                 context.Now
             ),
+            Postponed when state.Halt != ActivityHaltState.Postponed => RepeatCancelOrPostpone(
+                state,
+                ActivityShape.Postponed,
+                context.Now
+            ),
+            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.Subject)) =>
+                new MentionAnswered(new OrganisationId(removal.Subject), Agrees: false, context.Now),
             Moved => state.MarkScheduleLost(context.Now),
-            ClosingApplies => state.OverruleClosing(Caller.System, ParseRemovedDay(removal), goesOn: false, VenueLookup.None, context.Now),
+            ClosingApplies => state.OverruleClosing(
+                Caller.System,
+                ParseRemovedDay(removal),
+                goesOn: false,
+                VenueLookup.None,
+                context.Now
+            ),
             Unlisted => Write(facts with { IsUnlisted = true }),
             PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
             OrganiserLeft => state.RepeatLeaving(new OrganisationId(removal.Subject), context.Now),
@@ -127,12 +154,15 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         return losesMode || hasOtherPlace || after.Schedule.IsMovedFrom(before.Schedule);
     }
 
-    private static DateOnly ParseRemovedDay(Removal removal) => DateOnly.Parse(removal.Subject, CultureInfo.InvariantCulture);
+    private static DateOnly ParseRemovedDay(Removal removal) =>
+        DateOnly.Parse(removal.Subject, CultureInfo.InvariantCulture);
 
     private static IEnumerable<string> OverruledClosingDayKeys(Activity activity) =>
         activity.Doubts.Overruled.Select(it => $"{it.Day:O}");
 
-    /// <summary>Moving a day cancels nothing. Its new date is lost, so staff need the old one to move it again.</summary>
+    /// <summary>
+    /// Moving a day cancels nothing. Its new date is lost, so staff need the old one to move it again.
+    /// </summary>
     private static IEnumerable<Removal> RemovalsForCancelledDays(ActivityFacts before, ActivityFacts after)
     {
         if (ReferenceEquals(before, after))
@@ -142,7 +172,9 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
 
         var planned = MeetingDayKeys(before);
         var left = MeetingDayKeys(after);
-        return Removal.ForListChange(DayCancelled, planned, left).Where(it => it.IsReversed || left.Length < planned.Length);
+        return Removal
+            .ForListChange(DayCancelled, planned, left)
+            .Where(it => it.IsReversed || left.Length < planned.Length);
     }
 
     private static string[] MeetingDayKeys(ActivityFacts facts) =>
@@ -154,7 +186,11 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private static string PartnerKey(ActivityPartner partner) => $"{partner.Id},{partner.Role.LowerCaseName()}";
 
     /// <summary>Repeats a cancellation or a postponement. The other organisers were notified the first time.</summary>
-    private static Decision<ActivityEvent> RepeatCancelOrPostpone(Activity activity, ActivityShape to, DateTimeOffset now)
+    private static Decision<ActivityEvent> RepeatCancelOrPostpone(
+        Activity activity,
+        ActivityShape to,
+        DateTimeOffset now
+    )
     {
         var reason = RemovalContext.PlaceholderReason;
         ShapeChange change = new(

@@ -3,7 +3,6 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
@@ -13,24 +12,35 @@ internal static class ActivityRows
     /// <summary>The kind of the labels that name <see cref="Activity.Unaware"/>.</summary>
     public const string UnawareLabel = "unaware";
 
-    /// <summary>The kind of the label that names the centre in whose house it is.</summary>
+    /// <summary>The kind of the label that names the centre on whose premises it takes place.</summary>
     public const string HouseLabel = "house";
 
     public static IEnumerable<Statement> StatementsFor(AppliedEvent<Activity, ActivityEvent> happened) =>
-        [ActivityRowStatement(happened), .. MemberStatements(happened), .. DoubtStatements(happened), .. MentionStatements(happened), .. LabelStatements(happened)];
+        [
+            ActivityRowStatement(happened),
+            .. MemberStatements(happened),
+            .. DoubtStatements(happened),
+            .. MentionStatements(happened),
+            .. LabelStatements(happened),
+        ];
 
-    /// <summary>One notification for each changed registration, and for each participant whom a change touches.</summary>
+    /// <summary>
+    /// One notification for each changed registration, and for each participant whom a change touches.
+    /// </summary>
     public static IEnumerable<Statement> NoticeStatements(AppliedEvent<Activity, ActivityEvent> happened)
     {
         IEnumerable<(RegistrationId Id, string? Type)> notices = happened.Change switch
         {
             ParticipantsNotified notified => notified.Registrations.Select(id => (id, (string?)"activity.reshaped")),
             ActivityReshaped { IsCompared: false } when happened.Before.IsPublic => happened
-                .Before.Seats.All.Values.Where(it => it is { IsNeitherCancelledNorAttended: true, GetsChangeNotices: true })
+                .Before.Seats.All.Values.Where(it =>
+                    it is { IsNeitherCancelledNorAttended: true, GetsChangeNotices: true }
+                )
                 .Select(it => (it.Id, (string?)"activity.reshaped")),
             SeatsChanged { IsMailed: false } changed => changed
                 .Changes.Where(change =>
-                    change.Cause != SeatCause.Reshaped && happened.After.Seats.FindRegistration(change.Registration)!.GetsChangeNotices
+                    change.Cause != SeatCause.Reshaped
+                    && happened.After.Seats.FindRegistration(change.Registration)!.GetsChangeNotices
                 )
                 .Select(change => (change.Registration, NoticeTypeOf(change))),
             _ => [],
@@ -76,7 +86,9 @@ internal static class ActivityRows
             _ => null,
         };
 
-    /// <summary>A registration updates two columns only, so that its cost does not depend on the activity's size.</summary>
+    /// <summary>
+    /// A registration updates two columns only, so that its cost does not depend on the activity's size.
+    /// </summary>
     private static Statement ActivityRowStatement(AppliedEvent<Activity, ActivityEvent> applied)
     {
         var after = applied.After;
@@ -124,7 +136,9 @@ internal static class ActivityRows
         return [Statement.Of($"DELETE FROM activity_label WHERE activity = {applied.Id}"), .. inserts];
     }
 
-    /// <summary>The labels to filter by: as the public sees the activity, and prefixed with <c>any</c> for callers who see more.</summary>
+    /// <summary>
+    /// The labels to filter by: as the public sees the activity, and prefixed with <c>any</c> for callers who see more.
+    /// </summary>
     private static HashSet<(string Kind, string Value, DateTimeOffset Dated)> FilterLabelsOf(Activity activity)
     {
         if (activity.Phase == ActivityPhase.Unknown)
@@ -158,9 +172,13 @@ internal static class ActivityRows
                 .Select(it => ($"any.{it.Kind}", it.Value, dated)),
             .. activity.Facts.Profile.Location?.Centre is { } house ? new[] { (HouseLabel, house.Value, dated) } : [],
             .. activity.IsListed
-                ? activity.MemberConsentsIncludingOwner.ParticipatingMemberIds.Select(it => (Criterion.Member, it.Value, dated))
+                ? activity.MemberConsentsIncludingOwner.ParticipatingMemberIds.Select(it =>
+                    (Criterion.Member, it.Value, dated)
+                )
                 : [],
-            .. activity.Unaware.Intersect(activity.PubliclyShownOrganisers).Select(it => (UnawareLabel, it.Value, dated)),
+            .. activity
+                .Unaware.Intersect(activity.PubliclyShownOrganisers)
+                .Select(it => (UnawareLabel, it.Value, dated)),
         ];
     }
 
@@ -170,7 +188,10 @@ internal static class ActivityRows
         var after = happened.After;
         if (
             happened.Change is Registered or SeatsChanged
-            || (before.Mentions == after.Mentions && before.MentionedOrganisations.SequenceEqual(after.MentionedOrganisations))
+            || (
+                before.Mentions == after.Mentions
+                && before.MentionedOrganisations.SequenceEqual(after.MentionedOrganisations)
+            )
         )
         {
             return [];

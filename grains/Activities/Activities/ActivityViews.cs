@@ -1,7 +1,5 @@
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Callers;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 

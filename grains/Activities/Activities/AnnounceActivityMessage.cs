@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
@@ -11,9 +7,14 @@ namespace NetworkBackend.Activities;
 /// <summary>The outbox message that updates an activity's announcement to its current state.</summary>
 /// <param name="Joined">The new organisers, without the owner.</param>
 /// <param name="Left">The former organisers.</param>
-internal sealed record AnnounceActivityMessage(ImmutableArray<OrganisationId> Joined, ImmutableArray<OrganisationId> Left)
+internal sealed record AnnounceActivityMessage(
+    ImmutableArray<OrganisationId> Joined,
+    ImmutableArray<OrganisationId> Left
+)
 {
-    /// <summary>True if earlier texts of the activity were erased, which earlier versions of the announcement repeat.</summary>
+    /// <summary>
+    /// True if earlier texts of the activity were erased, which earlier versions of the announcement repeat.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ErasesEarlier { get; init; }
 
@@ -30,7 +31,9 @@ internal sealed record AnnounceActivityMessage(ImmutableArray<OrganisationId> Jo
         return new(profile.Topics, profile.Tags ?? [], profile.Network is { } network ? [network] : []);
     }
 
-    /// <summary>The message for a change; null if the announcement's readers see no difference, as after a registration.</summary>
+    /// <summary>
+    /// The message for a change; null if the announcement's readers see no difference, as after a registration.
+    /// </summary>
     public static AnnounceActivityMessage? ForChange(Activity before, Activity after)
     {
         var erases = after.Redactions > before.Redactions;
@@ -48,18 +51,23 @@ internal sealed record AnnounceActivityMessage(ImmutableArray<OrganisationId> Jo
             ErasesEarlier = erases,
             Dropped = LabelsOf(before).Except(LabelsOf(after)),
         };
-        var isSame = before.IsAnnounced && announcement is { Joined: [], Left: [] } && LooksTheSameToReaders(before, after);
+        var isSame =
+            before.IsAnnounced && announcement is { Joined: [], Left: [] } && LooksTheSameToReaders(before, after);
         return isSame && !erases ? null : announcement;
     }
 
     /// <summary>
-    /// Why the caller may not change the words of the announcement, or cause a new one by listing the activity again; null if they may, or do neither. The
-    /// place does not count: like the time, the format and the organisers it always reaches the announcement, so that nobody comes to the wrong one.
+    /// Why the caller may not change the words of the announcement, or cause a new one by listing the activity again;
+    /// null if they may, or do neither. The place does not count: like the time, the format and the organisers it
+    /// always reaches the announcement, so that nobody comes to the wrong one.
     /// </summary>
     public static Refusal? CheckPublishScope(Caller by, Activity before, ActivityFacts after) =>
         before.IsAnnounced
         && !by.MayPublishUpdates()
-        && (AnnouncedFields(before.Facts!.Profile) != AnnouncedFields(after.Profile) || (before.Facts.IsUnlisted && !after.IsUnlisted))
+        && (
+            AnnouncedFields(before.Facts!.Profile) != AnnouncedFields(after.Profile)
+            || (before.Facts.IsUnlisted && !after.IsUnlisted)
+        )
             ? UpdateRefusals.PublishOutOfScope
             : null;
 
@@ -77,7 +85,9 @@ internal sealed record AnnounceActivityMessage(ImmutableArray<OrganisationId> Jo
             string.Join(' ', profile.Topics.AddRange(profile.Tags ?? []))
         );
 
-    /// <summary>The end of registration needs no new text: the announcement already says that it closes at the start.</summary>
+    /// <summary>
+    /// The end of registration needs no new text: the announcement already says that it closes at the start.
+    /// </summary>
     private static bool LooksTheSameToReaders(Activity before, Activity after) =>
         (
             before.Facts!.Profile with

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Exports;
 using NetworkBackend.Shared.Texts;
@@ -75,7 +74,10 @@ internal sealed class AnnouncementWords(string language)
 
     public string FormatDays(IEnumerable<DateOnly> days) => string.Join(", ", days.Select(FormatDay));
 
-    /// <summary>The date and time in Norwegian local time; null if no time is set. English readers may be abroad, so they see the time zone.</summary>
+    /// <summary>
+    /// The date and time in Norwegian local time; null if no time is set. English readers may be abroad, so they see
+    /// the time zone.
+    /// </summary>
     public string? FormatTimes(PlannedTime times) => times switch
     {
         { Starts: { } starts, Ends: { } ends } when Oslo.DayOf(starts) == Oslo.DayOf(ends) => $"{FormatDayAndTime(starts)}–{FormatTimeOfDay(ends)}{_say["", " (Norwegian time)"]}",

@@ -1,13 +1,12 @@
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// Counts activities that were held. Uses the index by centre or year, and reads one row per activity and organiser, whatever the attendance.
+/// Counts activities that were held. Uses the index by centre or year, and reads one row per activity and organiser,
+/// whatever the attendance.
 /// </summary>
 internal sealed class AttendanceQuery
 {
@@ -68,6 +67,8 @@ internal sealed class AttendanceQuery
     /// <summary>PostgreSQL returns the sum of bigint values as numeric, hence the cast.</summary>
     private static string SumSql(string column) => $"CAST(SUM({column}) AS bigint) AS {column}";
 
-    /// <summary>Narrows the search to the index by year: an activity that starts within the interval has a year within it.</summary>
+    /// <summary>
+    /// Narrows the search to the index by year: an activity that starts within the interval has a year within it.
+    /// </summary>
     private static long? YearForIndexLookup(DateTimeOffset? time) => time is { } given ? Oslo.DayOf(given).Year : null;
 }

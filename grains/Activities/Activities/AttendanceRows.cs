@@ -1,12 +1,11 @@
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// The read-model rows of a held activity, one for each organiser. Before that there are none; afterwards recording attendance costs one statement.
+/// The read-model rows of a held activity, one for each organiser. Before that there are none; afterwards recording
+/// attendance costs one statement.
 /// </summary>
 internal static class AttendanceRows
 {
@@ -14,7 +13,8 @@ internal static class AttendanceRows
 
     public static IEnumerable<Statement> StatementsFor(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        OrganisationId[] organisers = applied.After.Phase >= ActivityPhase.Held ? [.. applied.After.OrganisingCentres] : [];
+        OrganisationId[] organisers =
+            applied.After.Phase >= ActivityPhase.Held ? [.. applied.After.OrganisingCentres] : [];
         var earlierOrganisers = applied.Before.Phase >= ActivityPhase.Held ? applied.Before.OrganisingCentres : [];
         if (!organisers.SequenceEqual(earlierOrganisers))
         {

@@ -21,8 +21,8 @@ internal static class ContactComparison
         Fingerprint.SplitIntoWords(name ?? "").ToHashSet(StringComparer.Ordinal);
 
     /// <summary>
-    /// True if two names can be two spellings of one, as "Tor Hansen" and "Thor Hanssen". First names must sound the same, because "Ola" and "Olga" can be a
-    /// couple with one address.
+    /// True if two names can be two spellings of one, as "Tor Hansen" and "Thor Hanssen". First names must sound the
+    /// same, because "Ola" and "Olga" can be a couple with one address.
     /// </summary>
     public static bool AreSpellingVariants(string one, string other)
     {
@@ -60,7 +60,10 @@ internal static class ContactComparison
         details with
         {
             Email = details.Email is null ? null : NormaliseEmail(details.Email),
-            Phone = details.Phone is null || NormalisePhone(details.Phone).Length == 0 ? details.Phone : NormalisePhone(details.Phone),
+            Phone =
+                details.Phone is null || NormalisePhone(details.Phone).Length == 0
+                    ? details.Phone
+                    : NormalisePhone(details.Phone),
             Note = details.Note?.Trim().ReplaceLineEndings("\n"),
         };
 
@@ -68,7 +71,9 @@ internal static class ContactComparison
     public static bool HasOtherEmail(RegistrantDetails was, RegistrantDetails corrected) =>
         NormaliseEmail(was.Email ?? "") != NormaliseEmail(corrected.Email ?? "");
 
-    /// <summary>True if a telephone number was replaced or removed. Nothing can have been sent to one that was missing.</summary>
+    /// <summary>
+    /// True if a telephone number was replaced or removed. Nothing can have been sent to one that was missing.
+    /// </summary>
     public static bool HasOtherPhone(RegistrantDetails was, RegistrantDetails corrected) =>
         was.Phone is { } phone && NormalisePhone(phone) != NormalisePhone(corrected.Phone ?? "");
 

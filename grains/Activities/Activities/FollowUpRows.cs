@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Activities;
 
 /// <summary>The participants whom organisers may have to contact. A row stays until somebody has done so.</summary>
@@ -41,7 +37,7 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             );
     }
 
-    /// <summary>Leaves out people who were erased, and changes that an e-mail tells of.</summary>
+    /// <summary>Leaves out people who were erased, and changes that an e-mail reports.</summary>
     public Task<ImmutableArray<ParticipantFollowUp>> Of(
         ActivityId activity,
         bool hasMail,
@@ -53,12 +49,18 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             WHERE f.activity = {activity.Value}
               AND (f.kind <> {FollowUpKind.Change.LowerCaseName()} OR r.email IS NULL OR {(hasMail ? 1L : 0L)} = 0)
             """,
-            row => new ParticipantFollowUp(new RegistrationId(row.Text("registration")), row.ReadEnum<FollowUpKind>("kind")),
+            row => new ParticipantFollowUp(
+                new RegistrationId(row.Text("registration")),
+                row.ReadEnum<FollowUpKind>("kind")
+            ),
             cancellation
         );
 
     /// <summary>The participants of an activity who gave an e-mail address.</summary>
-    public Task<ImmutableArray<RegistrationId>> RegistrationsWithEmail(ActivityId activity, CancellationToken cancellation) =>
+    public Task<ImmutableArray<RegistrationId>> RegistrationsWithEmail(
+        ActivityId activity,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"SELECT registration FROM registrant WHERE activity = {activity.Value} AND email IS NOT NULL",
             row => new RegistrationId(row.Text("registration")),

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Activities;
 
 /// <summary>The refusals for activities that members own. Their codes are public and never change.</summary>

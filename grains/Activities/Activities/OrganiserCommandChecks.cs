@@ -1,16 +1,14 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>What applies to every command of an organiser, judged by its events. Pure.</summary>
 /// <param name="By">The caller.</param>
-/// <param name="ClosedCentreIds">The closed centres among the organisers, and among those that the command names.</param>
+/// <param name="ClosedCentreIds">
+/// The closed centres among the organisers, and among those that the command names.
+/// </param>
 /// <param name="NetworksCallerMayName">The networks that the caller may name for the activity.</param>
 /// <param name="Venues">The houses and offerings.</param>
 internal sealed record OrganiserCommandChecks(
@@ -24,7 +22,11 @@ internal sealed record OrganiserCommandChecks(
     public bool IsPlaceCorrection { get; init; }
 
     /// <summary>Refuses what closed centres and networks rule out, and adds whom the decision notifies.</summary>
-    public Decision<ActivityEvent> EnforceAndAddNotifications(Activity activity, Decision<ActivityEvent> decision, DateTimeOffset now)
+    public Decision<ActivityEvent> EnforceAndAddNotifications(
+        Activity activity,
+        Decision<ActivityEvent> decision,
+        DateTimeOffset now
+    )
     {
         if (decision.Events.Any(it => it is ActivityConfirmed or RegistrationOpened))
         {
@@ -40,7 +42,10 @@ internal sealed record OrganiserCommandChecks(
         return decision.Then(events => NotifyOrganisers(activity, events));
     }
 
-    /// <summary>Notifies organisers of a new title and of a partner that declined, unless a changed schedule notifies them anyway.</summary>
+    /// <summary>
+    /// Notifies organisers of a new title and of a partner that declined, unless a changed schedule notifies them
+    /// anyway.
+    /// </summary>
     private Decision<ActivityEvent> NotifyOrganisers(Activity before, ImmutableArray<ActivityEvent> events)
     {
         if (before.Facts is null || events.Any(it => it is ScheduleChanged or ActivityReshaped { Told: not null }))
@@ -69,7 +74,8 @@ internal sealed record OrganiserCommandChecks(
         }
 
         var hasLeft = after.VenueCentre != host;
-        var isGivenUp = before.Halt == ActivityHaltState.Postponed && (hasLeft || after.Halt == ActivityHaltState.Cancelled);
+        var isGivenUp =
+            before.Halt == ActivityHaltState.Postponed && (hasLeft || after.Halt == ActivityHaltState.Cancelled);
         var change = before.Mentions.HostChangeToNotify(host, DaysOf(before), DaysOf(after), hasLeft, isGivenUp);
         return change is null ? Decision.AlreadySo : new OrganisationsNamed([host]) { Change = change };
 

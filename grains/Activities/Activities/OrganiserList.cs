@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
@@ -21,7 +18,8 @@ internal sealed record OrganiserList(
 )
 {
     /// <summary>The organisers, and those with a pending invitation.</summary>
-    public IEnumerable<OrganisationId> OrganisersAndInvitees => InvitedCentres.AcceptedOrInvitedIds.Prepend(Owner).Concat(InvitedMembers.AcceptedOrInvitedIds);
+    public IEnumerable<OrganisationId> OrganisersAndInvitees =>
+        InvitedCentres.AcceptedOrInvitedIds.Prepend(Owner).Concat(InvitedMembers.AcceptedOrInvitedIds);
 
     public IEnumerable<OrganisationId> Commissioners =>
         Partners.Where(it => it.Role == PartnerRole.Commissioner).Select(it => it.Id);
@@ -30,9 +28,14 @@ internal sealed record OrganiserList(
 
     /// <summary>Null if the organisation was never invited.</summary>
     public ConsentState? ConsentOf(OrganisationId organisation) =>
-        organisation == Owner ? ConsentState.Owner : InvitedCentres.ConsentOf(organisation) ?? InvitedMembers.ConsentOf(organisation);
+        organisation == Owner
+            ? ConsentState.Owner
+            : InvitedCentres.ConsentOf(organisation) ?? InvitedMembers.ConsentOf(organisation);
 
-    /// <summary>The host and the partners that answer without an invitation. One that has declined stays, so that it can agree later.</summary>
+    /// <summary>
+    /// The host and the partners that answer without an invitation. One that has declined stays, so that it can agree
+    /// later.
+    /// </summary>
     public IEnumerable<NamedOrganisation> MentionedOrganisations(OrganisationId? house, Mentions mentions)
     {
         NamedOrganisation[] hosts = house is { } host ? [new(host, IsHost: true)] : [];
@@ -41,7 +44,9 @@ internal sealed record OrganiserList(
         return named.Where(it => IsPublic && !OrganisersAndInvitees.Contains(it.Id));
     }
 
-    /// <summary>The partners after an answer. A commissioner that declines stays, because its role is what keeps names from it.</summary>
+    /// <summary>
+    /// The partners after an answer. A commissioner that declines stays, because its role is what keeps names from it.
+    /// </summary>
     public ImmutableArray<ActivityPartner> PartnersAfterAnswer(MentionAnswered answer) =>
         Partners.RemoveAll(it => !answer.Agrees && it.Id == answer.Organisation && it.Role != PartnerRole.Commissioner);
 
@@ -55,7 +60,7 @@ internal sealed record OrganiserList(
             _ => new OrganiserAccepted(invited),
         };
 
-    /// <summary>Leaving ends the link for the door, because every organiser may have seen it.</summary>
+    /// <summary>Leaving ends the door link, because every organiser may have seen it.</summary>
     public Decision<ActivityEvent> DeclineOrWithdraw(OrganisationId invited, bool hasDoorLink) =>
         ConsentOf(invited) switch
         {
@@ -72,9 +77,17 @@ internal sealed record OrganiserList(
     /// <summary>
     /// A member's answer, by the rules for centres. Any other organisation's decision stays as it is.
     /// </summary>
-    public Decision<ActivityEvent> ToMemberAnswer(Decision<ActivityEvent> answer, OrganisationId member, DateTimeOffset now)
+    public Decision<ActivityEvent> ToMemberAnswer(
+        Decision<ActivityEvent> answer,
+        OrganisationId member,
+        DateTimeOffset now
+    )
     {
-        if (InvitedMembers.ConsentOf(member) is null || answer.Events.IsDefaultOrEmpty || answer.Events is [ReshapingSeen])
+        if (
+            InvitedMembers.ConsentOf(member) is null
+            || answer.Events.IsDefaultOrEmpty
+            || answer.Events is [ReshapingSeen]
+        )
         {
             return answer;
         }

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Activities;
 
 /// <summary>
@@ -30,7 +27,9 @@ internal static class ParticipantMail
     private const string Message = "activity.message ";
     private const int AtOnce = 100;
 
-    /// <summary>The type of an organisers' message: each text has its own, so that a later one does not replace it.</summary>
+    /// <summary>
+    /// The type of an organisers' message: each text has its own, so that a later one does not replace it.
+    /// </summary>
     public static string MessageTypeFor(string hash) => $"{Message}{hash}";
 
     /// <summary>The hash of the text of an organisers' message; null for all other types.</summary>

@@ -1,10 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>The days of an activity over several, as dates in Norway. What goes on after midnight belongs to the day on which it began.</summary>
+/// <summary>
+/// The days of an activity over several, as dates in Norway. What goes on after midnight belongs to the day on which it
+/// began.
+/// </summary>
 internal static class PlannedDays
 {
     /// <summary>
@@ -15,7 +17,10 @@ internal static class PlannedDays
     /// <summary>An activity that is not longer has one day, also overnight.</summary>
     private static readonly TimeSpan oneDay = TimeSpan.FromHours(12);
 
-    /// <summary>The days of the programme or, if it does not say more than one, those from the first to the last. Empty for an activity of one day.</summary>
+    /// <summary>
+    /// The days of the programme or, if it does not say more than one, those from the first to the last. Empty for an
+    /// activity of one day.
+    /// </summary>
     public static ImmutableArray<DateOnly> Of(PlannedTime times, ImmutableArray<ShownSession> programme)
     {
         if (times is not { Starts: { } starts, Ends: { } ends } || ends - starts <= oneDay)
@@ -42,7 +47,9 @@ internal static class PlannedDays
         return day < first ? first : day;
     }
 
-    /// <summary>One for each day of the programme if that has several, and otherwise one. Empty without exact times.</summary>
+    /// <summary>
+    /// One for each day of the programme if that has several, and otherwise one. Empty without exact times.
+    /// </summary>
     public static ImmutableArray<ActivityDay> MeetingDays(PlannedTime times, ImmutableArray<ShownSession> programme)
     {
         if (times is not { Starts: { } starts, Ends: { } ends })
@@ -88,7 +95,8 @@ internal static class PlannedDays
         var all =
             meetings.Length > 1
                 ? meetings.Select(it => it.Starts)
-                : Of(facts.Times, facts.Programme).Select(it => Oslo.InstantOfLocalTime(it.ToDateTime(Oslo.TimeOf(first))));
+                : Of(facts.Times, facts.Programme)
+                    .Select(it => Oslo.InstantOfLocalTime(it.ToDateTime(Oslo.TimeOf(first))));
         return [first, .. all.Skip(1).Where(it => it <= facts.Times.Ends)];
     }
 
@@ -109,8 +117,8 @@ internal static class PlannedDays
     }
 
     /// <summary>
-    /// The first day begins with the activity, and the last ends with it. Around a course with breaks, whole days without
-    /// sessions only make room for more: its last evening must not invite people for a week.
+    /// The first day begins with the activity, and the last ends with it. Around a course with breaks, whole days
+    /// without sessions only make room for more: its last evening must not invite people for a week.
     /// </summary>
     private static ImmutableArray<ActivityDay> WithActivityStartAndEnd(
         ImmutableArray<ActivityDay> days,
@@ -132,6 +140,7 @@ internal static class PlannedDays
 
         return days;
 
-        bool IsRoom(DateTimeOffset from, DateTimeOffset to) => Oslo.DaysBetween(from, to) > 1 && HasGapsBetweenDays(days);
+        bool IsRoom(DateTimeOffset from, DateTimeOffset to) =>
+            Oslo.DaysBetween(from, to) > 1 && HasGapsBetweenDays(days);
     }
 }

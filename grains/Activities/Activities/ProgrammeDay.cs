@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Activities;
@@ -66,7 +65,11 @@ internal sealed record ProgrammeDay(DateTimeOffset Starts, DateTimeOffset Ends, 
     private bool SessionFillsWholeDay(ShownSession session) => session.Starts == Starts && session.Ends == Ends;
 
     private ProgrammeDay MovedTo(DateTimeOffset starts) =>
-        new(starts, Oslo.ShiftByLocalDifference(Ends, Starts, starts), [.. Schedule.MoveSessions(Sessions, Starts, starts)]);
+        new(
+            starts,
+            Oslo.ShiftByLocalDifference(Ends, Starts, starts),
+            [.. Schedule.MoveSessions(Sessions, Starts, starts)]
+        );
 
     private ProgrammeDay? WithStartAndEnd(DateTimeOffset starts, DateTimeOffset ends)
     {

@@ -1,7 +1,5 @@
 using NetworkBackend.Activities.Access;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Activities;
@@ -20,7 +18,9 @@ internal sealed record Registrant(RegistrationId Registration, PersonId Person, 
 
     public StoredLinks Links { get; init; } = StoredLinks.None;
 
-    /// <summary>True for a person without an API key. Their <see cref="Person"/> id exists only for this registration.</summary>
+    /// <summary>
+    /// True for a person without an API key. Their <see cref="Person"/> id exists only for this registration.
+    /// </summary>
     public bool IsEnteredByName { get; init; }
 
     /// <summary>What an organisation last sent about the person; null if none did, or before release 0.4.0.</summary>

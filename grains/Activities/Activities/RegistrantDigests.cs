@@ -4,8 +4,9 @@ using NetworkBackend.Sources.Recognising;
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// The values by which an index finds a registrant, however the name, address or number was typed. They are digests of what the same row has in plain text, so
-/// they need no secret, and are erased with it. Rows of releases before 0.5.0 have their activity's id instead: they are candidates for every search in it.
+/// The values by which an index finds a registrant, however the name, address or number was typed. They are digests of
+/// what the same row has in plain text, so they need no secret, and are erased with it. Rows of releases before 0.5.0
+/// have their activity's id instead: they are candidates for every search in it.
 /// </summary>
 internal static class RegistrantDigests
 {

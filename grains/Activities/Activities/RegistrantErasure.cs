@@ -1,9 +1,9 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Activities;
 
-/// <summary>What a decision about registrations erases of the people behind them. A cancelled registration needs no note about health any more.</summary>
+/// <summary>
+/// What a decision about registrations erases of the people behind them. A cancelled registration needs no note about
+/// health any more.
+/// </summary>
 /// <param name="ErasesEverybody">True if it erases everybody of the activity.</param>
 /// <param name="RegistrantsToErase">The registrations whose registrants are erased.</param>
 /// <param name="RegistrationsWithNotesToErase">The registrations whose notes are erased.</param>
@@ -31,7 +31,9 @@ internal sealed record RegistrantErasure(
     }
 
     public bool IsSameAs(RegistrantErasure other) =>
-        ErasesEverybody == other.ErasesEverybody && RegistrantsToErase.SequenceEqual(other.RegistrantsToErase) && RegistrationsWithNotesToErase.SequenceEqual(other.RegistrationsWithNotesToErase);
+        ErasesEverybody == other.ErasesEverybody
+        && RegistrantsToErase.SequenceEqual(other.RegistrantsToErase)
+        && RegistrationsWithNotesToErase.SequenceEqual(other.RegistrationsWithNotesToErase);
 
     /// <summary>The statements, for the transaction of the decision.</summary>
     public ImmutableArray<Statement> ToStatements(ActivityId activity)

@@ -1,13 +1,9 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
@@ -19,8 +15,9 @@ internal interface IRegistrationsSecret
 }
 
 /// <summary>
-/// Links registrations to persons, in a table outside the journal that can be erased. The journal holds only the registration's id, which is derived from a
-/// secret. For what people do with their own registration it records neither the person nor the API key.
+/// Links registrations to persons, in a table outside the journal that can be erased. The journal holds only the
+/// registration's id, which is derived from a secret. For what people do with their own registration it records neither
+/// the person nor the API key.
 /// </summary>
 /// <remarks>
 /// <para>Queries for one person compare <c>activity || ''</c>, which no index serves. While the table is small, the
@@ -48,17 +45,24 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     public Command AnonymiseCommand(Command command) =>
         new(Caller.Public, KeyedDigest($"command\n{command.Id}"), command.Fingerprint);
 
-    /// <summary>The registration's id, derived from the command, so that a repeated request returns the same registration.</summary>
-    public RegistrationId DeriveRegistrationId(Command command) => new($"reg-{KeyedDigest($"registration\n{command.Id}")[..32]}");
+    /// <summary>
+    /// The registration's id, derived from the command, so that a repeated request returns the same registration.
+    /// </summary>
+    public RegistrationId DeriveRegistrationId(Command command) =>
+        new($"reg-{KeyedDigest($"registration\n{command.Id}")[..32]}");
 
     /// <summary>
-    /// The id of a person entered without an API key: the same for the same external id of the same organisation, otherwise new for each request.
+    /// The id of a person entered without an API key: the same for the same external id of the same organisation,
+    /// otherwise new for each request.
     /// </summary>
     public PersonId EnteredByName(Command command, string? externalId) =>
-        externalId is null ? new($"per-{KeyedDigest($"entered\n{command.Id}")[..32]}") : DeriveIdFromExternalId(command.By, externalId);
+        externalId is null
+            ? new($"per-{KeyedDigest($"entered\n{command.Id}")[..32]}")
+            : DeriveIdFromExternalId(command.By, externalId);
 
-    /// <summary>The code in the link for the door. It is derived from the secret each time and stored nowhere.</summary>
-    public string DoorLinkCode(ActivityId activity, DoorLinkKey door) => KeyedDigest($"door\n{activity}\n{door.Id}")[..32];
+    /// <summary>The code in the door link. It is derived from the secret each time and stored nowhere.</summary>
+    public string DoorLinkCode(ActivityId activity, DoorLinkKey door) =>
+        KeyedDigest($"door\n{activity}\n{door.Id}")[..32];
 
     /// <summary>The same command with a digest as fingerprint, so that the journal holds no names.</summary>
     public Command WithDigestedFingerprint(Command command) =>
@@ -68,9 +72,13 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         };
 
     /// <summary>What an organisation sent about a participant, for comparison when it sends them again.</summary>
-    public SentParticipantDigests DigestSentFields(NewRegistration registration) => SentParticipantDigests.Of(registration, KeyedDigest);
+    public SentParticipantDigests DigestSentFields(NewRegistration registration) =>
+        SentParticipantDigests.Of(registration, KeyedDigest);
 
-    /// <summary>What the own link shows. Anybody can have signed up in the person's name, so it leaves out what an organiser's list has added.</summary>
+    /// <summary>
+    /// What the own link shows. Anybody can have signed up in the person's name, so it leaves out what an organiser's
+    /// list has added.
+    /// </summary>
     public Registrant VisibleThroughOwnLink(Registrant who)
     {
         if (who is not { IsSignUpMergedWithList: true, LastSent: { } sent, Details: { } details })
@@ -78,7 +86,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
             return who;
         }
 
-        var digests = DigestSentFields(new NewRegistration(Mode: default, Party: 1, ShareOf: null, Organisation: null, Person: null, details));
+        var digests = DigestSentFields(
+            new NewRegistration(Mode: default, Party: 1, ShareOf: null, Organisation: null, Person: null, details)
+        );
         return who with { Details = sent.WithoutSentDetails(details, digests), Organisation = null };
     }
 
@@ -87,7 +97,8 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
 
     /// <summary>True if the person has this name, or had it when the organisation last sent them.</summary>
     public bool HasOrHadName(Registrant who, string name) =>
-        who.LastSent?.Name == NameDigest(name) || (who.Details?.Name is { } currentName && NameDigest(currentName) == NameDigest(name));
+        who.LastSent?.Name == NameDigest(name)
+        || (who.Details?.Name is { } currentName && NameDigest(currentName) == NameDigest(name));
 
     /// <summary>The registrations of a participant who cancelled and whose details are erased.</summary>
     public Task<ImmutableArray<ErasedParticipant>> FindErased(
@@ -113,7 +124,11 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         );
 
     /// <summary>The participants of whom <see cref="HasOrHadName"/> is true.</summary>
-    public async Task<IEnumerable<Registrant>> FindByName(ActivityId activity, string name, CancellationToken cancellation)
+    public async Task<IEnumerable<Registrant>> FindByName(
+        ActivityId activity,
+        string name,
+        CancellationToken cancellation
+    )
     {
         var sentName = SentParticipantDigests.NameDigestSql("sent");
         Statement query = new(
@@ -129,13 +144,19 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     }
 
     /// <summary>True if the caller's organisation registered the person with an external id.</summary>
-    public bool IsSentByCaller(Caller by, Registrant who) => who.Details?.ExternalId is { } id && who.Person == DeriveIdFromExternalId(by, id);
+    public bool IsSentByCaller(Caller by, Registrant who) =>
+        who.Details?.ExternalId is { } id && who.Person == DeriveIdFromExternalId(by, id);
 
-    /// <summary>Stands for whoever has an e-mail address or telephone number, to handle their registrations one after the other.</summary>
+    /// <summary>
+    /// Stands for whoever has an e-mail address or telephone number, to handle their registrations one after the other.
+    /// </summary>
     public PersonId DeriveContactId(RegistrantDetails details) =>
         new($"per-{KeyedDigest($"reached\n{ContactComparison.NormalisedEmailOrPhone(details)}")[..32]}");
 
-    /// <summary>The registrants of an activity with the same e-mail address, or the same telephone number if no address is given.</summary>
+    /// <summary>
+    /// The registrants of an activity with the same e-mail address, or the same telephone number if no address is
+    /// given.
+    /// </summary>
     public async Task<ImmutableArray<Registrant>> FindByContact(
         ActivityId activity,
         RegistrantDetails details,
@@ -154,8 +175,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
             cancellation
         );
         bool IsSame(RegistrantDetails registrantDetails) =>
-            ContactComparison.NormalisedEmailOrPhone(details.Email is null ? registrantDetails with { Email = null } : registrantDetails)
-            == ContactComparison.NormalisedEmailOrPhone(details);
+            ContactComparison.NormalisedEmailOrPhone(
+                details.Email is null ? registrantDetails with { Email = null } : registrantDetails
+            ) == ContactComparison.NormalisedEmailOrPhone(details);
         return
         [
             .. found
@@ -164,7 +186,10 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         ];
     }
 
-    /// <summary>The caller's own registrations for an activity: those made with the same credential, or the one of a private link.</summary>
+    /// <summary>
+    /// The caller's own registrations for an activity: those made with the same credential, or the one of a private
+    /// link.
+    /// </summary>
     public async Task<ImmutableArray<RegistrationId>> FindOwnRegistrations(
         ActivityId activity,
         Caller by,
@@ -188,8 +213,14 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         CancellationToken cancellation
     ) => EnteredByKey.FilterRegistrations(among, readModel, by, activityStream, cancellation);
 
-    /// <summary>The registrant whose seat link a command made; null if it made none, or that link was replaced since.</summary>
-    public async Task<Registrant?> FindByLinkCommand(ActivityId activity, Command command, CancellationToken cancellation)
+    /// <summary>
+    /// The registrant whose seat link a command made; null if it made none, or that link was replaced since.
+    /// </summary>
+    public async Task<Registrant?> FindByLinkCommand(
+        ActivityId activity,
+        Command command,
+        CancellationToken cancellation
+    )
     {
         Statement query = new(
             $"SELECT {Columns} FROM registrant WHERE activity = @p0 AND seat_salt = @p1",
@@ -214,7 +245,10 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     /// <summary>The registrant; null if unknown or erased.</summary>
     public async Task<Registrant?> Find(RegistrationId registration, CancellationToken cancellation)
     {
-        var query = Statements.WithInList($"SELECT {Columns} FROM registrant WHERE registration IN", [registration.Value]);
+        var query = Statements.WithInList(
+            $"SELECT {Columns} FROM registrant WHERE registration IN",
+            [registration.Value]
+        );
         var found = await readModel.Query(query, ReadRegistrant, cancellation);
         return found.SingleOrDefault();
     }
@@ -248,8 +282,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         );
 
     /// <summary>
-    /// Adds the names of people with an account who registered themselves. Organisers can register any person's id, and must not learn from it who that is.
-    /// What people do with their own registration is recorded anonymously; that tells it from the others where an earlier release stored no key.
+    /// Adds the names of people with an account who registered themselves. Organisers can register any person's id, and
+    /// must not learn from it who that is. What people do with their own registration is recorded anonymously; that
+    /// tells it from the others where an earlier release stored no key.
     /// </summary>
     public async Task<ImmutableDictionary<RegistrationId, Registrant>> WithNamesOfSelfRegistered(
         ImmutableDictionary<RegistrationId, Registrant> known,
@@ -301,8 +336,8 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         );
 
     /// <summary>
-    /// The registrations of a person that the caller's credential may show: those that were made with it, or with a key that the person replaced by it.
-    /// Operators see all.
+    /// The registrations of a person that the caller's credential may show: those that were made with it, or with a key
+    /// that the person replaced by it. Operators see all.
     /// </summary>
     public static async Task<ImmutableArray<PersonRegistration>> FindVisibleToCredential(
         IReadModel readModel,
@@ -345,13 +380,20 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
                 WHERE j.stream = 'activity/a:' || r.activity AND j.type = 'activity.registered' AND j.payload LIKE '%"' || r.registration || '"%') END AS at
             FROM registrant r WHERE r.person = {person.Value} ORDER BY r.activity, r.registration
             """,
-            row => (Registration: ReadPersonRegistration(row), IsMade: keys.MadeRegistration(row.TextOrNull("made_with"), row.TimeOrNull("at"))),
+            row =>
+                (
+                    Registration: ReadPersonRegistration(row),
+                    IsMade: keys.MadeRegistration(row.TextOrNull("made_with"), row.TimeOrNull("at"))
+                ),
             cancellation
         );
         return [.. all.Where(it => it.IsMade).Select(it => it.Registration)];
     }
 
-    /// <summary>The registrations before a centre joined as organiser. Their registrants were not told that it sees their details.</summary>
+    /// <summary>
+    /// The registrations before a centre joined as organiser. Their registrants were not informed that it sees their
+    /// details.
+    /// </summary>
     public async Task<ImmutableHashSet<RegistrationId>> RegistrationsBeforeJoining(
         OrganisationId joined,
         string activityStream,
@@ -391,7 +433,10 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
             cancellation
         );
 
-    /// <summary>Stores the registrant. Fails if the same person's number of registrations for the activity is no longer <paramref name="times"/>.</summary>
+    /// <summary>
+    /// Stores the registrant. Fails if the same person's number of registrations for the activity is no longer
+    /// <paramref name="times"/>.
+    /// </summary>
     public static Statement Insert(ActivityId activity, Registrant who, int times) =>
         Statement.Of(
             $"""
@@ -409,14 +454,16 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         );
 
     /// <summary>
-    /// Replaces the details of a registrant without an API key. Fails if the links were replaced since <paramref name="who"/> was read: a wrong address would
-    /// come back, and get the new link.
+    /// Replaces the details of a registrant without an API key. Fails if the links were replaced since
+    /// <paramref name="who"/> was read: a wrong address would come back, and get the new link.
     /// </summary>
     public static Statement ReplaceDetails(Registrant who, RegistrantDetails to) =>
         Statement.Of(
             $"""
             UPDATE registrant SET name = {to.Name}, email = {to.Email}, phone = {to.Phone}, note = {to.Note},
-              food = {to.Answers?.Food}, overnight = {ToYesOrNo(to.Answers?.Overnight)}, transport = {to.Answers?.Transport},
+              food = {to.Answers?.Food}, overnight = {ToYesOrNo(
+                to.Answers?.Overnight
+            )}, transport = {to.Answers?.Transport},
               name_digest = {RegistrantDigests.OfName(to.Name)}, email_digest = {RegistrantDigests.OfEmail(to.Email)},
               phone_digest = {RegistrantDigests.OfPhone(to.Phone)}
             WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.OwnLink.Salt}
@@ -428,13 +475,25 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         };
 
     /// <summary>Remembers what an organisation sent again.</summary>
-    public static Statement UpdateLastSent(RegistrationId registration, OrganisationId? organisation, SentParticipantDigests sent) =>
+    public static Statement UpdateLastSent(
+        RegistrationId registration,
+        OrganisationId? organisation,
+        SentParticipantDigests sent
+    ) =>
         Statement.Of(
             $"UPDATE registrant SET organisation = {organisation?.Value}, sent = {sent.ToString()} WHERE registration = {registration.Value}"
         );
 
-    /// <summary>Gives an external id to a registrant without one. The private link stays valid, also where only the person id stood for it.</summary>
-    public ImmutableArray<Statement> AssignExternalId(Registrant who, PersonId person, string externalId, bool isMerged) =>
+    /// <summary>
+    /// Gives an external id to a registrant without one. The private link stays valid, also where only the person id
+    /// stood for it.
+    /// </summary>
+    public ImmutableArray<Statement> AssignExternalId(
+        Registrant who,
+        PersonId person,
+        string externalId,
+        bool isMerged
+    ) =>
         [
             .. LinkCodes.StatementsToActivateCode(who, PrivateLinkKind.Own),
             Statement.Of(
@@ -442,7 +501,10 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
             ),
         ];
 
-    /// <summary>Erases the registrants of several registrations. Digests stay, so that the same list does not register them again.</summary>
+    /// <summary>
+    /// Erases the registrants of several registrations. Digests stay, so that the same list does not register them
+    /// again.
+    /// </summary>
     public static ImmutableArray<Statement> Erase(IReadOnlyCollection<RegistrationId> registrations) =>
         [
             Statements.WithInList(
@@ -450,7 +512,10 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
                     + "FROM registrant WHERE external IS NOT NULL AND registration IN",
                 registrations.Select(it => it.Value)
             ),
-            Statements.WithInList("DELETE FROM registrant WHERE registration IN", registrations.Select(it => it.Value)) with
+            Statements.WithInList(
+                "DELETE FROM registrant WHERE registration IN",
+                registrations.Select(it => it.Value)
+            ) with
             {
                 IsErasure = true,
             },
@@ -479,7 +544,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
             },
         ];
 
-    /// <summary>Erases a person from all registrations, and wakes the activities, which give the seats to others.</summary>
+    /// <summary>
+    /// Erases a person from all registrations, and wakes the activities, which give the seats to others.
+    /// </summary>
     public static ImmutableArray<Statement> Erase(PersonId person) =>
         [
             Statement.Of(
@@ -494,7 +561,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
             },
         ];
 
-    /// <summary>True if a person was erased from the activity since the last <see cref="ResetDeadlineAfterRelease"/>.</summary>
+    /// <summary>
+    /// True if a person was erased from the activity since the last <see cref="ResetDeadlineAfterRelease"/>.
+    /// </summary>
     public async Task<bool> HasUnreleasedErasure(string activityStream, CancellationToken cancellation)
     {
         var deadlines = await readModel.Query(
@@ -521,7 +590,10 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         );
 
     /// <summary>The registrations of an activity whose registrants are known.</summary>
-    public Task<ImmutableArray<RegistrationId>> RegistrationsNotErased(ActivityId activity, CancellationToken cancellation) =>
+    public Task<ImmutableArray<RegistrationId>> RegistrationsNotErased(
+        ActivityId activity,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"SELECT registration FROM registrant WHERE activity = {activity.Value}",
             row => new RegistrationId(row.Text("registration")),

@@ -1,9 +1,9 @@
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Activities;
 
-/// <summary>Passes an organisation's new name on to its activities, through the house watch.</summary>
+/// <summary>
+/// Passes an organisation's new name on to its activities, through the grain that watches centres and offerings for
+/// changes.
+/// </summary>
 [GrainType("renaming")]
 internal sealed class RenamingGrain(IEventStore store) : Grain, IRenamingGrain
 {

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Activities;
@@ -26,7 +24,9 @@ internal sealed record Schedule(
     /// <summary>True if the days are known, and only the hours are missing. People want to keep them free.</summary>
     public bool HasDaysWithoutHours => Period.TryParse(Times.Period, out var period) && period.IsFewDays;
 
-    /// <summary>True while a course gets a new programme. A single day that remains can then move like any other.</summary>
+    /// <summary>
+    /// True while a course gets a new programme. A single day that remains can then move like any other.
+    /// </summary>
     private bool IsGettingNewProgramme { get; init; }
 
     private PlannedTime Times => Facts.Times;
@@ -80,8 +80,12 @@ internal sealed record Schedule(
             droppedFirstDay ??= MeetingDays[0].Day;
         }
 
-        // Of days that move, feeds have shown only the next. The first one has the activity's own id, which moves with it.
-        var next = MeetingDays.Where(it => it.Ends > at).Take(1).Except(droppedFirstDay is null ? MeetingDays.Take(1) : []);
+        // Of days that move, feeds have shown only the next. The first one has the activity's own id, which moves with
+        // it.
+        var next = MeetingDays
+            .Where(it => it.Ends > at)
+            .Take(1)
+            .Except(droppedFirstDay is null ? MeetingDays.Take(1) : []);
         var announced = days.Count < MeetingDays.Length ? MeetingDays : next;
         if (programme.IsEmpty)
         {
@@ -164,7 +168,10 @@ internal sealed record Schedule(
         return isSame || !moved.Succeeded ? moved : WithValidatedEnd(moved.Value, ends ?? moved.Value.Times.Ends);
     }
 
-    /// <summary>The times and the programme after a change to a course that also gets a new programme. Its start and end follow its days.</summary>
+    /// <summary>
+    /// The times and the programme after a change to a course that also gets a new programme. Its start and end follow
+    /// its days.
+    /// </summary>
     public Outcome<ActivityFacts> FactsWithNewProgramme(
         ImmutableArray<ProgrammeSession> programme,
         ShapeChange change,
@@ -211,7 +218,8 @@ internal sealed record Schedule(
     }
 
     /// <summary>
-    /// The times after an edit of the programme alone. They change only if they would still include a day that it cancels.
+    /// The times after an edit of the programme alone. They change only if they would still include a day that it
+    /// cancels.
     /// </summary>
     public PlannedTime TimesAfterProgrammeEdit(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
     {
@@ -345,7 +353,11 @@ internal sealed record Schedule(
     }
 
     /// <summary>Changes the days as if each were one session, because no session has to fit any longer.</summary>
-    private Outcome<ActivityFacts> RescheduleIgnoringSessions(ShapeChange change, bool needsComingDay, DateTimeOffset now)
+    private Outcome<ActivityFacts> RescheduleIgnoringSessions(
+        ShapeChange change,
+        bool needsComingDay,
+        DateTimeOffset now
+    )
     {
         var wholeDays = ProgrammeDay.AllOf(Facts).Select(it => it.AsOneSession());
         var simplified = this with { Facts = Facts with { Programme = [.. wholeDays] } };
@@ -460,10 +472,17 @@ internal sealed record Schedule(
         var ends = facts.Times.Ends == MeetingDays[^1].Ends ? Times.Ends : facts.Times.Ends;
         PlannedTime times = new(starts, ends, Period: null);
         var days = PlannedDays.MeetingDays(facts.Times, facts.Programme);
-        return PlannedDays.MeetingDays(times, facts.Programme).SequenceEqual(days) ? facts with { Times = times } : facts;
+        return PlannedDays.MeetingDays(times, facts.Programme).SequenceEqual(days)
+            ? facts with
+            {
+                Times = times,
+            }
+            : facts;
     }
 
-    /// <summary>True if a new programme cancels days. An empty one, or one for something that is over, cancels none.</summary>
+    /// <summary>
+    /// True if a new programme cancels days. An empty one, or one for something that is over, cancels none.
+    /// </summary>
     private bool WouldCancelDays(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
     {
         if (sessions.IsEmpty || IsPast(now))
@@ -476,8 +495,8 @@ internal sealed record Schedule(
     }
 
     /// <summary>
-    /// The start and the end of a course with other sessions. They make room, and otherwise move only with a day that is
-    /// one session, or when the course loses days.
+    /// The start and the end of a course with other sessions. They make room, and otherwise move only with a day that
+    /// is one session, or when the course loses days.
     /// </summary>
     private PlannedTime TimesAroundSessions(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
     {

@@ -4,8 +4,8 @@ using NetworkBackend.Sources.Recognising;
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// Digests of the fields that an organisation last sent about a participant. When it sends them again, only fields that it has changed since are corrected, so
-/// that a list does not undo what the participant has changed.
+/// Digests of the fields that an organisation last sent about a participant. When it sends them again, only fields that
+/// it has changed since are corrected, so that a list does not undo what the participant has changed.
 /// </summary>
 internal sealed record SentParticipantDigests(
     string Name,
@@ -94,7 +94,10 @@ internal sealed record SentParticipantDigests(
                 ),
         };
 
-    /// <summary>The current details without what was sent. The name stays, and the address or number by which the person was recognised.</summary>
+    /// <summary>
+    /// The current details without what was sent. The name stays, and the address or number by which the person was
+    /// recognised.
+    /// </summary>
     /// <param name="details">The current details.</param>
     /// <param name="current">Their digests.</param>
     public RegistrantDetails WithoutSentDetails(RegistrantDetails details, SentParticipantDigests current) =>
@@ -131,7 +134,16 @@ internal sealed record SentParticipantDigests(
             return null;
         }
 
-        SentParticipantDigests sent = new(parts[0], parts[1], parts[2], parts[3], parts[4], parts[5], parts[6], parts[7]);
+        SentParticipantDigests sent = new(
+            parts[0],
+            parts[1],
+            parts[2],
+            parts[3],
+            parts[4],
+            parts[5],
+            parts[6],
+            parts[7]
+        );
         var hasAnswers = parts.Length > Fields;
         return hasAnswers ? sent with { Food = parts[8], Overnight = parts[9], Transport = parts[10] } : sent;
     }

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
@@ -30,9 +28,15 @@ internal sealed class PlacedActivity
         ];
         LinkedOffering = offering is not null && OrganisingCentres.Contains(offering.Owner) ? offering : null;
 
-        // An address in the place still means the house of a centre that has said no.
+        // An address in the place still means the premises of a centre that has declined.
         var hosts = OrganisingCentres.AddRange(view.Declined);
-        (DisplayedPlace, VenueCentre, MapPosition) = ActivityPlace.Of(view.Format, view.Profile.Place, view.Profile.Location, hosts, houses);
+        (DisplayedPlace, VenueCentre, MapPosition) = ActivityPlace.Of(
+            view.Format,
+            view.Profile.Place,
+            view.Profile.Location,
+            hosts,
+            houses
+        );
         PlacesOfHeldDays = (view.History?.Held ?? [])
             .DistinctBy(it => Oslo.DayOf(it.Starts))
             .ToImmutableDictionary(
@@ -74,13 +78,18 @@ internal sealed class PlacedActivity
     /// <summary>The places of days that were held before the course changed.</summary>
     public ImmutableDictionary<DateOnly, OccurrencePlace> PlacesOfHeldDays { get; }
 
-    /// <summary>True if people cannot tell from what staff have entered where it is, or whether they can just drop in.</summary>
+    /// <summary>
+    /// True if people cannot tell from what staff have entered where it is, or whether they can just drop in.
+    /// </summary>
     public bool IsPlaceOrJoiningUnclear
     {
         get
         {
             var profile = View.Profile;
-            var isGuessed = profile.Location is null && DisplayedPlace.House is null && (VenueCentre is not null || MapPosition is null);
+            var isGuessed =
+                profile.Location is null
+                && DisplayedPlace.House is null
+                && (VenueCentre is not null || MapPosition is null);
             var mayBeWalkIn = profile is { Access: null, SignUpUrl: null } && View.Pools.All(it => it.Capacity is null);
             var isMisplaced =
                 profile.Location is { } location
@@ -93,7 +102,9 @@ internal sealed class PlacedActivity
 
     /// <summary>True if it is on a centre's premises, and its own line has that centre's address.</summary>
     public bool HasAddressOf(CentreWithHours? house) =>
-        house is not null && DisplayedPlace.House == house.Id && CentrePremisesMatching.MatchesCentreAddress(house, DisplayedPlace.Venue);
+        house is not null
+        && DisplayedPlace.House == house.Id
+        && CentrePremisesMatching.MatchesCentreAddress(house, DisplayedPlace.Venue);
 
     /// <summary>False if only member organisations organise it.</summary>
     public bool HasOrganisingCentre => OrganisingCentres.Length > 1 || View.Members.All(it => it.Id != View.Owner);
@@ -105,12 +116,18 @@ internal readonly record struct ActivityDay(DateOnly Day, DateTimeOffset Starts,
 /// <summary>The occurrences of an activity, each with its state. Pure.</summary>
 internal static class ActivityOccurrences
 {
-    /// <summary>One for each day of its programme if that has several, so that a course on eight Tuesdays does not fill seven weeks. Otherwise one.</summary>
+    /// <summary>
+    /// One for each day of its programme if that has several, so that a course on eight Tuesdays does not fill seven
+    /// weeks. Otherwise one.
+    /// </summary>
     public static (TimePrecision Precision, ImmutableArray<ActivityDay> Days) PrecisionAndDaysOf(ActivityView activity)
     {
         if (activity is { Starts: { } starts, Ends: { } ends })
         {
-            return (TimePrecision.Exact, PlannedDays.MeetingDays(new PlannedTime(starts, ends, Period: null), activity.Programme));
+            return (
+                TimePrecision.Exact,
+                PlannedDays.MeetingDays(new PlannedTime(starts, ends, Period: null), activity.Programme)
+            );
         }
 
         if (!Period.TryParse(activity.Period, out var period))
@@ -132,12 +149,22 @@ internal static class ActivityOccurrences
     /// <summary>The days that have left its programme, as cancelled.</summary>
     public static IEnumerable<Occurrence> DroppedDays(PlacedActivity activity, DateTimeOffset now) =>
         from date in activity.View.History?.Dropped ?? []
-        let day = Of(activity, OccurrenceIdOf(activity, date.Day), new ActivityDay(date.Day, date.Starts, date.Ends), now)
+        let day = Of(
+            activity,
+            OccurrenceIdOf(activity, date.Day),
+            new ActivityDay(date.Day, date.Starts, date.Ends),
+            now
+        )
         select day.AsCancelled(OccurrenceCause.CalledOff, reason: null);
 
     /// <summary>The activity from its first day to its last, as one entry.</summary>
     public static Occurrence AsSingleOccurrence(PlacedActivity activity, DateTimeOffset now) =>
-        Of(activity, activity.View.Id.Value, new ActivityDay(activity.MeetingDays[0].Day, activity.Starts, activity.Ends), now);
+        Of(
+            activity,
+            activity.View.Id.Value,
+            new ActivityDay(activity.MeetingDays[0].Day, activity.Starts, activity.Ends),
+            now
+        );
 
     /// <summary>The first day has the id of the activity, and later ones their date too.</summary>
     private static string OccurrenceIdOf(PlacedActivity activity, DateOnly day)
@@ -150,32 +177,42 @@ internal static class ActivityOccurrences
     private static Occurrence Of(PlacedActivity activity, string id, ActivityDay day, DateTimeOffset now)
     {
         var view = activity.View;
-        Occurrence occurrence = new(id, day.Starts, day.Ends, activity.OrganisingCentres, activity.DisplayedPlace, WayToJoinOf(view, now))
+        Occurrence occurrence = new(
+            id,
+            day.Starts,
+            day.Ends,
+            activity.OrganisingCentres,
+            activity.DisplayedPlace,
+            WayToJoinOf(view, now)
+        )
         {
             Activity = view,
             Offering = activity.LinkedOffering,
             Precision = activity.Precision,
             Day = day.Day,
-            Modified = activity.VenueCentre is { } host && host.LastChanged > view.Changed ? host.LastChanged : view.Changed,
+            Modified =
+                activity.VenueCentre is { } host && host.LastChanged > view.Changed ? host.LastChanged : view.Changed,
         };
-        var ofOffering = activity.ReplacesOfferingDates ? activity.LinkedOffering!.Facts.Times.ScheduleOn(day.Day).Exception : null;
+        var ofOffering = activity.ReplacesOfferingDates
+            ? activity.LinkedOffering!.Facts.Times.ScheduleOn(day.Day).Exception
+            : null;
         return view.State switch
         {
-            _ when day.Ends < activity.Ends && activity.PlacesOfHeldDays.TryGetValue(day.Day, out var place) => occurrence with
-            {
-                Place = place,
-            },
+            _ when day.Ends < activity.Ends && activity.PlacesOfHeldDays.TryGetValue(day.Day, out var place) =>
+                occurrence with
+                {
+                    Place = place,
+                },
             ActivityState.Cancelled => occurrence.AsCancelled(OccurrenceCause.CalledOff, view.Reason),
             ActivityState.Postponed => occurrence.AsCancelled(OccurrenceCause.Postponed, view.Reason),
             ActivityState.Held or ActivityState.Reported => occurrence,
 
             _ when view.Doubts.IsScheduleLost => occurrence.AsRingFirst(OccurrenceCause.ScheduleLost, reason: null),
-            _ when activity.DisplayedPlace.House is { } house && view.Declined.Contains(house) => occurrence.AsRingFirst(
-                OccurrenceCause.HostDeclined,
-                reason: null
-            ),
+            _ when activity.DisplayedPlace.House is { } house && view.Declined.Contains(house) =>
+                occurrence.AsRingFirst(OccurrenceCause.HostDeclined, reason: null),
 
-            // Only its organisers cancel an activity, because participants have to be told. A centre may even close in order to hold it.
+            // Only its organisers cancel an activity, because participants have to be notified. A centre may even close
+            // in order to hold it.
             _ when ofOffering is { IsClosing: true } => occurrence.AsRingFirst(
                 OccurrenceCause.CalledOff,
                 ofOffering.Reason
@@ -191,10 +228,15 @@ internal static class ActivityOccurrences
         };
     }
 
-    /// <summary>An entry over many days is in doubt as long as the centre is closed on one of those that are left.</summary>
+    /// <summary>
+    /// An entry over many days is in doubt as long as the centre is closed on one of those that are left.
+    /// </summary>
     private static VenueClosing? VenueClosingOn(PlacedActivity activity, ActivityDay day, DateOnly today)
     {
-        if (activity.VenueCentre is not { } house || activity.View.Doubts.Overruled.Contains(new OverruledClosing(house.Id, day.Day)))
+        if (
+            activity.VenueCentre is not { } house
+            || activity.View.Doubts.Overruled.Contains(new OverruledClosing(house.Id, day.Day))
+        )
         {
             return null;
         }

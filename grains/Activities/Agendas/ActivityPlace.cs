@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
 
@@ -12,13 +10,13 @@ namespace NetworkBackend.Agendas;
 /// the venue but enter an address somewhere else, the desk rejects the form. The API accepts both a missing town and a
 /// conflicting address, and the organisation that owns the activity then gets a task to correct the location.
 /// </remarks>
-/// <param name="Displayed">What people are told.</param>
+/// <param name="Displayed">The place that is shown to people.</param>
 /// <param name="VenueCentre">The centre whose closings apply.</param>
 /// <param name="MapPosition">The town in which people find it.</param>
 internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours? VenueCentre, Place? MapPosition)
 {
     /// <param name="line">The place as staff wrote it.</param>
-    /// <param name="location">Whether that is in a house; null if nobody has said.</param>
+    /// <param name="location">Whether that is on a centre's premises; null if nobody has said.</param>
     /// <param name="organisers">The organisers, the owner first.</param>
     /// <param name="houses">Finds a centre.</param>
     public static ActivityPlace Of(
@@ -36,7 +34,11 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
             (ActivityFormat.Digital, _, _) => new(written with { Venue = null }, VenueCentre: null, MapPosition: null),
             (_, { Centre: { } centre }, _) => AtCentre(written, centre, houses(centre)),
             (_, null, null) when owner is not null => AtCentre(written, owner.Id, owner),
-            (_, null, not null) => WithGuessedHost(AwayFromCentre(written, owner), owner, organisers.Select(houses).OfType<CentreWithHours>()),
+            (_, null, not null) => WithGuessedHost(
+                AwayFromCentre(written, owner),
+                owner,
+                organisers.Select(houses).OfType<CentreWithHours>()
+            ),
             _ => AwayFromCentre(written, owner),
         };
     }
@@ -47,7 +49,7 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
         var town = line is null ? null : CentrePremisesMatching.LocateOnMap(house, town: null, line);
         if (location.Kind == LocationKind.House)
         {
-            // Only what the centre has stored of its house can be contradicted.
+            // Only what the centre has stored about its premises can be contradicted.
             var isOtherTown = town is not null && house?.Place is not null && town != house.Place;
             var isComparable = isOtherTown || house?.Address is not null;
             var leadsAway = isComparable && line is not null && CentrePremisesMatching.NamesOtherPlace(house!, line);
@@ -59,7 +61,9 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
             return PlaceDoubt.None;
         }
 
-        return line is not null && CentrePremisesMatching.EndsWithPossibleTown(line) ? PlaceDoubt.UnknownTown : PlaceDoubt.NoTown;
+        return line is not null && CentrePremisesMatching.EndsWithPossibleTown(line)
+            ? PlaceDoubt.UnknownTown
+            : PlaceDoubt.NoTown;
     }
 
     private static ActivityPlace AtCentre(OccurrencePlace written, OrganisationId centre, CentreWithHours? house)
@@ -82,20 +86,38 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
         var hasStreet = written.Venue is not null && CentrePremisesMatching.HasStreetBesidesRooms(written.Venue);
         var isLocal = hasStreet && !CentrePremisesMatching.EndsWithPossibleTown(written.Venue!);
         var onMap = isLocal ? named ?? owner?.Place : named;
-        return new(written with { Town = onMap?.Name, IsNamed = hasStreet || named is not null }, VenueCentre: null, onMap);
+        return new(
+            written with
+            {
+                Town = onMap?.Name,
+                IsNamed = hasStreet || named is not null,
+            },
+            VenueCentre: null,
+            onMap
+        );
     }
 
-    /// <summary>A guess may warn of a closed centre. Only a matching street address leads people to its premises.</summary>
-    private static ActivityPlace WithGuessedHost(ActivityPlace place, CentreWithHours? owner, IEnumerable<CentreWithHours> organisers)
+    /// <summary>
+    /// A guess may warn of a closed centre. Only a matching street address leads people to its premises.
+    /// </summary>
+    private static ActivityPlace WithGuessedHost(
+        ActivityPlace place,
+        CentreWithHours? owner,
+        IEnumerable<CentreWithHours> organisers
+    )
     {
         var line = place.Displayed.Venue!;
         if (!CentrePremisesMatching.ContainsStreetAndNumber(line))
         {
-            var nearby = organisers.FirstOrDefault(it => CentrePremisesMatching.IsAtCentre(it, line, place.MapPosition));
+            var nearby = organisers.FirstOrDefault(it =>
+                CentrePremisesMatching.IsAtCentre(it, line, place.MapPosition)
+            );
             return place with { VenueCentre = place.Displayed.IsNamed ? nearby : owner };
         }
 
-        var host = organisers.FirstOrDefault(it => CentrePremisesMatching.MatchesCentreAddress(it, line, place.MapPosition ?? owner?.Place));
+        var host = organisers.FirstOrDefault(it =>
+            CentrePremisesMatching.MatchesCentreAddress(it, line, place.MapPosition ?? owner?.Place)
+        );
         var onMap = place.MapPosition ?? host?.Place;
         return new(place.Displayed with { Town = onMap?.Name, House = host?.Id }, host, onMap);
     }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Search;
@@ -13,7 +12,10 @@ internal sealed class ActivitySearchWarnings(
     TimeProvider clock
 ) : ISearchWarnings
 {
-    public async Task<ImmutableArray<FoundThing>> AddWarningsTo(ImmutableArray<FoundThing> hits, CancellationToken cancellation)
+    public async Task<ImmutableArray<FoundThing>> AddWarningsTo(
+        ImmutableArray<FoundThing> hits,
+        CancellationToken cancellation
+    )
     {
         if (hits.IsEmpty)
         {

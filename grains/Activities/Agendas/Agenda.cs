@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Agendas;
@@ -14,7 +13,9 @@ internal static class Agenda
                     : one.Starts.CompareTo(other.Starts)
         );
 
-    /// <summary>The occurrences that touch a period, by start and id. They are computed day by day, as far as the caller reads.</summary>
+    /// <summary>
+    /// The occurrences that touch a period, by start and id. They are computed day by day, as far as the caller reads.
+    /// </summary>
     /// <param name="offerings">The offerings whose dates are wanted.</param>
     /// <param name="activities">The activities that are wanted.</param>
     /// <param name="standIns">The dates of offerings whose place any activity takes, wanted or not.</param>
@@ -38,7 +39,9 @@ internal static class Agenda
             .Where(it => it.Ends > begins || it.Starts >= begins);
     }
 
-    /// <summary>Begins a day early, because a date can last past midnight. Skips years in which nothing can be on.</summary>
+    /// <summary>
+    /// Begins a day early, because a date can last past midnight. Skips years in which nothing can be on.
+    /// </summary>
     private static IEnumerable<Occurrence> DatesOfOfferings(
         ImmutableArray<PlacedOffering> offerings,
         ReplacedOfferingDates standIns,
@@ -54,12 +57,16 @@ internal static class Agenda
             {
                 if (offering.MayBeOn(day))
                 {
-                    dates.AddRange(standIns.RemainingDates(offering.OccurrencesStartingOn(day, today), offering.View.Id, day));
+                    dates.AddRange(
+                        standIns.RemainingDates(offering.OccurrencesStartingOn(day, today), offering.View.Id, day)
+                    );
                 }
             }
 
             foreach (
-                var date in dates.Where(it => it.Ends >= begins || it.Starts >= begins).OrderBy(it => it.Cursor, ByStartThenId)
+                var date in dates
+                    .Where(it => it.Ends >= begins || it.Starts >= begins)
+                    .OrderBy(it => it.Cursor, ByStartThenId)
             )
             {
                 yield return date;

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using Orleans.Concurrency;
 
@@ -58,7 +54,9 @@ internal sealed class AgendaQueries(
 
     public async Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation) =>
         await (await GrainFactory.Activity(id).Get(Caller.Public, cancellation)).Then(async it =>
-            ActivityOccurrences.Of((await copy.CurrentDirectory(cancellation)).Locate(it), clock.GetUtcNow()).ToImmutableArray()
+            ActivityOccurrences
+                .Of((await copy.CurrentDirectory(cancellation)).Locate(it), clock.GetUtcNow())
+                .ToImmutableArray()
         );
 
     public async Task<ImmutableArray<Occurrence>> InDoubt(
@@ -103,7 +101,10 @@ internal sealed class AgendaQueries(
         var offerings = ofCentre.Offerings;
         var planned = await LoadPlannedActivities(by, centre, cancellation);
         var sources = await copy.CurrentDirectory(cancellation);
-        PlacedActivity[] activities = [.. planned.Select(sources.Locate).Where(it => it.OrganisingCentres.Contains(centre))];
+        PlacedActivity[] activities =
+        [
+            .. planned.Select(sources.Locate).Where(it => it.OrganisingCentres.Contains(centre)),
+        ];
         return
         [
             .. Agenda.OccurrencesInPeriod(
@@ -134,7 +135,11 @@ internal sealed class AgendaQueries(
         await (await GrainFactory.Offering(id).Get(Caller.Public, cancellation)).Then(async offering =>
         {
             var sources = await copy.CurrentDirectory(cancellation);
-            return CalendarSeries.BuildCalendar(sources.Locate(offering), sources.ActivitiesByCentre[offering.Owner], clock.GetUtcNow());
+            return CalendarSeries.BuildCalendar(
+                sources.Locate(offering),
+                sources.ActivitiesByCentre[offering.Owner],
+                clock.GetUtcNow()
+            );
         });
 
     public async Task<PlaceDoubt> CheckPlace(Location location, string? place, CancellationToken cancellation)
@@ -162,7 +167,11 @@ internal sealed class AgendaQueries(
         var inDoubt = own.Where(it => it.Ends > now || it.View.Doubts.IsScheduleLost)
             .SelectMany(it => ActivityOccurrences.DaysInDoubt(it, now));
         return new(
-            [.. own.Where(it => it.Ends > now && it.IsPlaceOrJoiningUnclear).OrderBy(it => it.Starts).Select(it => it.View)],
+            [
+                .. own.Where(it => it.Ends > now && it.IsPlaceOrJoiningUnclear)
+                    .OrderBy(it => it.Starts)
+                    .Select(it => it.View),
+            ],
             [
                 .. sources
                     .OfferingsByCentre[centre]
@@ -181,7 +190,11 @@ internal sealed class AgendaQueries(
         CancellationToken cancellation
     )
     {
-        var change = PlannedChanges.ToWatchedChange(planned, await copy.CurrentDirectory(cancellation), Oslo.DayOf(clock.GetUtcNow()));
+        var change = PlannedChanges.ToWatchedChange(
+            planned,
+            await copy.CurrentDirectory(cancellation),
+            Oslo.DayOf(clock.GetUtcNow())
+        );
         if (!by.MayEditFor(planned.Centre) || change is null || change.Before == change.After)
         {
             return [];
@@ -197,7 +210,11 @@ internal sealed class AgendaQueries(
     }
 
     /// <summary>All activities of a centre that people expect to take place.</summary>
-    private async Task<List<ActivityView>> LoadPlannedActivities(Caller by, OrganisationId centre, CancellationToken cancellation)
+    private async Task<List<ActivityView>> LoadPlannedActivities(
+        Caller by,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         ActivityFilter filter = new(centre, Network: null, Kind: null, State: null, From: null, To: null)
         {

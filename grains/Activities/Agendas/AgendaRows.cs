@@ -1,15 +1,14 @@
-using NetworkBackend.Members;
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>Reads the sources of the agenda from the read model: those with some ids, or all for null. Each comes with its texts, in one statement.</summary>
+/// <summary>
+/// Reads the sources of the agenda from the read model: those with some ids, or all for null. Each comes with its
+/// texts, in one statement.
+/// </summary>
 internal sealed class AgendaRows(IReadModel readModel) : ISingleton
 {
     private const string PublicOfferings = """
@@ -19,7 +18,10 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         WHERE o.members_of = ''
         """;
 
-    public async Task<ImmutableArray<CentreWithHours>> LoadCentres(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<CentreWithHours>> LoadCentres(
+        IReadOnlyCollection<string>? ids,
+        CancellationToken cancellation
+    )
     {
         const string Query = """
             SELECT c.id AS id, c.profile AS profile, h.hours AS hours, t.hash AS hash, t.title AS title, t.body AS body,
@@ -45,7 +47,10 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             let row = rows.First()
             let hours = row.Hours is null
                 ? null
-                : HoursTexts.WithTexts(JournalJson.Read<CentreHours>(row.Hours), LookupByHash(rows.Select(it => it.Text)))
+                : HoursTexts.WithTexts(
+                    JournalJson.Read<CentreHours>(row.Hours),
+                    LookupByHash(rows.Select(it => it.Text))
+                )
             select new CentreWithHours(new OrganisationId(row.Id), JournalJson.Read<CentreProfile>(row.Profile), hours)
             {
                 LastChanged = row.Changed ?? default,
@@ -71,7 +76,9 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             cancellation
         );
         var dates = found.ToDictionary();
-        var offerings = found.IsEmpty ? [] : await LoadOfferings(RestrictToIds(PublicOfferings, "o.id", dates.Keys), cancellation);
+        var offerings = found.IsEmpty
+            ? []
+            : await LoadOfferings(RestrictToIds(PublicOfferings, "o.id", dates.Keys), cancellation);
         return
         [
             .. offerings.Select(offering => new PlacedOffering(offering, sources.Locate(offering).VenueCentre)
@@ -130,11 +137,16 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             SELECT {ActivityListQuery.Columns} FROM activity_row a {ActivityListQuery.WithReason}
             WHERE EXISTS (SELECT 1 FROM activity_label l WHERE l.activity = a.id AND l.kind = 'all' AND l.value = '')
             """;
-        return readModel.Query(RestrictToIds(Query, "a.id", ids), row => ActivityQueries.ReadView(row, Caller.Public), cancellation);
+        return readModel.Query(
+            RestrictToIds(Query, "a.id", ids),
+            row => ActivityQueries.ReadView(row, Caller.Public),
+            cancellation
+        );
     }
 
     /// <summary>
-    /// The same occurrences with the seats and the reasons of now. Neither a registration nor the erasure of a reason is a public change.
+    /// The same occurrences with the seats and the reasons of now. Neither a registration nor the erasure of a reason
+    /// is a public change.
     /// </summary>
     public async Task<ImmutableArray<Occurrence>> WithCurrentSeats(
         ImmutableArray<Occurrence> occurrences,

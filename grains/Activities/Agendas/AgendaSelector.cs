@@ -1,11 +1,12 @@
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>Reads what a selection of the agenda needs: the current sources, and which of them have its words.</summary>
+/// <summary>
+/// Reads what a selection of the agenda needs: the current sources, and which of them have its words.
+/// </summary>
 internal sealed class AgendaSelector(
     AgendaSourcesCopy copy,
     AgendaRows rows,
@@ -26,7 +27,12 @@ internal sealed class AgendaSelector(
         }
 
         var sources = await copy.CurrentDirectory(cancellation);
-        var dropped = selection.WithDropped ? await rows.LoadOfferingsWithDroppedDates(clock.Now(), sources, cancellation) : [];
-        return new(sources, selection, clock.GetUtcNow(), withWords, inFormerRegions) { OfferingsWithDroppedDates = dropped };
+        var dropped = selection.WithDropped
+            ? await rows.LoadOfferingsWithDroppedDates(clock.Now(), sources, cancellation)
+            : [];
+        return new(sources, selection, clock.GetUtcNow(), withWords, inFormerRegions)
+        {
+            OfferingsWithDroppedDates = dropped,
+        };
     }
 }

@@ -1,13 +1,14 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>Everything from which the centres' opening status and the public agenda follow. Immutable, apart from what it remembers of its own results. Thread-safe.</summary>
+/// <summary>
+/// Everything from which the centres' opening status and the public agenda follow. Immutable, apart from what it
+/// remembers of its own results. Thread-safe.
+/// </summary>
 internal sealed class AgendaSources
 {
     private readonly Lazy<Dictionary<ActivityId, PlacedActivity>> byId;
@@ -70,7 +71,8 @@ internal sealed class AgendaSources
     /// <summary>The dates of offerings that activities take the place of.</summary>
     public ReplacedOfferingDates StandIns { get; }
 
-    public PlacedOffering Locate(OfferingView offering) => new(offering, CentresById.GetValueOrDefault(VenueCentreOf(offering)));
+    public PlacedOffering Locate(OfferingView offering) =>
+        new(offering, CentresById.GetValueOrDefault(VenueCentreOf(offering)));
 
     public VenueLookup Venues => new(it => CentresById.GetValueOrDefault(it), FindLinkedOffering);
 
@@ -78,7 +80,8 @@ internal sealed class AgendaSources
 
     /// <summary>The activities that give seats to dates of an offering.</summary>
     public IEnumerable<PlacedActivity> ActivitiesReplacingDatesOf(OfferingView offering) =>
-        ActivitiesByCentre[offering.Owner].Where(it => it.ReplacesOfferingDates && it.LinkedOffering!.Id == offering.Id);
+        ActivitiesByCentre[offering.Owner]
+            .Where(it => it.ReplacesOfferingDates && it.LinkedOffering!.Id == offering.Id);
 
     /// <summary>Null for an activity that is in no list.</summary>
     public PlacedActivity? FindListedActivity(ActivityId id) => byId.Value.GetValueOrDefault(id);
@@ -89,6 +92,9 @@ internal sealed class AgendaSources
 
     private OfferingView? FindLinkedOffering(ActivityView activity) =>
         activity.Profile.Offering is { } id
-            ? activity.Organisers.SelectMany(it => OfferingsByCentre[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View
+            ? activity
+                .Organisers.SelectMany(it => OfferingsByCentre[it.Id])
+                .FirstOrDefault(it => it.View.Id == id)
+                ?.View
             : null;
 }

@@ -1,15 +1,13 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Agendas;
 
 /// <summary>
-/// Keeps the sources of the agenda in this silo's memory. Each use first asks the public change log what has changed, and reads only that again, so the
-/// copy includes everything that was acknowledged (docs/design/feeds.md#the-agenda). Thread-safe: of callers that meet,
-/// one renews the copy, and the others use its result. Public responses of one version share that question (<see
-/// cref="VersionCheck"/>).
+/// Keeps the sources of the agenda in this silo's memory. Each use first asks the public change log what has changed,
+/// and reads only that again, so the copy includes everything that was acknowledged (docs/design/feeds.md#the-agenda).
+/// Thread-safe: of callers that meet, one renews the copy, and the others use its result. Public responses of one
+/// version share that question (<see cref="VersionCheck"/>).
 /// </summary>
 /// <remarks>
 /// <para>Rejected alternative: A table with a row for each date. It would have to be regenerated whenever a centre's
@@ -85,8 +83,15 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
         }
     }
 
-    /// <summary>Applies the changes, or reads everything if there is no list of them. Null if another caller has replaced the copy meanwhile.</summary>
-    private async Task<LoadedSources?> RenewCopy(LoadedSources? known, IReadOnlyList<ChangeLogEntry>? changes, CancellationToken cancellation)
+    /// <summary>
+    /// Applies the changes, or reads everything if there is no list of them. Null if another caller has replaced the
+    /// copy meanwhile.
+    /// </summary>
+    private async Task<LoadedSources?> RenewCopy(
+        LoadedSources? known,
+        IReadOnlyList<ChangeLogEntry>? changes,
+        CancellationToken cancellation
+    )
     {
         await renewing.WaitAsync(cancellation);
         try
@@ -135,7 +140,10 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     }
 
     /// <summary>Null if too much has changed.</summary>
-    private async Task<IReadOnlyList<ChangeLogEntry>?> LoadChangesSince(LoadedSources known, CancellationToken cancellation)
+    private async Task<IReadOnlyList<ChangeLogEntry>?> LoadChangesSince(
+        LoadedSources known,
+        CancellationToken cancellation
+    )
     {
         var changes = await readModel.Query(
             $"SELECT seq, resource, id FROM change WHERE seq > {known.ChangeLogPosition} ORDER BY seq LIMIT {MaxChanges + 1L}",

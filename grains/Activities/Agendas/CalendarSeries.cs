@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;
@@ -6,7 +5,8 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Agendas;
 
 /// <summary>
-/// Converts an offering's dates in the agenda to recurrence rules, with the dates that are excluded, changed or added. Pure.
+/// Converts an offering's dates in the agenda to recurrence rules, with the dates that are excluded, changed or added.
+/// Pure.
 /// </summary>
 internal static class CalendarSeries
 {
@@ -31,7 +31,10 @@ internal static class CalendarSeries
             return new(view, state, Series: [], Others: [], view.Changed);
         }
 
-        PlacedActivity[] standIns = [.. activities.Where(it => it.ReplacesOfferingDates && it.LinkedOffering!.Id == view.Id)];
+        PlacedActivity[] standIns =
+        [
+            .. activities.Where(it => it.ReplacesOfferingDates && it.LinkedOffering!.Id == view.Id),
+        ];
         var period = PeriodToExport(view, today);
         var unwritten = Agenda
             .OccurrencesInPeriod([offering], standIns, new ReplacedOfferingDates(standIns), period, now)
@@ -57,8 +60,9 @@ internal static class CalendarSeries
     }
 
     /// <summary>
-    /// The days to write. For an offering without a first day they begin in the week of its last change, so that the start of a series moves only
-    /// when its sequence number grows. They never begin after that week, because an activity can add a date before the offering's first day.
+    /// The days to write. For an offering without a first day they begin in the week of its last change, so that the
+    /// start of a series moves only when its sequence number grows. They never begin after that week, because an
+    /// activity can add a date before the offering's first day.
     /// </summary>
     private static Period PeriodToExport(OfferingView offering, DateOnly today)
     {
@@ -73,7 +77,10 @@ internal static class CalendarSeries
         return new(new[] { first, AgendaSelection.Earliest }.Max(), today.AddDays(DaysAhead));
     }
 
-    /// <summary>The rule of one time; null if it has no date. The occurrences that it gives are removed from <paramref name="unwritten"/>.</summary>
+    /// <summary>
+    /// The rule of one time; null if it has no date. The occurrences that it gives are removed from
+    /// <paramref name="unwritten"/>.
+    /// </summary>
     private static OfferingSeries? ExtractSeries(
         WeeklyTimes times,
         int number,
@@ -109,8 +116,8 @@ internal static class CalendarSeries
     }
 
     /// <summary>
-    /// When the calendar last changed. An unchecked offering becomes doubtful at midnight. A check has only a date, so it counts from 00:00:01,
-    /// which is later than a doubt that began on the same day.
+    /// When the calendar last changed. An unchecked offering becomes doubtful at midnight. A check has only a date, so
+    /// it counts from 00:00:01, which is later than a doubt that began on the same day.
     /// </summary>
     private static DateTimeOffset LastModified(
         PlacedOffering offering,

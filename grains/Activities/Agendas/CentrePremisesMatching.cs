@@ -6,13 +6,20 @@ using NetworkBackend.Places;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>Decides whether something takes place on a centre's own premises, from addresses as staff write them. Pure.</summary>
+/// <summary>
+/// Decides whether something takes place on a centre's own premises, from addresses as staff write them. Pure.
+/// </summary>
 internal static partial class CentrePremisesMatching
 {
-    /// <summary>Two places that are closer than this, in kilometres, can have the same house: a town, its district, and the municipality around it.</summary>
+    /// <summary>
+    /// Two places that are closer than this, in kilometres, can have the same house: a town, its district, and the
+    /// municipality around it.
+    /// </summary>
     private const double SameTown = 15;
 
-    /// <summary>Where something of a centre is. Of several places with its name, it is in the one nearest to the centre.</summary>
+    /// <summary>
+    /// Where something of a centre is. Of several places with its name, it is in the one nearest to the centre.
+    /// </summary>
     public static Place? LocateOnMap(CentreWithHours? house, string? town, string? address)
     {
         if (house?.Place is not { } centre)
@@ -35,7 +42,8 @@ internal static partial class CentrePremisesMatching
         };
 
     /// <summary>
-    /// An activity has one line for its place. It is at a centre if the line has the centre's address, or no address and the centre's town.
+    /// An activity has one line for its place. It is at a centre if the line has the centre's address, or no address
+    /// and the centre's town.
     /// </summary>
     public static bool IsAtCentre(CentreWithHours house, string line, Place? onMap) =>
         ContainsStreetAndNumber(line) ? MatchesCentreAddress(house, line, onMap) : IsInCentresTown(house, line, onMap);
@@ -44,14 +52,17 @@ internal static partial class CentrePremisesMatching
     public static bool ContainsStreetAndNumber(string line) => NormalisedStreetAddressesIn(line).Any();
 
     /// <summary>The same, but "høringssal 1" and "Auditorium 2" do not count.</summary>
-    public static bool HasStreetBesidesRooms(string line) => NormalisedStreetAddressesIn(line).Any(it => !NumberedRoomPattern().IsMatch(it));
+    public static bool HasStreetBesidesRooms(string line) =>
+        NormalisedStreetAddressesIn(line).Any(it => !NumberedRoomPattern().IsMatch(it));
 
     /// <summary>True if a name follows the street, as in "Nyhavn 17, København". That may be a town abroad.</summary>
     public static bool EndsWithPossibleTown(string line) => NameAfterCommaPattern().IsMatch(line);
 
     /// <summary>True if an activity's line has the street address of a house.</summary>
     public static bool MatchesCentreAddress(CentreWithHours house, string? line) =>
-        line is not null && ContainsStreetAndNumber(line) && MatchesCentreAddress(house, line, LocateOnMap(house, null, line));
+        line is not null
+        && ContainsStreetAndNumber(line)
+        && MatchesCentreAddress(house, line, LocateOnMap(house, null, line));
 
     /// <summary>True if a line names another town or street than that of a centre. "Studio 2" is a room.</summary>
     public static bool NamesOtherPlace(CentreWithHours house, string line)
@@ -61,11 +72,15 @@ internal static partial class CentrePremisesMatching
         return (onMap is not null || streets.Any(StreetSuffixPattern().IsMatch)) && !IsAtCentre(house, line, onMap);
     }
 
-    /// <summary>The line with a new address. What stands before the old one stays, such as the name of a room.</summary>
+    /// <summary>
+    /// The line with a new address. What stands before the old one stays, such as the name of a room.
+    /// </summary>
     public static string ReplaceAddress(string line, string oldAddress, string address)
     {
         var parts = line.Split(',', StringSplitOptions.TrimEntries);
-        var room = parts.TakeWhile(it => !NormalisedStreetAddressesIn(it).Intersect(NormalisedStreetAddressesIn(oldAddress)).Any());
+        var room = parts.TakeWhile(it =>
+            !NormalisedStreetAddressesIn(it).Intersect(NormalisedStreetAddressesIn(oldAddress)).Any()
+        );
         var oneLine = address.ReplaceLineEndings(", ");
         var moved = string.Join(
             ", ",
@@ -87,20 +102,31 @@ internal static partial class CentrePremisesMatching
         !(onMap is not null && house.Place?.DistanceTo(onMap) > SameTown)
         && new[] { house.Address, house.Profile.Contact?.Address }
             .OfType<string>()
-            .Any(own => LowerCaseLettersAndDigits(own) == LowerCaseLettersAndDigits(address) || NormalisedStreetAddressesIn(own).Intersect(NormalisedStreetAddressesIn(address)).Any());
+            .Any(own =>
+                LowerCaseLettersAndDigits(own) == LowerCaseLettersAndDigits(address)
+                || NormalisedStreetAddressesIn(own).Intersect(NormalisedStreetAddressesIn(address)).Any()
+            );
 
-    /// <summary>Each street with its number in one spelling: <c>Storgt. 12 B</c> and <c>storgata 12b</c> are both <c>storg12b</c>.</summary>
+    /// <summary>
+    /// Each street with its number in one spelling: <c>Storgt. 12 B</c> and <c>storgata 12b</c> are both
+    /// <c>storg12b</c>.
+    /// </summary>
     private static IEnumerable<string> NormalisedStreetAddressesIn(string line) =>
         from Match found in StreetAndNumberPattern().Matches(line.ToLowerInvariant())
         let street = LowerCaseLettersAndDigits(found.Groups["street"].Value)
         where
             street
                 is not ("rom" or "sal" or "etasje" or "postboks" or "pb" or "inngang" or "bygg" or "møterom" or "hus")
-        select StreetSuffixPattern().Replace(street, it => it.Value[..1]) + LowerCaseLettersAndDigits(found.Groups["number"].Value);
+        select StreetSuffixPattern().Replace(street, it => it.Value[..1])
+            + LowerCaseLettersAndDigits(found.Groups["number"].Value);
 
-    private static string LowerCaseLettersAndDigits(string text) => string.Concat(text.ToLowerInvariant().Where(char.IsLetterOrDigit));
+    private static string LowerCaseLettersAndDigits(string text) =>
+        string.Concat(text.ToLowerInvariant().Where(char.IsLetterOrDigit));
 
-    /// <summary>The word before a house number, and the one before that if the first only says "gate" or "vei". Four digits are a postcode.</summary>
+    /// <summary>
+    /// The word before a house number, and the one before that if the first only says "gate" or "vei". Four digits are
+    /// a postcode.
+    /// </summary>
     [GeneratedRegex(
         @"(?<street>\p{L}+(?:\.?\s+(?:gate|gata|gaten|gt|vei|veien|veg|vegen|vn|v|plass|allé))?)\.?\s*(?<number>\d{1,3}(?!\d)(?:\s?[a-h]\b)?)"
     )]

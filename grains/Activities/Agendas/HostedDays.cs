@@ -1,12 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>When an item uses another centre's premises. Its host sees these days, and is notified when they differ. Pure.</summary>
+/// <summary>
+/// When an item uses another centre's premises. Its host sees these days, and is notified when they differ. Pure.
+/// </summary>
 internal static class HostedDays
 {
     private const int DaysAhead = 400;
@@ -29,7 +29,12 @@ internal static class HostedDays
         [
             .. from day in days
             where day.Ends > now
-            select new HostedDay(day.Starts, day.Ends, isHalted, doubts.Overruled.Contains(new OverruledClosing(house, day.Day))),
+            select new HostedDay(
+                day.Starts,
+                day.Ends,
+                isHalted,
+                doubts.Overruled.Contains(new OverruledClosing(house, day.Day))
+            ),
         ];
     }
 

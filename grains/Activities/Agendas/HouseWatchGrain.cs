@@ -1,17 +1,14 @@
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Agendas;
 
 /// <summary>
-/// Compares houses, names and offerings with what it last passed on. That is stored with all other data, so a restore
-/// is no change.
+/// Compares centres' premises and opening hours, names and offerings with what it last passed on. That is stored with
+/// all other data, so a restore is no change.
 /// </summary>
 /// <remarks>
 /// <para>Reentrant, so that a request to look never waits for a pass. Only one pass runs at a time.</para>
@@ -33,7 +30,9 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
     private Task _passing = Task.CompletedTask;
     private bool _isAsked;
 
-    /// <summary>All changes up to this position are passed on; null before this activation has compared everything.</summary>
+    /// <summary>
+    /// All changes up to this position are passed on; null before this activation has compared everything.
+    /// </summary>
     private long? _position;
 
     protected override TimeSpan? TimerPeriod => null;
@@ -82,7 +81,8 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         }
     }
 
-    private static WatchedFacts? ParseFacts(string json) => json.Length == 0 ? null : JournalJson.Read<WatchedFacts>(json);
+    private static WatchedFacts? ParseFacts(string json) =>
+        json.Length == 0 ? null : JournalJson.Read<WatchedFacts>(json);
 
     /// <summary>Identifies a change of address without keeping the old one, which staff may erase.</summary>
     private static string AddressChangeDigest(WatchedFacts? before, string? town, string? address) =>
@@ -101,7 +101,9 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             var isComplete = true;
             foreach (var resource in position == _position ? [] : resources.Append(WatchedRows.Member))
             {
-                var ids = _position is { } last ? (await rows.LoadChangedIds(resource, last, cancellation)).ToArray() : null;
+                var ids = _position is { } last
+                    ? (await rows.LoadChangedIds(resource, last, cancellation)).ToArray()
+                    : null;
                 if (ids is [])
                 {
                     continue;
@@ -109,7 +111,8 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
 
                 ids = ids?.Length > AtOnce ? null : ids;
                 isComplete &= resource == WatchedRows.Member || await CompareAndPropagate(resource, ids, cancellation);
-                isComplete &= resource == WatchedRows.Offering || await CompareAndPropagateNames(resource, ids, cancellation);
+                isComplete &=
+                    resource == WatchedRows.Offering || await CompareAndPropagateNames(resource, ids, cancellation);
             }
 
             _position = isComplete ? position : _position;
@@ -151,7 +154,8 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         {
             try
             {
-                // An interrupted change is completed first: some have heard of it, also if it was taken back since.
+                // An interrupted change is completed first: some have been notified of it, also if it was taken back
+                // since.
                 var row = stored.GetValueOrDefault(id) ?? new(resource, id);
                 row = await PropagateChange(row, row.PendingFactsJson ?? row.FactsJson, cancellation);
                 await PropagateChange(row, current.GetValueOrDefault(id, ""), cancellation);
@@ -166,7 +170,10 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         return isComplete;
     }
 
-    /// <summary>Compares names with those last passed on, and passes on the changes. They reach only announcements, so nobody gets an e-mail.</summary>
+    /// <summary>
+    /// Compares names with those last passed on, and passes on the changes. They reach only announcements, so nobody
+    /// gets an e-mail.
+    /// </summary>
     private async Task<bool> CompareAndPropagateNames(string resource, string[]? ids, CancellationToken cancellation)
     {
         var isComplete = true;
@@ -174,7 +181,12 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         {
             try
             {
-                WatchedChange change = new(new OrganisationId(row.ResourceId), Offering: null, Before: null, After: null);
+                WatchedChange change = new(
+                    new OrganisationId(row.ResourceId),
+                    Offering: null,
+                    Before: null,
+                    After: null
+                );
                 var activities = isNew ? await rows.FindAffectedActivities(change, cancellation) : [];
                 if (!activities.IsEmpty)
                 {
@@ -210,7 +222,9 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         var after = ParseFacts(facts);
         OfferingId? offering = row.ResourceType == WatchedRows.Offering ? new(row.ResourceId) : null;
         var corrections = await rows.LoadStored(WatchedRows.Correction, [row.ResourceId], cancellation);
-        var isCorrection = corrections.Any(it => it.FactsJson == AddressChangeDigest(before, after?.Town, after?.Address));
+        var isCorrection = corrections.Any(it =>
+            it.FactsJson == AddressChangeDigest(before, after?.Town, after?.Address)
+        );
         WatchedChange change = new((after ?? before)!.Centre, offering, before, after, isCorrection);
         var activities = await rows.FindAffectedActivities(change, cancellation);
         var offerings = await rows.FindAffectedOfferings(change, cancellation);
@@ -219,7 +233,8 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             await rows.Save([row with { PendingFactsJson = facts }], cancellation);
         }
 
-        Command For(string follower) => new(Caller.System, $"{follower}:follow:{row.ResourceId}@{row.PropagatedChangeCount}", "");
+        Command For(string follower) =>
+            new(Caller.System, $"{follower}:follow:{row.ResourceId}@{row.PropagatedChangeCount}", "");
         foreach (var id in offerings)
         {
             await GrainFactory.Offering(id).Follow(For(id.Value), change, cancellation);

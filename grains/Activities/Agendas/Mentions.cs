@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Agendas;
@@ -19,8 +16,10 @@ internal enum HostChange
     Left,
 }
 
-/// <summary>Whether the partners and hosts of an activity or an offering have accepted or declined being named. Pure.</summary>
-/// <param name="Unanswered">Those that were told, and have not answered.</param>
+/// <summary>
+/// Whether the partners and hosts of an activity or an offering have accepted or declined being named. Pure.
+/// </summary>
+/// <param name="Unanswered">Those that were notified, and have not answered.</param>
 /// <param name="Declined">Those that have said no. That lasts until they agree, whatever the owner edits.</param>
 internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, ImmutableArray<OrganisationId> Declined)
 {
@@ -28,7 +27,7 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
     public const string HostRole = "host";
     public const string FormerHostRole = "former-host";
 
-    /// <summary>The step with which a restore repeats a no.</summary>
+    /// <summary>The step with which a restore repeats a decline.</summary>
     public const string Step = "mention-declined";
 
     public static Mentions None { get; } = new(Unanswered: [], Declined: []);
@@ -36,11 +35,13 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
     /// <summary>The former hosts that have not yet read that the item has left.</summary>
     public ImmutableArray<OrganisationId> FormerHosts { get; init; } = [];
 
-    /// <summary>The host that was last told of a change.</summary>
+    /// <summary>The host that was last notified of a change.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public OrganisationId? LastTold { get; init; }
 
-    /// <summary>How often hosts were told of a change. It keeps a yes from covering days that nobody saw.</summary>
+    /// <summary>
+    /// How often hosts were notified of a change. It keeps an acceptance from covering days that nobody saw.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Changes { get; init; }
 
@@ -53,11 +54,13 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
         IEnumerable<NamedOrganisation> after
     ) => [.. after.Except(before).Select(it => it.Id).Except(Declined)];
 
-    /// <summary>What a host has to be notified of; null for nothing. After it has declined, it is asked only about new days.</summary>
-    /// <param name="host">The centre whose house was named before the change.</param>
+    /// <summary>
+    /// What a host has to be notified of; null for nothing. After it has declined, it is asked only about new days.
+    /// </summary>
+    /// <param name="host">The centre whose premises were named before the change.</param>
     /// <param name="before">The days before the change.</param>
     /// <param name="after">The days after it.</param>
-    /// <param name="hasLeft">True if the house is no longer named.</param>
+    /// <param name="hasLeft">True if that centre's premises are no longer named.</param>
     /// <param name="isGivenUp">True if the item was on hold, so had no days to lose, and will not come back.</param>
     public HostChange? HostChangeToNotify(
         OrganisationId host,
@@ -104,7 +107,8 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
         StateOf(organisation) == (agrees ? MentionState.Standing : MentionState.Declined);
 
     /// <summary>False for a first acceptance, of which readers see nothing.</summary>
-    public bool IsVisiblyChangedBy(OrganisationId organisation, bool agrees) => agrees == Declined.Contains(organisation);
+    public bool IsVisiblyChangedBy(OrganisationId organisation, bool agrees) =>
+        agrees == Declined.Contains(organisation);
 
     public Mentions WithAnswer(OrganisationId organisation, bool agrees) =>
         this with
@@ -125,7 +129,7 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
         {
             long changes = role == FormerHostRole || (role == HostRole && id == LastTold) ? Changes : 0;
 
-            // A new question about the house ends when the house is no longer named.
+            // A new question about using a centre's premises ends when the premises are no longer named.
             var state = role != HostRole && Declined.Contains(id) ? MentionState.Declined : StateOf(id);
             yield return Statement.Of(
                 $"""

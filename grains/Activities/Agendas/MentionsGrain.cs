@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using Orleans.Concurrency;
 
@@ -32,7 +27,9 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
         foreach (var (item, mention) in await LoadMentions(organisation, state, cancellation))
         {
             mentions.Add(
-                OfferingId.TryFrom(item, out var id) ? await WithOfferingTitleAndTimes(mention, id, cancellation) : mention
+                OfferingId.TryFrom(item, out var id)
+                    ? await WithOfferingTitleAndTimes(mention, id, cancellation)
+                    : mention
             );
         }
 
@@ -167,7 +164,11 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
     }
 
     /// <summary>Of an offering that only members see, the host gets the times, and no text.</summary>
-    private async Task<Mention> WithOfferingTitleAndTimes(Mention mention, OfferingId id, CancellationToken cancellation)
+    private async Task<Mention> WithOfferingTitleAndTimes(
+        Mention mention,
+        OfferingId id,
+        CancellationToken cancellation
+    )
     {
         var grain = GrainFactory.Offering(id);
         var offering = (await grain.Get(Caller.Public, cancellation)).Value;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
@@ -23,7 +22,9 @@ internal sealed class PlacedOffering
     private readonly int weekdays;
 
     /// <param name="view">The offering.</param>
-    /// <param name="house">The centre whose house it names, or else its own; null if that has been closed for good.</param>
+    /// <param name="house">
+    /// The centre whose premises it names, or else its own; null if that has been closed for good.
+    /// </param>
     public PlacedOffering(OfferingView view, CentreWithHours? house)
     {
         var place = view.Facts.Place;
@@ -36,7 +37,13 @@ internal sealed class PlacedOffering
             : house is not null && CentrePremisesMatching.IsAtCentre(house, place, MapPosition);
         var isElsewhere =
             !IsAtCentre && (place.Location is not null || (place.Address is not null && house?.Address is not null));
-        DisplayedPlace = new(place.Town, place.Venue, place.Address, IsOnline: place.Town is null, IsElsewhere: isElsewhere);
+        DisplayedPlace = new(
+            place.Town,
+            place.Venue,
+            place.Address,
+            IsOnline: place.Town is null,
+            IsElsewhere: isElsewhere
+        );
         if (view.State == OfferingState.Published)
         {
             var usual = times.Times.SelectMany(it => it.Days).Aggregate(0, (all, day) => all | (1 << (int)day));
@@ -56,15 +63,20 @@ internal sealed class PlacedOffering
     public bool IsAtCentre { get; }
 
     /// <summary>True if its venue can be a room at the centre, or another building in the same town.</summary>
-    public bool IsVenueAmbiguous => IsAtCentre && View.Facts.Place is { Location: null, Address: null, Venue: not null };
+    public bool IsVenueAmbiguous =>
+        IsAtCentre && View.Facts.Place is { Location: null, Address: null, Venue: not null };
 
     /// <summary>The dates that have left its schedule, where they were asked for.</summary>
     public ImmutableArray<DroppedDate> DroppedFromSchedule { get; init; } = [];
 
-    /// <summary>False if it certainly has no date on a day. Most offerings have none on most days, and this finds out quickly.</summary>
+    /// <summary>
+    /// False if it certainly has no date on a day. Most offerings have none on most days, and this finds out quickly.
+    /// </summary>
     public bool MayBeOn(DateOnly day) => (weekdays & (1 << (int)day.DayOfWeek)) != 0;
 
-    /// <summary>The dates that start on a day. Those of the coming week are kept, because most pages need them.</summary>
+    /// <summary>
+    /// The dates that start on a day. Those of the coming week are kept, because most pages need them.
+    /// </summary>
     public IEnumerable<Occurrence> OccurrencesStartingOn(DateOnly day, DateOnly today)
     {
         var index = day.DayNumber - today.DayNumber + 1;
@@ -83,7 +95,9 @@ internal sealed class PlacedOffering
         return known.Occurrences;
     }
 
-    /// <summary>The first day from one on that is within its season or an exception with times; null if it has no more dates.</summary>
+    /// <summary>
+    /// The first day from one on that is within its season or an exception with times; null if it has no more dates.
+    /// </summary>
     public DateOnly? FirstPossibleDayFrom(DateOnly day)
     {
         if (View.State != OfferingState.Published)
@@ -110,7 +124,9 @@ internal sealed class PlacedOffering
 /// <summary>The dates of an offering, each with its state. Pure.</summary>
 internal static class OfferingOccurrences
 {
-    /// <summary>The dates that start on a day. One that is cancelled is among them; a public holiday has none.</summary>
+    /// <summary>
+    /// The dates that start on a day. One that is cancelled is among them; a public holiday has none.
+    /// </summary>
     public static IEnumerable<Occurrence> DatesOn(PlacedOffering offering, DateOnly day, DateOnly today)
     {
         var view = offering.View;
@@ -120,12 +136,20 @@ internal static class OfferingOccurrences
         foreach (var (number, time) in (isCalledOff ? week.UsualTimesOn(day) : planned.Times).Index())
         {
             var (starts, ends) = WeeklyDates.StartAndEndInstants(day, time);
-            Occurrence date = new(OccurrenceIdOf(view, day, number), starts, ends, [view.Owner], offering.DisplayedPlace, view.Way)
+            Occurrence date = new(
+                OccurrenceIdOf(view, day, number),
+                starts,
+                ends,
+                [view.Owner],
+                offering.DisplayedPlace,
+                view.Way
+            )
             {
                 Offering = view,
                 Day = day,
                 Reason = planned.Exception?.Reason,
-                Modified = offering.VenueCentre?.LastChanged > view.Changed ? offering.VenueCentre.LastChanged : view.Changed,
+                Modified =
+                    offering.VenueCentre?.LastChanged > view.Changed ? offering.VenueCentre.LastChanged : view.Changed,
             };
             yield return isCalledOff
                 ? date.AsCancelled(OccurrenceCause.CalledOff, date.Reason)

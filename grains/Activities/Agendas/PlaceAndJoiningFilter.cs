@@ -16,12 +16,18 @@ internal sealed class PlaceAndJoiningFilter(Selection selection)
     public bool IsInSelectedArea(Place? place) => Area is null || Area.Contains(place);
 
     public bool Matches(PlacedOffering offering) =>
-        MatchesLocation(offering.MapPosition, offering.DisplayedPlace.IsOnline, hasVenue: !offering.DisplayedPlace.IsOnline)
-        && (selection.Ways.IsEmpty || selection.Ways.Contains(offering.View.Way));
+        MatchesLocation(
+            offering.MapPosition,
+            offering.DisplayedPlace.IsOnline,
+            hasVenue: !offering.DisplayedPlace.IsOnline
+        ) && (selection.Ways.IsEmpty || selection.Ways.Contains(offering.View.Way));
 
     public bool Matches(PlacedActivity activity) =>
-        MatchesLocation(activity.MapPosition, activity.DisplayedPlace.IsOnline, hasVenue: activity.View.Format != ActivityFormat.Digital)
-        && (selection.Ways.IsEmpty || selection.Ways.Contains(UsualWayToJoin(activity.View)));
+        MatchesLocation(
+            activity.MapPosition,
+            activity.DisplayedPlace.IsOnline,
+            hasVenue: activity.View.Format != ActivityFormat.Digital
+        ) && (selection.Ways.IsEmpty || selection.Ways.Contains(UsualWayToJoin(activity.View)));
 
     /// <summary>What is only online is near every town, and in no county.</summary>
     private bool MatchesLocation(Place? place, bool isOnline, bool hasVenue)
@@ -31,7 +37,9 @@ internal sealed class PlaceAndJoiningFilter(Selection selection)
         return hasFormat && isInArea && (counties is null || counties.Contains(place));
     }
 
-    /// <summary>Not the way of a date: a cancelled one would leave the partner's list instead of being marked there.</summary>
+    /// <summary>
+    /// Not the way of a date: a cancelled one would leave the partner's list instead of being marked there.
+    /// </summary>
     private static WayToJoin UsualWayToJoin(ActivityView activity) =>
         activity.Profile.Access switch
         {

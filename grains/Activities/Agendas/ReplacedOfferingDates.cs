@@ -10,7 +10,9 @@ internal sealed class ReplacedOfferingDates(IEnumerable<PlacedActivity> activiti
         .SelectMany(it => it.MeetingDays, (activity, day) => (Key: (activity.LinkedOffering!.Id, day.Day), day.Starts))
         .ToLookup(it => it.Key, it => it.Starts);
 
-    /// <summary>The dates of an offering on a day that are left. Of several times, an activity takes the place of the nearest.</summary>
+    /// <summary>
+    /// The dates of an offering on a day that are left. Of several times, an activity takes the place of the nearest.
+    /// </summary>
     public IEnumerable<Occurrence> RemainingDates(IEnumerable<Occurrence> dates, OfferingId offering, DateOnly day)
     {
         if (!starts.Contains((offering, day)))

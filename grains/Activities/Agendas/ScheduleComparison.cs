@@ -2,7 +2,10 @@ using NetworkBackend.Activities;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>Says what differs in an activity's coming occurrences. Both sides have the same moment, so the clock changes nothing.</summary>
+/// <summary>
+/// Says what differs in an activity's coming occurrences. Both sides have the same moment, so the clock changes
+/// nothing.
+/// </summary>
 /// <remarks>
 /// <para>Many commands can change where and when participants should come, so no single command decides whom to notify.
 /// Instead, the server compares an activity's upcoming dates before and after every change. If they differ, it queues
@@ -10,7 +13,7 @@ namespace NetworkBackend.Agendas;
 /// when it is sent, so two quick changes result in one up-to-date message.</para>
 /// <para>All fields of an activity's form are saved in one command, so that participants are never notified of a partly
 /// saved change.</para>
-/// <para>Rejected alternative: Storing what each participant was told. If a new release formatted addresses
+/// <para>Rejected alternative: Storing what each participant was notified of. If a new release formatted addresses
 /// differently, the server would take that for a change and notify every participant.</para>
 /// </remarks>
 internal static class ScheduleComparison
@@ -20,7 +23,11 @@ internal static class ScheduleComparison
         PlacedActivity after,
         DateTimeOffset now,
         bool isPlaceCorrection = false
-    ) => new(FindChangedAspects(before, after, now, isPlaceCorrection), FindChangedDays(UpcomingOccurrences(before, now), UpcomingOccurrences(after, now)));
+    ) =>
+        new(
+            FindChangedAspects(before, after, now, isPlaceCorrection),
+            FindChangedDays(UpcomingOccurrences(before, now), UpcomingOccurrences(after, now))
+        );
 
     private static ChangedDays FindChangedDays(Occurrence[] earlier, Occurrence[] later)
     {
@@ -50,7 +57,10 @@ internal static class ScheduleComparison
         var later = UpcomingOccurrences(after, now);
 
         // People wait for news of a postponed activity, also after its date has passed.
-        var aspects = CancelledOrPostponedState(before) == CancelledOrPostponedState(after) ? ScheduleAspects.None : ScheduleAspects.State;
+        var aspects =
+            CancelledOrPostponedState(before) == CancelledOrPostponedState(after)
+                ? ScheduleAspects.None
+                : ScheduleAspects.State;
         if (CancelledOrPostponedState(after) is not null || earlier.Length + later.Length == 0)
         {
             return aspects;
@@ -84,7 +94,9 @@ internal static class ScheduleComparison
     private static ActivityState? CancelledOrPostponedState(PlacedActivity activity) =>
         activity.View.State is ActivityState.Cancelled or ActivityState.Postponed ? activity.View.State : null;
 
-    /// <summary>It moves nobody that staff say where an unclear place is, or that a centre spells its address anew.</summary>
+    /// <summary>
+    /// It moves nobody that staff say where an unclear place is, or that a centre spells its address anew.
+    /// </summary>
     private static bool HasOtherVenue(PlacedActivity before, PlacedActivity after)
     {
         if (before.DisplayedPlace.House != after.DisplayedPlace.House)
@@ -92,7 +104,10 @@ internal static class ScheduleComparison
             return IsKnown(before) && IsKnown(after);
         }
 
-        if (before is not { DisplayedPlace.House: not null, VenueCentre: { } earlier } || after.VenueCentre is not { } later)
+        if (
+            before is not { DisplayedPlace.House: not null, VenueCentre: { } earlier }
+            || after.VenueCentre is not { } later
+        )
         {
             return false;
         }

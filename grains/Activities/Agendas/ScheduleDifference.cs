@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Shared.Calendars;
 

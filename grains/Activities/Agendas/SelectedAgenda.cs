@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
@@ -8,7 +6,9 @@ using NetworkBackend.Shared.Calendars;
 namespace NetworkBackend.Agendas;
 
 /// <summary>Chooses from the agenda what a selection asks for. It changes no occurrence. Pure.</summary>
-/// <param name="withWords">The ids of the offerings and activities with the selection's words; null if it has none.</param>
+/// <param name="withWords">
+/// The ids of the offerings and activities with the selection's words; null if it has none.
+/// </param>
 /// <param name="inFormerRegions">The centres that its renamed regions stand for.</param>
 internal sealed class SelectedAgenda(
     AgendaSources sources,
@@ -45,7 +45,9 @@ internal sealed class SelectedAgenda(
             : OccurrencesInPeriod(offerings, activities, after).Concat(ActivitiesAfterPeriod(activities));
         if (selection.WithDropped)
         {
-            found = found.UnionBy(DroppedOccurrences(activities), it => it.Id).OrderBy(it => it.Cursor, Agenda.ByStartThenId);
+            found = found
+                .UnionBy(DroppedOccurrences(activities), it => it.Id)
+                .OrderBy(it => it.Cursor, Agenda.ByStartThenId);
         }
 
         if (selection.MostOfADay is { } most)
@@ -53,8 +55,14 @@ internal sealed class SelectedAgenda(
             found = LimitPerDay(found, most);
         }
 
-        var remote = activities.Where(it => !access.IsInSelectedArea(it.MapPosition)).Select(it => it.View.Id).ToHashSet();
-        var page = ToPage(found.Where(it => after is null || Agenda.ByStartThenId.Compare(it.Cursor, after) > 0), limit);
+        var remote = activities
+            .Where(it => !access.IsInSelectedArea(it.MapPosition))
+            .Select(it => it.View.Id)
+            .ToHashSet();
+        var page = ToPage(
+            found.Where(it => after is null || Agenda.ByStartThenId.Compare(it.Cursor, after) > 0),
+            limit
+        );
         return page with
         {
             Items = access.Area is null
@@ -79,7 +87,10 @@ internal sealed class SelectedAgenda(
             limit
         );
 
-    /// <summary>The ids of the selected offerings and activities, and of their centres. Without a period, their dates do not matter.</summary>
+    /// <summary>
+    /// The ids of the selected offerings and activities, and of their centres. Without a period, their dates do not
+    /// matter.
+    /// </summary>
     public IEnumerable<(string Resource, string Id)> SelectedResourceIds()
     {
         var offerings = SelectedOfferings();
@@ -89,7 +100,9 @@ internal sealed class SelectedAgenda(
             var dated = FirstOccurrenceOfEach(offerings, activities)
                 .SelectMany(it => new[] { it.Offering?.Id.Value, it.Activity?.Id.Value })
                 .ToHashSet();
-            dated.UnionWith(selection.Selection.WithAnyTime ? OfferingsWithoutTimes(offerings).Select(it => it.Id.Value) : []);
+            dated.UnionWith(
+                selection.Selection.WithAnyTime ? OfferingsWithoutTimes(offerings).Select(it => it.Id.Value) : []
+            );
             offerings = offerings.RemoveAll(it => !dated.Contains(it.View.Id.Value));
             activities = activities.RemoveAll(it => !dated.Contains(it.View.Id.Value));
         }
@@ -119,7 +132,9 @@ internal sealed class SelectedAgenda(
     private IEnumerable<Occurrence> DroppedOccurrences(ImmutableArray<PlacedActivity> activities)
     {
         var offerings = FilterOfferings(
-            OfferingsWithDroppedDates.Where(it => selection.Centres.IsEmpty || selection.Centres.Contains(it.View.Owner))
+            OfferingsWithDroppedDates.Where(it =>
+                selection.Centres.IsEmpty || selection.Centres.Contains(it.View.Owner)
+            )
         );
         var days = activities.SelectMany(it => ActivityOccurrences.DroppedDays(it, now));
         return offerings
@@ -135,7 +150,9 @@ internal sealed class SelectedAgenda(
                 : selection.Centres.Distinct().SelectMany(it => sources.OfferingsByCentre[it])
         );
 
-    /// <summary>Lists leave out what nobody has confirmed for long, so that nobody travels to a group that has stopped meeting.</summary>
+    /// <summary>
+    /// Lists leave out what nobody has confirmed for long, so that nobody travels to a group that has stopped meeting.
+    /// </summary>
     private ImmutableArray<PlacedOffering> FilterOfferings(IEnumerable<PlacedOffering> offerings)
     {
         if (selection.Part == AgendaPart.Activities || selection.Venue is not null)
@@ -149,7 +166,9 @@ internal sealed class SelectedAgenda(
                 .Where(access.Matches)
                 .Where(it => selection.Offering is { } named ? it.View.Id == named : !it.IsInDoubt(today))
                 .Where(it => MatchesSoughtKind(it.View))
-                .Where(offering => criteria.All(it => it.IsMetBy(offering.View)) && MatchesSearchWords(offering.View.Id.Value)),
+                .Where(offering =>
+                    criteria.All(it => it.IsMetBy(offering.View)) && MatchesSearchWords(offering.View.Id.Value)
+                ),
         ];
     }
 
@@ -172,7 +191,8 @@ internal sealed class SelectedAgenda(
     }
 
     private bool MatchesSearchWords(PlacedActivity activity) =>
-        MatchesSearchWords(activity.View.Id.Value) || (activity.LinkedOffering is { } offering && MatchesSearchWords(offering.Id.Value));
+        MatchesSearchWords(activity.View.Id.Value)
+        || (activity.LinkedOffering is { } offering && MatchesSearchWords(offering.Id.Value));
 
     private bool MatchesSearchWords(string id) => withWords?.Contains(id) ?? true;
 
@@ -185,7 +205,9 @@ internal sealed class SelectedAgenda(
             _ => true,
         };
 
-    /// <summary>Whether one can just come is decided for each occurrence, in <see cref="IsOccurrenceSelected"/>.</summary>
+    /// <summary>
+    /// Whether one can just come is decided for each occurrence, in <see cref="IsOccurrenceSelected"/>.
+    /// </summary>
     private bool MatchesSoughtKind(PlacedActivity activity) =>
         selection.Sought switch
         {
@@ -226,7 +248,9 @@ internal sealed class SelectedAgenda(
             period = period with { FirstDay = after.Starts < period.Ends ? Oslo.DayOf(after.Starts) : period.LastDay };
         }
 
-        return Agenda.OccurrencesInPeriod(offerings, activities, sources.StandIns, period, now).Where(IsOccurrenceSelected);
+        return Agenda
+            .OccurrencesInPeriod(offerings, activities, sources.StandIns, period, now)
+            .Where(IsOccurrenceSelected);
     }
 
     private IEnumerable<Occurrence> ActivitiesAfterPeriod(ImmutableArray<PlacedActivity> activities)
@@ -251,16 +275,24 @@ internal sealed class SelectedAgenda(
         var standIns = activities.Where(it => it.LinkedOffering is not null).ToLookup(it => it.LinkedOffering!.Id);
         Period period = new(selection.From, selection.Until);
         var dates = offerings.Select(it =>
-            Agenda.OccurrencesInPeriod([it], standIns[it.View.Id], sources.StandIns, period, now).FirstOrDefault(IsOccurrenceSelected)
+            Agenda
+                .OccurrencesInPeriod([it], standIns[it.View.Id], sources.StandIns, period, now)
+                .FirstOrDefault(IsOccurrenceSelected)
         );
         var days = Agenda
             .OccurrencesInPeriod([], activities, sources.StandIns, period, now)
             .Where(IsOccurrenceSelected)
             .DistinctBy(it => it.Activity!.Id);
-        return dates.OfType<Occurrence>().Concat(days).DistinctBy(it => it.Id).OrderBy(it => it.Cursor, Agenda.ByStartThenId);
+        return dates
+            .OfType<Occurrence>()
+            .Concat(days)
+            .DistinctBy(it => it.Id)
+            .OrderBy(it => it.Cursor, Agenda.ByStartThenId);
     }
 
-    /// <summary>What has gone on for days comes after what starts today, or a few long courses would fill the day's limit.</summary>
+    /// <summary>
+    /// What has gone on for days comes after what starts today, or a few long courses would fill the day's limit.
+    /// </summary>
     private IEnumerable<Occurrence> LimitPerDay(IEnumerable<Occurrence> all, int mostOfADay) =>
         all.GroupBy(it => it.Day < selection.From ? selection.From : it.Day)
             .SelectMany(day => day.OrderBy(it => it.Day < selection.From).Take(mostOfADay))
@@ -276,7 +308,9 @@ internal sealed class SelectedAgenda(
                 .Select(it => it.View),
         ];
 
-    /// <summary>An activity that gives seats to a date of an offering is also found as that offering, or the date would be lost.</summary>
+    /// <summary>
+    /// An activity that gives seats to a date of an offering is also found as that offering, or the date would be lost.
+    /// </summary>
     private static bool MeetsCriterion(PlacedActivity activity, Criterion criterion) =>
         (activity.LinkedOffering is { } offering && criterion.IsMetBy(offering))
         || criterion.IsMetBy(activity.View, activity.OrganisingCentres);

@@ -9,11 +9,22 @@ namespace NetworkBackend.Agendas;
 /// <param name="Reason">What the centre wrote about that day.</param>
 internal sealed record VenueClosing(OccurrenceCause Cause, string? Reason);
 
-/// <summary>What the days on which a centre differs mean for what is on. Usual closing hours mean nothing: groups meet in the evening. Pure.</summary>
+/// <summary>
+/// What the days on which a centre differs mean for what is on. Usual closing hours mean nothing: groups meet in the
+/// evening. Pure.
+/// </summary>
 internal static class VenueClosings
 {
-    /// <summary>The closing that the centre has entered for a day, for something from one time of it to another; null if that changes nothing.</summary>
-    public static VenueClosing? FindFor(CentreWithHours? house, DateOnly day, DateTimeOffset starts, DateTimeOffset ends)
+    /// <summary>
+    /// The closing that the centre has entered for a day, for something from one time of it to another; null if that
+    /// changes nothing.
+    /// </summary>
+    public static VenueClosing? FindFor(
+        CentreWithHours? house,
+        DateOnly day,
+        DateTimeOffset starts,
+        DateTimeOffset ends
+    )
     {
         if (
             house?.Hours?.Week is not { Exceptions.IsEmpty: false } week
@@ -28,7 +39,8 @@ internal static class VenueClosings
             return new(OccurrenceCause.CentreClosed, exception.Reason);
         }
 
-        var isShorter = OpenDuration(hours.Times, day, starts, ends) < OpenDuration(week.UsualTimesOn(day), day, starts, ends);
+        var isShorter =
+            OpenDuration(hours.Times, day, starts, ends) < OpenDuration(week.UsualTimesOn(day), day, starts, ends);
         return isShorter ? new(OccurrenceCause.ShorterHours, exception.Reason) : null;
     }
 
@@ -38,7 +50,10 @@ internal static class VenueClosings
             from exception in house?.Hours?.Week.Exceptions ?? []
             where exception.IsClosing && exception.Date <= period.LastDay && exception.Last >= period.FirstDay
             from day in new Period(exception.Date, exception.Last).Days
-            where day >= period.FirstDay && day <= period.LastDay && house!.Hours!.Week.ScheduleOn(day).Exception!.IsClosing
+            where
+                day >= period.FirstDay
+                && day <= period.LastDay
+                && house!.Hours!.Week.ScheduleOn(day).Exception!.IsClosing
             select new VenueClosing(OccurrenceCause.CentreClosed, exception.Reason)
         ).FirstOrDefault();
 
@@ -62,7 +77,9 @@ internal static class VenueClosings
             };
     }
 
-    /// <summary>How long the centre stays open from a start on, until an end at most; zero if it is closed at the start.</summary>
+    /// <summary>
+    /// How long the centre stays open from a start on, until an end at most; zero if it is closed at the start.
+    /// </summary>
     private static TimeSpan OpenDuration(
         IEnumerable<TimeOfDay> times,
         DateOnly day,

@@ -1,5 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 
@@ -8,7 +7,10 @@ namespace NetworkBackend.Agendas;
 /// <summary>The centres' premises and the offerings that the days of an activity depend on. Pure.</summary>
 /// <param name="FindCentre">Finds a centre that is not closed for good.</param>
 /// <param name="FindOffering">Finds the public offering that an activity names.</param>
-internal sealed record VenueLookup(Func<OrganisationId, CentreWithHours?> FindCentre, Func<ActivityView, OfferingView?> FindOffering)
+internal sealed record VenueLookup(
+    Func<OrganisationId, CentreWithHours?> FindCentre,
+    Func<ActivityView, OfferingView?> FindOffering
+)
 {
     public static VenueLookup None { get; } = new(_ => null, _ => null);
 
@@ -28,7 +30,10 @@ internal sealed record VenueLookup(Func<OrganisationId, CentreWithHours?> FindCe
         };
     }
 
-    /// <summary>A description in which the place and the venue agree, if only one of them was changed. Programs of earlier releases move an activity by its place alone.</summary>
+    /// <summary>
+    /// A description in which the place and the venue agree, if only one of them was changed. Programs of earlier
+    /// releases move an activity by its place alone.
+    /// </summary>
     public ActivityProfile ReconcilePlaceAndVenue(ActivityProfile before, ActivityProfile after)
     {
         if (after is not { Location.Centre: { } centre, Place: { } place } || FindCentre(centre) is not { } house)
@@ -36,12 +41,17 @@ internal sealed record VenueLookup(Func<OrganisationId, CentreWithHours?> FindCe
             return after;
         }
 
-        var hasLostAddress = CentrePremisesMatching.MatchesCentreAddress(house, before.Place) && !CentrePremisesMatching.MatchesCentreAddress(house, place);
+        var hasLostAddress =
+            CentrePremisesMatching.MatchesCentreAddress(house, before.Place)
+            && !CentrePremisesMatching.MatchesCentreAddress(house, place);
         var leadsAway = CentrePremisesMatching.NamesOtherPlace(house, place);
         return (IsSameHouse: before.Location == after.Location, IsSamePlace: before.Place == place) switch
         {
             (true, false) when leadsAway || hasLostAddress => after with { Location = null },
-            (false, true) when leadsAway && CentrePremisesMatching.ContainsStreetAndNumber(place) => after with { Place = null },
+            (false, true) when leadsAway && CentrePremisesMatching.ContainsStreetAndNumber(place) => after with
+            {
+                Place = null,
+            },
             _ => after,
         };
     }

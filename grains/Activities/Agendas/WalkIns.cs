@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Updates;
@@ -15,7 +13,13 @@ internal static class WalkIns
         var today = Oslo.DayOf(now);
         var inHouses = sources.Offerings.RemoveAll(it => !it.IsAtCentre || it.View.Way != WayToJoin.WalkIn);
         var found =
-            from date in Agenda.OccurrencesInPeriod(inHouses, sources.Activities, sources.StandIns, new Period(today, today), now)
+            from date in Agenda.OccurrencesInPeriod(
+                inHouses,
+                sources.Activities,
+                sources.StandIns,
+                new Period(today, today),
+                now
+            )
             where date is { State: OccurrenceState.On, Way: WayToJoin.WalkIn, Precision: TimePrecision.Exact }
             where date.Ends > now && VenueCentreOf(date) is not null
             select date;

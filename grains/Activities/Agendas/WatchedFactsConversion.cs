@@ -9,7 +9,13 @@ namespace NetworkBackend.Agendas;
 internal static class WatchedFactsConversion
 {
     public static WatchedFacts FactsOf(CentreWithHours house) =>
-        new(house.Id, TimesIfExceptionsExist(house.Hours?.Week), house.Profile.Place, house.Profile.Region, house.Address);
+        new(
+            house.Id,
+            TimesIfExceptionsExist(house.Hours?.Week),
+            house.Profile.Place,
+            house.Profile.Region,
+            house.Address
+        );
 
     public static WatchedFacts? FactsOf(OfferingView offering) =>
         TimesIfExceptionsExist(offering.Facts.Times) is { } times ? new(offering.Owner, times) : null;
@@ -59,7 +65,9 @@ internal static class WatchedFactsConversion
         );
     }
 
-    /// <summary>Usual times alone put no activity in doubt. Reasons are left out, because they must stay erasable.</summary>
+    /// <summary>
+    /// Usual times alone put no activity in doubt. Reasons are left out, because they must stay erasable.
+    /// </summary>
     private static WeeklyTimes? TimesIfExceptionsExist(WeeklyTimes? times)
     {
         if (times is null || times.Exceptions.IsEmpty)

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Agendas;
@@ -33,7 +31,10 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     /// </summary>
     public const string Name = "name";
 
-    /// <summary>The resource of a row with a digest instead of facts: the last change of a centre's address that was only a new spelling.</summary>
+    /// <summary>
+    /// The resource of a row with a digest instead of facts: the last change of a centre's address that was only a new
+    /// spelling.
+    /// </summary>
     public const string Correction = "correction";
 
     public async Task<long> LastChangeLogPosition(CancellationToken cancellation)
@@ -81,7 +82,9 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
                 ? (await agenda.LoadCentres(ids, cancellation)).Select(it =>
                     (it.Id.Value, Facts: (WatchedFacts?)WatchedFactsConversion.FactsOf(it))
                 )
-                : (await agenda.LoadOfferings(ids, cancellation)).Select(it => (it.Id.Value, Facts: WatchedFactsConversion.FactsOf(it)));
+                : (await agenda.LoadOfferings(ids, cancellation)).Select(it =>
+                    (it.Id.Value, Facts: WatchedFactsConversion.FactsOf(it))
+                );
         return all.Where(it => it.Facts is not null).ToDictionary(it => it.Value, it => JournalJson.Write(it.Facts));
     }
 
@@ -97,7 +100,9 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
             FROM {resource}_row o LEFT JOIN watched w ON w.resource = @p0 AND w.id = o.id
             WHERE o.version > COALESCE(w.version, 1)
             """;
-        Statement statement = ids is null ? new(query, [Name]) : Statements.WithInList($"{query} AND o.id IN", ids, Name);
+        Statement statement = ids is null
+            ? new(query, [Name])
+            : Statements.WithInList($"{query} AND o.id IN", ids, Name);
         return readModel.Query(statement, ReadNameRow, cancellation);
     }
 
@@ -122,7 +127,10 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     }
 
     /// <summary>The same for offerings, which follow only a centre that moves.</summary>
-    public async Task<ImmutableArray<OfferingId>> FindAffectedOfferings(WatchedChange change, CancellationToken cancellation)
+    public async Task<ImmutableArray<OfferingId>> FindAffectedOfferings(
+        WatchedChange change,
+        CancellationToken cancellation
+    )
     {
         if (
             change is not { Before: { } before, After: { } after }

@@ -1,5 +1,5 @@
-using NetworkBackend.Calendars;
 using NetworkBackend.Activities;
+using NetworkBackend.Calendars;
 
 namespace NetworkBackend.Evaluations;
 

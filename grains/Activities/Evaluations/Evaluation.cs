@@ -1,16 +1,15 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Evaluations;
 
-/// <summary>The questions about an activity, and the number of times each answer was given. Holds no individual answers.</summary>
+/// <summary>
+/// The questions about an activity, and the number of times each answer was given. Holds no individual answers.
+/// </summary>
 internal sealed record Evaluation
 {
     /// <summary>The lowest threshold if a service asked for the activity: it may know the people who answer.</summary>
@@ -111,12 +110,18 @@ internal sealed record Evaluation
         };
 
     /// <summary>Opens the usual evaluation, unless the organisers have one.</summary>
-    public Decision<EvaluationEvent> OpenDefaultEvaluation(ActivityStanding standing, ActivityView activity, DateTimeOffset now) =>
+    public Decision<EvaluationEvent> OpenDefaultEvaluation(
+        ActivityStanding standing,
+        ActivityView activity,
+        DateTimeOffset now
+    ) =>
         Version > 0
             ? Decision.AlreadySo
             : SetQuestions(standing, basedOn: 0, DefaultEvaluation.CreatePlan(activity, now), standing.Language, now);
 
-    /// <summary>Erases one answer, or all. Only shown answers can be named, so that nobody finds hidden ones by guessing.</summary>
+    /// <summary>
+    /// Erases one answer, or all. Only shown answers can be named, so that nobody finds hidden ones by guessing.
+    /// </summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="hashes">The hashes that the answer is stored under; null for all answers.</param>
     /// <param name="reason">Why, for the audit log.</param>
@@ -171,7 +176,7 @@ internal sealed record Evaluation
             _ when !AreValidAnswers(answers) => EvaluationRefusals.NotAnswers,
             _ when EvaluationAnswerFields.All.CheckEach(context.SentAnswers, []) is { } tooLong => tooLong,
 
-            // A refusal would tell whoever signed up in their name that the person was there.
+            // A refusal would reveal to whoever signed up in their name that the person was there.
             _ when context.HasAnsweredWithOtherSignUp => Decision.AlreadySo,
             _ => new EvaluationAnswered([.. answers.OrderBy(it => it.Key, StringComparer.Ordinal)]),
         };
@@ -189,7 +194,9 @@ internal sealed record Evaluation
     public Decision<EvaluationEvent> CloseIfDue(ActivityStanding standing, DateTimeOffset now) =>
         ClosingDueAt <= now ? CreateClosedEvent(standing) : Decision.AlreadySo;
 
-    /// <summary>The minimum number of answers. A service can have asked for the activity after the questions were written.</summary>
+    /// <summary>
+    /// The minimum number of answers. A service can have asked for the activity after the questions were written.
+    /// </summary>
     public int MinimumAnswersToShowResults(ActivityStanding standing) =>
         standing.IsCommissioned && !IsClosed ? Math.Max(HiddenBelow, MinThresholdForService) : HiddenBelow;
 
@@ -197,7 +204,10 @@ internal sealed record Evaluation
     public Refusal? CheckResultsVisible(ActivityStanding standing) =>
         IsClosed && (standing.IsOrganiser || standing.IsReported) ? null : EvaluationRefusals.NoResults;
 
-    /// <summary>The counted answers to a question; null if the question or the evaluation has fewer than <see cref="HiddenBelow"/>.</summary>
+    /// <summary>
+    /// The counted answers to a question; null if the question or the evaluation has fewer than
+    /// <see cref="HiddenBelow"/>.
+    /// </summary>
     public Tally? VisibleTally(string key)
     {
         if (!IsClosed || Answered < HiddenBelow)
@@ -210,7 +220,8 @@ internal sealed record Evaluation
     }
 
     /// <summary>The hashes of the free-text answers that organisers see, or saw before they were erased.</summary>
-    public IEnumerable<string> VisibleTextHashes() => Questions.SelectMany(it => VisibleTally(it.Key)?.Texts ?? []).Distinct();
+    public IEnumerable<string> VisibleTextHashes() =>
+        Questions.SelectMany(it => VisibleTally(it.Key)?.Texts ?? []).Distinct();
 
     public Evaluation With(EvaluationEvent change) =>
         change switch
@@ -299,7 +310,9 @@ internal sealed record Evaluation
 /// <summary>The counted answers to one question.</summary>
 /// <param name="Answered">The number of answers.</param>
 /// <param name="Counts">How often each number was given, starting with 1.</param>
-/// <param name="Texts">The hashes of free-text answers, sorted, so that the order does not reveal who answered when.</param>
+/// <param name="Texts">
+/// The hashes of free-text answers, sorted, so that the order does not reveal who answered when.
+/// </param>
 internal sealed record Tally(int Answered, ImmutableArray<int> Counts, ImmutableArray<string> Texts)
 {
     public static Tally Of(EvaluationQuestion question) => new(0, [.. Enumerable.Repeat(0, question.Highest)], []);

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Evaluations;
 
 /// <summary>Facts about one participant's answers that the evaluation does not hold.</summary>

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Evaluations;
 
@@ -62,25 +59,47 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
         [
             .. happened.Change is EvaluationClosed closed ? ResultStatements(happened, closed.Dated) : [],
             .. PublicChangeStatements(happened),
-            .. Deadlines.RowsForChange($"evaluation/a:{happened.Id}", happened.Before.ClosingDueAt, happened.After.ClosingDueAt),
+            .. Deadlines.RowsForChange(
+                $"evaluation/a:{happened.Id}",
+                happened.Before.ClosingDueAt,
+                happened.After.ClosingDueAt
+            ),
         ];
 
-    /// <summary>The public change events: the questions, and the end of the evaluation. Never that somebody answered.</summary>
-    private static ImmutableArray<Statement> PublicChangeStatements(AppliedEvent<Evaluation, EvaluationEvent> applied) =>
+    /// <summary>
+    /// The public change events: the questions, and the end of the evaluation. Never that somebody answered.
+    /// </summary>
+    private static ImmutableArray<Statement> PublicChangeStatements(
+        AppliedEvent<Evaluation, EvaluationEvent> applied
+    ) =>
         applied.Change switch
         {
             EvaluationPlanned { IsPublic: true } =>
             [
-                PublicChanges.InsertPublic("evaluation.changed", "evaluation", applied.Id, applied.After.Version, applied.At),
+                PublicChanges.InsertPublic(
+                    "evaluation.changed",
+                    "evaluation",
+                    applied.Id,
+                    applied.After.Version,
+                    applied.At
+                ),
             ],
             EvaluationClosed { IsPublic: true } =>
             [
-                PublicChanges.InsertPublic("evaluation.closed", "evaluation", applied.Id, applied.After.Version, applied.At),
+                PublicChanges.InsertPublic(
+                    "evaluation.closed",
+                    "evaluation",
+                    applied.Id,
+                    applied.After.Version,
+                    applied.At
+                ),
             ],
             _ => [],
         };
 
-    /// <summary>The results for comparisons between activities: common questions with a scale that have enough answers.</summary>
+    /// <summary>
+    /// The results for comparisons between activities: common questions with a scale that have enough answers.
+    /// </summary>
     private static IEnumerable<Statement> ResultStatements(
         AppliedEvent<Evaluation, EvaluationEvent> applied,
         DateTimeOffset dated

@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Evaluations;
@@ -21,7 +16,7 @@ internal sealed class EvaluationGrain(
 {
     private ActivityId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.ClosingDueAt;
+    protected override DateTimeOffset? NextDeadline => Committed.ClosingDueAt;
 
     public Task<Outcome<EvaluationView>> Plan(
         Command command,
@@ -45,7 +40,7 @@ internal sealed class EvaluationGrain(
             return standing.Refusal;
         }
 
-        var evaluation = Journal.DurableState.State;
+        var evaluation = Committed;
         return evaluation.Version == 0 ? EvaluationRefusals.NotFound : ToView(evaluation, standing.Value);
     }
 
@@ -91,7 +86,8 @@ internal sealed class EvaluationGrain(
         EvaluationAnswerContext context = new(HasValidCodeOrSeat: ticket is not null)
         {
             WasCodeSent = code is not null,
-            HasAnsweredWithOtherSignUp = code is null && await tickets.HasAnyAnswered(Id, standing.OtherSignUps, cancellation),
+            HasAnsweredWithOtherSignUp =
+                code is null && await tickets.HasAnyAnswered(Id, standing.OtherSignUps, cancellation),
             SentAnswers = answers,
         };
         AppendExtras extras = new(
@@ -122,7 +118,7 @@ internal sealed class EvaluationGrain(
     {
         await Journal.WaitUntilSettled(cancellation);
         var standing = await LoadActivityStatus(by, cancellation);
-        var evaluation = Journal.DurableState.State;
+        var evaluation = Committed;
         if (!standing.Succeeded)
         {
             return standing.Refusal;
@@ -214,7 +210,7 @@ internal sealed class EvaluationGrain(
 
     protected override Task RecordDueEvents(CancellationToken cancellation)
     {
-        Command command = new(Caller.System, $"evaluation:{Id}:due@{Journal.DurableState.Version}", "");
+        Command command = new(Caller.System, $"evaluation:{Id}:due@{Journal.LastCommit.Version}", "");
         return RecordAndView(
             command,
             (it, standing) => it.CloseIfDue(standing, Clock.Now()),
@@ -276,7 +272,10 @@ internal sealed class EvaluationGrain(
 
         Task<ErasurePlan<EvaluationEvent>> PlanErasure(Evaluation _, ImmutableArray<EvaluationEvent> events)
         {
-            var extras = ErasedTexts.ExtrasForErasure(Journal.Stream, events is [EvaluationRedacted redacted] ? redacted.Hashes : []);
+            var extras = ErasedTexts.ExtrasForErasure(
+                Journal.Stream,
+                events is [EvaluationRedacted redacted] ? redacted.Hashes : []
+            );
             return Task.FromResult(
                 new ErasurePlan<EvaluationEvent>(Decision.AlreadySo, extras with { Texts = left is null ? [] : [left] })
             );
@@ -287,7 +286,7 @@ internal sealed class EvaluationGrain(
     private async Task<ImmutableArray<string>> FindHashesByText(string text, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var shown = await ReadTexts([.. Journal.DurableState.State.VisibleTextHashes()], cancellation);
+        var shown = await ReadTexts([.. Committed.VisibleTextHashes()], cancellation);
         var same = shown.Values.Where(it => it.Body.ReplaceLineEndings() == text.ReplaceLineEndings());
         return [.. same.Select(it => it.Hash).DefaultIfEmpty(WrittenText.Hash("", text))];
     }

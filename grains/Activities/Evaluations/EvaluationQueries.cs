@@ -1,9 +1,6 @@
-using NetworkBackend.Members;
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -20,11 +17,16 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
     ) => readModel.Query(BuildComparisonQuery(filter, before, limit), ReadComparedResult, cancellation);
 
     /// <summary>
-    /// Starts with the label that is likely to be the most selective: a centre has few activities, but most evaluated activities are reported.
+    /// Starts with the label that is likely to be the most selective: a centre has few activities, but most evaluated
+    /// activities are reported.
     /// </summary>
     private static Statement BuildComparisonQuery(ComparisonFilter filter, ActivityCursor? before, int limit)
     {
-        Criterion[] labels = [.. Criterion.FromLabels(("series", filter.Series)), .. Criterion.ExplicitIn(filter.Selection)];
+        Criterion[] labels =
+        [
+            .. Criterion.FromLabels(("series", filter.Series)),
+            .. Criterion.ExplicitIn(filter.Selection),
+        ];
         var isNarrow = labels is [{ LabelKind: not Criterion.OfKind, LabelValues.Length: 1 }, ..];
         labels = labels.Length == 0 ? [new("all", "")] : labels; // unlisted activities have no such label
         Conditions where = new();
@@ -66,7 +68,12 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
             Kind: profile.Kind,
             Series: profile.Series,
             Network: profile.Network,
-            Organisers: [.. others.AcceptedIds.Prepend(new OrganisationId(row.Text("owner"))).Except(members.ParticipatingMemberIds)],
+            Organisers:
+            [
+                .. others
+                    .AcceptedIds.Prepend(new OrganisationId(row.Text("owner")))
+                    .Except(members.ParticipatingMemberIds),
+            ],
             Dated: row.Time("dated"),
             Answered: (int)row.Long("answered"),
             Counts: JournalJson.Read<ImmutableArray<int>>(row.Text("counts"))

@@ -1,6 +1,3 @@
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Evaluations;
 
 /// <summary>The refusals for evaluations. Their codes are public and never change.</summary>

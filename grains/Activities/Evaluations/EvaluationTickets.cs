@@ -1,16 +1,13 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Evaluations;
 
 /// <summary>
-/// Lets each participant answer once, without a link between an answer and the person. A code contains its own proof of validity, so codes are not stored. Used
-/// codes and registrations are stored separately from the answers, and only until the evaluation closes
-/// (docs/design/privacy.md#evaluations).
+/// Lets each participant answer once, without a link between an answer and the person. A code contains its own proof of
+/// validity, so codes are not stored. Used codes and registrations are stored separately from the answers, and only
+/// until the evaluation closes (docs/design/privacy.md#evaluations).
 /// </summary>
 /// <remarks>
 /// <para>Rejected alternative: Updating the results after every k answers. The last batch usually has fewer than k
@@ -27,7 +24,8 @@ internal sealed class EvaluationTickets(IRegistrationsSecret key, Registrants re
     private const int Half = 8;
 
     /// <summary>
-    /// The codes created by a command, the same for each repetition: four groups of four characters. The second half authenticates the first.
+    /// The codes created by a command, the same for each repetition: four groups of four characters. The second half
+    /// authenticates the first.
     /// </summary>
     public ImmutableArray<string> DeriveCodes(ActivityId activity, Command command, int count) =>
         [
@@ -42,7 +40,8 @@ internal sealed class EvaluationTickets(IRegistrationsSecret key, Registrants re
         KeyedDigest($"evaluation turn\n{activity}\n{registration}");
 
     /// <summary>
-    /// The ticket of a code, stored once it is used; null if the code is not valid for this evaluation. Ignores case, separators and common typos.
+    /// The ticket of a code, stored once it is used; null if the code is not valid for this evaluation. Ignores case,
+    /// separators and common typos.
     /// </summary>
     public string? TicketFor(ActivityId activity, string code)
     {
@@ -62,8 +61,8 @@ internal sealed class EvaluationTickets(IRegistrationsSecret key, Registrants re
     }
 
     /// <summary>
-    /// The anonymous form of a command. The journal keeps its fingerprint permanently. A request contains the code and has few possible answers, so the
-    /// fingerprint is keyed with a secret to prevent guessing.
+    /// The anonymous form of a command. The journal keeps its fingerprint permanently. A request contains the code and
+    /// has few possible answers, so the fingerprint is keyed with a secret to prevent guessing.
     /// </summary>
     public Command AnonymiseCommand(Command command) =>
         registrants.AnonymiseCommand(command) with

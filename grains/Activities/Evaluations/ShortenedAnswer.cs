@@ -1,16 +1,18 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using NetworkBackend.Outcomes;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Evaluations;
 
-/// <summary>Organisers can only remove words from an answer, and each gap shows, so they cannot speak for a participant.</summary>
+/// <summary>
+/// Organisers can only remove words from an answer, and each gap shows, so they cannot speak for a participant.
+/// </summary>
 internal static class ShortenedAnswer
 {
     private const string Letter = @"[\p{L}\p{M}\p{N}]";
 
-    /// <summary>The answer with a gap for each occurrence of these words or phrases; refused if it lacks one of them.</summary>
+    /// <summary>
+    /// The answer with a gap for each occurrence of these words or phrases; refused if it lacks one of them.
+    /// </summary>
     public static Outcome<string> RemovePhrases(string answer, ImmutableArray<string> phrases)
     {
         Match[][] found = [.. phrases.Select(it => FindWholeWordMatches(answer, it))];

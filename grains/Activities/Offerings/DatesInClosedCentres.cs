@@ -6,8 +6,9 @@ namespace NetworkBackend.Offerings;
 internal static class DatesInClosedCentres
 {
     /// <summary>
-    /// The same times, with one day that goes on or no longer does. That is an exception for this day alone, with the times that it has: one for several
-    /// days could bring back dates that staff have cancelled. A day without a date stays as it is.
+    /// The same times, with one day that goes on or no longer does. That is an exception for this day alone, with the
+    /// times that it has: one for several days could bring back dates that staff have cancelled. A day without a date
+    /// stays as it is.
     /// </summary>
     public static WeeklyTimes OverruleClosing(this WeeklyTimes times, DateOnly day, bool goesOn)
     {
@@ -20,12 +21,16 @@ internal static class DatesInClosedCentres
         if (planned.Exception is { AsUsual: false } changed)
         {
             var confirmed = planned.Times.Select(it => it with { Overnight = it.LooksLikeSlip });
-            return times.With(new WeeklyException(day, Until: null, [.. confirmed], Reason: changed.Reason, DespiteClosing: goesOn));
+            return times.With(
+                new WeeklyException(day, Until: null, [.. confirmed], Reason: changed.Reason, DespiteClosing: goesOn)
+            );
         }
 
         var without = times.Without(day);
         return !goesOn && planned.Exception!.Reason is null && without.ScheduleOn(day).Exception is null
             ? without
-            : times.With(new WeeklyException(day, Until: null, Times: [], AsUsual: true, planned.Exception?.Reason, goesOn));
+            : times.With(
+                new WeeklyException(day, Until: null, Times: [], AsUsual: true, planned.Exception?.Reason, goesOn)
+            );
     }
 }

@@ -1,11 +1,13 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
 
-/// <summary>Feeds show an offering's next date, and readers keep it. If it leaves the schedule, they must be notified of that. Pure.</summary>
+/// <summary>
+/// Feeds show an offering's next date, and readers keep it. If it leaves the schedule, they must be notified of that.
+/// Pure.
+/// </summary>
 internal static class DroppedDates
 {
     private const int DaysAhead = 366;
@@ -18,7 +20,12 @@ internal static class DroppedDates
             .SelectMany(it => ScheduledDatesOn(before, yesterday.AddDays(it)))
             .Where(it => it.Ends > at)
             .Take(1);
-        return [.. before.Dropped.Concat(next).Where(it => it.Ends > at && ScheduledDatesOn(after, it.Day).Count() <= it.Number)];
+        return
+        [
+            .. before
+                .Dropped.Concat(next)
+                .Where(it => it.Ends > at && ScheduledDatesOn(after, it.Day).Count() <= it.Number),
+        ];
     }
 
     /// <summary>A date that staff have cancelled is still in the schedule, and says so itself.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Weekly;
 
@@ -9,7 +8,9 @@ internal static class DuplicateOfferings
 {
     private const int DaysOfWeek = 7;
 
-    /// <summary>The same name and time in another town, in the other weeks or in another term is another offering.</summary>
+    /// <summary>
+    /// The same name and time in another town, in the other weeks or in another term is another offering.
+    /// </summary>
     public static ImmutableArray<OfferingMatch> Find(
         ImmutableArray<OfferingFacts> list,
         IEnumerable<OfferingFacts> stored,
@@ -17,7 +18,10 @@ internal static class DuplicateOfferings
     )
     {
         ComparableOffering[] rows = [.. list.Select(it => new ComparableOffering(it))];
-        ComparableOffering[] current = [.. stored.Where(it => !(it.Times.Until < today)).Select(it => new ComparableOffering(it))];
+        ComparableOffering[] current =
+        [
+            .. stored.Where(it => !(it.Times.Until < today)).Select(it => new ComparableOffering(it)),
+        ];
 
         // In one list, another address is another offering. But staff may have corrected that of a stored one,
         // so one whose address is in no row stands for any address.
@@ -38,7 +42,9 @@ internal static class DuplicateOfferings
     private static string NormaliseTitle(string title) =>
         string.Join(' ', title.ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    /// <summary>Days and times in one form, because the same week can be written in several. Day number 0 is a Monday.</summary>
+    /// <summary>
+    /// Days and times in one form, because the same week can be written in several. Day number 0 is a Monday.
+    /// </summary>
     private static string ScheduleKey(WeeklyTimes times) =>
         string.Join(
             ';',
@@ -65,7 +71,8 @@ internal static class DuplicateOfferings
 
         public bool SharesNameWith(ComparableOffering other) => names.Overlaps(other.names);
 
-        public bool IsSameAs(ComparableOffering other) => place.Address == other.place.Address && IsSameExceptAddress(other);
+        public bool IsSameAs(ComparableOffering other) =>
+            place.Address == other.place.Address && IsSameExceptAddress(other);
 
         public bool IsSameExceptAddress(ComparableOffering other) =>
             schedule == other.schedule

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Offerings;
 
@@ -28,7 +24,8 @@ internal sealed partial record Offering
     }
 
     public Decision<OfferingEvent> AcknowledgeNetworkRemoval(Caller by, NetworkId network, string stream) =>
-        CheckIsEditor(by) ?? RemovedFrom.AcknowledgeReason<OfferingEvent>(network, stream, new OfferingRemovalSeen(network));
+        CheckIsEditor(by)
+        ?? RemovedFrom.AcknowledgeReason<OfferingEvent>(network, stream, new OfferingRemovalSeen(network));
 
     private Refusal? CheckNotRemovedFromNetworks(OfferingFacts facts) =>
         (facts.ShownIn ?? []).Any(it => RemovedFrom.HasNetwork(it)) ? NetworkRefusals.Removed : null;

@@ -1,15 +1,10 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
@@ -42,7 +37,9 @@ internal sealed partial record Offering
     /// <summary>The other centre on whose premises it is, while it is shown.</summary>
     [JsonIgnore]
     public IEnumerable<NamedOrganisation> MentionedOrganisations =>
-        IsPublishedOrPaused && Facts!.Place.Location?.Centre is { } host && host != Owner ? [new(host, IsHost: true)] : [];
+        IsPublishedOrPaused && Facts!.Place.Location?.Centre is { } host && host != Owner
+            ? [new(host, IsHost: true)]
+            : [];
 
     /// <summary>The centre on whose premises it is, if that has declined.</summary>
     [JsonIgnore]
@@ -75,7 +72,9 @@ internal sealed partial record Offering
     public bool IsVisibleTo(Caller by, bool isMember = false) =>
         Facts is not null && (IsPublic || by.MayReadFor(Owner) || (IsPublishedOrPaused && isMember));
 
-    /// <summary>The first rules of creating and publishing. They also refuse a repeated command, so they precede the decision.</summary>
+    /// <summary>
+    /// The first rules of creating and publishing. They also refuse a repeated command, so they precede the decision.
+    /// </summary>
     public static Refusal? CheckOwner(OfferingOwnerContext owner) =>
         owner switch
         {
@@ -92,7 +91,11 @@ internal sealed partial record Offering
     /// Checks the networks and the place, and fills in what was omitted. It follows <see cref="OfferingRules"/>.
     /// Both also refuse a repeated command, so they precede the decision.
     /// </summary>
-    public static Outcome<PreparedOffering> ValidateAndCompleteFacts(OfferingFacts facts, OfferingContext context, DateOnly today)
+    public static Outcome<PreparedOffering> ValidateAndCompleteFacts(
+        OfferingFacts facts,
+        OfferingContext context,
+        DateOnly today
+    )
     {
         if (!context.MayNameNetworks)
         {
@@ -109,11 +112,17 @@ internal sealed partial record Offering
 
         var shownIn = facts.ShownIn ?? stored?.ShownIn ?? [];
         var placed = facts with { ShownIn = shownIn.IsEmpty ? null : shownIn, Place = place.Value };
-        var complete = OfferingFactsFields.All.KeepOmitted(placed, stored) with { Times = facts.Times.WithoutExpiredExceptions(today) };
+        var complete = OfferingFactsFields.All.KeepOmitted(placed, stored) with
+        {
+            Times = facts.Times.WithoutExpiredExceptions(today),
+        };
         return new PreparedOffering(complete, OfferingTexts.ReplaceWithHashes(complete), stored);
     }
 
-    /// <summary>Creates the offering, after <see cref="CheckOwner"/> and <see cref="ValidateAndCompleteFacts"/>. It counts as checked today.</summary>
+    /// <summary>
+    /// Creates the offering, after <see cref="CheckOwner"/> and <see cref="ValidateAndCompleteFacts"/>. It counts as
+    /// checked today.
+    /// </summary>
     public Decision<OfferingEvent> Create(
         Caller by,
         OrganisationId owner,
@@ -155,22 +164,32 @@ internal sealed partial record Offering
         return complete == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, complete, now);
     }
 
-    /// <summary>Changes one date, after <see cref="CheckDateCanBeCancelled"/> and <see cref="ValidateAndCompleteFacts"/>.</summary>
+    /// <summary>
+    /// Changes one date, after <see cref="CheckDateCanBeCancelled"/> and <see cref="ValidateAndCompleteFacts"/>.
+    /// </summary>
     public Decision<OfferingEvent> ChangeSingleDate(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
         ReplaceFacts(by, prepared.HashedFacts, now).UnlessRefused(prepared.CheckTextLimits());
 
-    /// <summary>Changes any facts, after <see cref="ValidateAndCompleteFacts"/>. Dates with times of their own follow a changed series.</summary>
+    /// <summary>
+    /// Changes any facts, after <see cref="ValidateAndCompleteFacts"/>. Dates with times of their own follow a changed
+    /// series.
+    /// </summary>
     public Decision<OfferingEvent> ChangeSeries(Caller by, PreparedOffering prepared, DateTimeOffset now)
     {
         var times = prepared.HashedFacts.Times.AfterSeriesChange(Facts?.Times ?? WeeklyTimes.None, Oslo.DayOf(now));
-        return ReplaceFacts(by, prepared.HashedFacts with { Times = times }, now).UnlessRefused(prepared.CheckTextLimits());
+        return ReplaceFacts(by, prepared.HashedFacts with { Times = times }, now)
+            .UnlessRefused(prepared.CheckTextLimits());
     }
 
-    /// <summary>Changes and publishes, after <see cref="CheckOwner"/> and <see cref="ValidateAndCompleteFacts"/>.</summary>
+    /// <summary>
+    /// Changes and publishes, after <see cref="CheckOwner"/> and <see cref="ValidateAndCompleteFacts"/>.
+    /// </summary>
     public Decision<OfferingEvent> ChangeAndPublish(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
         ChangeSeries(by, prepared, now).Then(events => With(events).ChangeState(by, OfferingState.Published, now));
 
-    /// <summary>Like <see cref="ChangeSeries"/>, but an offering that has ended accepts other texts too, if all else stays.</summary>
+    /// <summary>
+    /// Like <see cref="ChangeSeries"/>, but an offering that has ended accepts other texts too, if all else stays.
+    /// </summary>
     public Decision<OfferingEvent> ChangeSeriesOrCorrectTexts(Caller by, PreparedOffering prepared, DateTimeOffset now)
     {
         var complete = prepared.HashedFacts with { Checked = prepared.HashedFacts.Checked ?? Facts?.Checked };
@@ -188,10 +207,19 @@ internal sealed partial record Offering
         return complete == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, complete, now);
 
         OfferingFacts WithoutTexts(OfferingFacts all) =>
-            OfferingFactsFields.All.Map(all with { Texts = [], Times = all.Times.WithoutExpiredExceptions(Oslo.DayOf(now)) }, _ => null);
+            OfferingFactsFields.All.Map(
+                all with
+                {
+                    Texts = [],
+                    Times = all.Times.WithoutExpiredExceptions(Oslo.DayOf(now)),
+                },
+                _ => null
+            );
     }
 
-    /// <summary>Moves it to another state. What has ended stays so, because its page has announced that to everybody.</summary>
+    /// <summary>
+    /// Moves it to another state. What has ended stays so, because its page has announced that to everybody.
+    /// </summary>
     /// <remarks><see cref="CheckOwner"/> comes before publishing.</remarks>
     public Decision<OfferingEvent> ChangeState(Caller by, OfferingState to, DateTimeOffset now)
     {
@@ -247,7 +275,12 @@ internal sealed partial record Offering
         );
 
     /// <summary>Replaces the texts of an offering that has ended. Any change erases those of others.</summary>
-    public Decision<OfferingEvent> RedactTextsAfterEnd(Caller by, OfferingFacts erased, string reason, DateTimeOffset now) =>
+    public Decision<OfferingEvent> RedactTextsAfterEnd(
+        Caller by,
+        OfferingFacts erased,
+        string reason,
+        DateTimeOffset now
+    ) =>
         CheckIsEditor(by) switch
         {
             { } refusal => refusal,
@@ -282,7 +315,9 @@ internal sealed partial record Offering
         }
 
         var after = With(events);
-        var named = Mentions.OrganisationsToNotify(MentionedOrganisations, after.MentionedOrganisations).Select(it => new OfferingHostNamed(it));
+        var named = Mentions
+            .OrganisationsToNotify(MentionedOrganisations, after.MentionedOrganisations)
+            .Select(it => new OfferingHostNamed(it));
         var changed =
             from host in MentionedOrganisations
             let hasLeft = !after.MentionedOrganisations.Contains(host)
@@ -306,7 +341,9 @@ internal sealed partial record Offering
 
     /// <summary>Forgets days that differed long ago.</summary>
     public Decision<OfferingEvent> RemoveOldExceptions(DateOnly today) =>
-        Facts is null || Facts.Times.WithoutExpiredExceptions(today) == Facts.Times ? Decision.AlreadySo : new OfferingTidied(today);
+        Facts is null || Facts.Times.WithoutExpiredExceptions(today) == Facts.Times
+            ? Decision.AlreadySo
+            : new OfferingTidied(today);
 
     public Offering With(OfferingEvent change) =>
         change switch
@@ -337,7 +374,10 @@ internal sealed partial record Offering
                 Mentions = Mentions.WithAnswer(answered.Centre, answered.Agrees),
                 Changed = Mentions.IsVisiblyChangedBy(answered.Centre, answered.Agrees) ? answered.At : Changed,
             },
-            OfferingTidied tidied => this with { Facts = Facts! with { Times = Facts.Times.WithoutExpiredExceptions(tidied.On) } },
+            OfferingTidied tidied => this with
+            {
+                Facts = Facts! with { Times = Facts.Times.WithoutExpiredExceptions(tidied.On) },
+            },
             OfferingNetworkRemoved removed => ApplyEvent(removed),
             OfferingRemovalSeen seen => this with { RemovedFrom = RemovedFrom.WithoutReason(seen.Network) },
             _ => this,

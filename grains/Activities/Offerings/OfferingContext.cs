@@ -1,13 +1,14 @@
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Offerings;
 
 /// <summary>Facts from storage and other grains that the writing of an offering needs.</summary>
-/// <param name="StoredFacts">The current facts with their texts; null if there are none that the caller may see.</param>
+/// <param name="StoredFacts">
+/// The current facts with their texts; null if there are none that the caller may see.
+/// </param>
 /// <param name="MayNameNetworks">True if the caller may name all networks that are added.</param>
-/// <param name="VenueCentre">The house that the place names; null if there is none.</param>
+/// <param name="VenueCentre">The centre whose premises the place names; null if there is none.</param>
 internal sealed record OfferingContext(OfferingFacts? StoredFacts, bool MayNameNetworks, CentreWithHours? VenueCentre);
 
 /// <summary>The centre for which an offering is created or published.</summary>

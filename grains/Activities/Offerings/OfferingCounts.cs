@@ -1,16 +1,15 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Offerings;
 
 /// <summary>Decides who sees how many people came. Pure.</summary>
 internal static class OfferingCounts
 {
-    /// <summary>A smaller number may tell who came.</summary>
+    /// <summary>A smaller number may reveal who came.</summary>
     private const int FewestShown = 5;
 
-    /// <summary>The sums of years that are over. That of the current year would tell, from one week to the next, how many came.</summary>
+    /// <summary>
+    /// The sums of years that are over. That of the current year would reveal, from one week to the next, how many
+    /// came.
+    /// </summary>
     public static ImmutableArray<OfferingYear> PastYearTotals(ImmutableArray<OfferingCount> counts, DateOnly today) =>
         [
             .. from count in counts

@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Weekly;
 
@@ -72,7 +69,9 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             Statement.Of(
                 $"""
                 INSERT INTO offering_row (id, version, owner, state, members_of, facts, counts, changed, dropped, dropped_until)
-                VALUES ({id}, {applied.Version}, {after.Owner.Value}, {after.State.ToString()}, {MemberNetworksText(after)},
+                VALUES ({id}, {applied.Version}, {after.Owner.Value}, {after.State.ToString()}, {MemberNetworksText(
+                    after
+                )},
                   {JournalJson.Write(after.Facts)}, {JournalJson.Write(after.Counts)}, {after.Changed},
                   {JournalJson.Write(after.Dropped)}, {droppedUntil})
                 ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, members_of = excluded.members_of, facts = excluded.facts,
@@ -82,8 +81,17 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             .. PublicChangeStatements(applied),
             .. HostStatements(applied),
             .. after.RemovedFrom.OwnerTaskRows($"offering/v:{id}", id, after.Owner, after.Owner),
-            .. SearchDocument.RowsForChange($"offering/v:{id}", id, SearchDocumentOf(applied.Before), SearchDocumentOf(after)),
-            .. Deadlines.RowsForChange($"offering/v:{id}", applied.Before.Facts?.Times.NextForgetTime, after.Facts!.Times.NextForgetTime),
+            .. SearchDocument.RowsForChange(
+                $"offering/v:{id}",
+                id,
+                SearchDocumentOf(applied.Before),
+                SearchDocumentOf(after)
+            ),
+            .. Deadlines.RowsForChange(
+                $"offering/v:{id}",
+                applied.Before.Facts?.Times.NextForgetTime,
+                after.Facts!.Times.NextForgetTime
+            ),
         ];
     }
 
@@ -91,7 +99,10 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     {
         var before = happened.Before;
         var after = happened.After;
-        if (before.Mentions == after.Mentions && before.MentionedOrganisations.SequenceEqual(after.MentionedOrganisations))
+        if (
+            before.Mentions == after.Mentions
+            && before.MentionedOrganisations.SequenceEqual(after.MentionedOrganisations)
+        )
         {
             return [];
         }
@@ -106,7 +117,9 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     private static string MemberNetworksText(Offering offering) =>
         offering.MembersOf.IsEmpty ? "" : $",{string.Join(',', offering.MembersOf.Select(it => it.Value))},";
 
-    /// <summary>The change log entries for everybody, or for the members of each network. How many came is not among them.</summary>
+    /// <summary>
+    /// The change log entries for everybody, or for the members of each network. How many came is not among them.
+    /// </summary>
     private static IEnumerable<Statement> PublicChangeStatements(AppliedEvent<Offering, OfferingEvent> applied)
     {
         if (applied.Change is OfferingCounted or OfferingHostNamed or OfferingRemovalSeen)
@@ -159,7 +172,11 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             Tags = facts.Tags ?? [],
             Readers = offering.IsPublic
                 ? [SearchLabels.Public]
-                : [.. offering.MembersOf.Select(SearchLabels.NetworkMembersOnlyTerm), SearchLabels.CentreStaffOnlyTerm(offering.Owner)],
+                :
+                [
+                    .. offering.MembersOf.Select(SearchLabels.NetworkMembersOnlyTerm),
+                    SearchLabels.CentreStaffOnlyTerm(offering.Owner),
+                ],
         };
     }
 }

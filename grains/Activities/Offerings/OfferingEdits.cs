@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Weekly;
 
@@ -15,9 +13,14 @@ internal sealed class OfferingEdits : IEditedTexts<Offering, OfferingEvent>
     public Statement AddEmptiedFieldTask(Offering state, RemovalContext context, string field) =>
         RemovalRows.AddStaffTask(state.Owner, RestoreTaskTypes.Texts, context.Stream, field);
 
-    public IEnumerable<string> TextHashesOf(Offering state) => state.Facts is { } facts ? OfferingTexts.HashesIn(facts) : [];
+    public IEnumerable<string> TextHashesOf(Offering state) =>
+        state.Facts is { } facts ? OfferingTexts.HashesIn(facts) : [];
 
-    public IEnumerable<FieldText> FieldTextsOf(Offering state, ImmutableDictionary<string, StoredText> texts, DateOnly today)
+    public IEnumerable<FieldText> FieldTextsOf(
+        Offering state,
+        ImmutableDictionary<string, StoredText> texts,
+        DateOnly today
+    )
     {
         var facts = OfferingTexts.WithTexts(state.Facts!, texts.GetValueOrDefault);
         var rest = facts with { Texts = [], Times = WeeklyTimes.None };

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Offerings;
 
@@ -16,7 +15,7 @@ namespace NetworkBackend.Offerings;
 [JsonDerivedType(typeof(OfferingHostAnswered), "offering.host_answered")]
 internal abstract record OfferingEvent;
 
-/// <summary>The published offering begins to name another centre's house, and that centre is told.</summary>
+/// <summary>The published offering begins to name another centre's premises, and that centre is notified.</summary>
 internal sealed record OfferingHostNamed(OrganisationId Centre) : OfferingEvent
 {
     /// <summary>What has changed for the host, if it was named before.</summary>
@@ -27,7 +26,10 @@ internal sealed record OfferingHostNamed(OrganisationId Centre) : OfferingEvent
 internal sealed record OfferingHostAnswered(OrganisationId Centre, bool Agrees, DateTimeOffset At) : OfferingEvent;
 
 /// <param name="Owner">The centre that it belongs to.</param>
-/// <param name="Facts">All that is said about it, with the hashes of texts that people wrote instead of these texts; see <see cref="OfferingTexts"/>.</param>
+/// <param name="Facts">
+/// All that is said about it, with the hashes of texts that people wrote instead of these texts; see
+/// <see cref="OfferingTexts"/>.
+/// </param>
 /// <param name="At">The current time.</param>
 /// <param name="IsErasure">True if placeholders replace texts that were erased.</param>
 internal sealed record OfferingWritten(

@@ -1,6 +1,5 @@
 using NetworkBackend.Changes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Offerings;
 
@@ -17,7 +16,11 @@ internal sealed class OfferingExport(
             it => it.IsPublic,
             async past =>
             {
-                var texts = await store.ReadTexts(past.Stream, [.. OfferingTexts.HashesIn(past.CurrentState.Facts!)], cancellation);
+                var texts = await store.ReadTexts(
+                    past.Stream,
+                    [.. OfferingTexts.HashesIn(past.CurrentState.Facts!)],
+                    cancellation
+                );
                 return new OfferingView(
                     new(past.Id),
                     past.Version,

@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Offerings;
@@ -41,5 +38,5 @@ internal sealed partial class OfferingGrain
 
     /// <summary>Erases all texts but these, and the reasons of coordinators that the owner has not read.</summary>
     private Statement EraseTextsExcept(IEnumerable<string> kept) =>
-        ErasedTexts.EraseAllExcept(Journal.Stream, kept.Concat(Journal.DurableState.State.RemovedFrom.ReasonHashes()));
+        ErasedTexts.EraseAllExcept(Journal.Stream, kept.Concat(Committed.RemovedFrom.ReasonHashes()));
 }

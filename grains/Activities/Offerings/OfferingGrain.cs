@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
@@ -22,7 +17,7 @@ internal sealed partial class OfferingGrain(
     TimeProvider clock
 ) : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
-    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.Facts?.Times.NextForgetTime;
+    protected override DateTimeOffset? NextDeadline => Committed.Facts?.Times.NextForgetTime;
 
     private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
 
@@ -116,7 +111,7 @@ internal sealed partial class OfferingGrain(
             return OfferingRefusals.NotFound;
         }
 
-        var owner = Journal.DurableState.State.Owner;
+        var owner = Committed.Owner;
         var now = Clock.GetUtcNow();
         if (Offering.CheckOwner(await LoadOwner(cancellation)) is { } refusal)
         {
@@ -154,7 +149,7 @@ internal sealed partial class OfferingGrain(
     {
         if (await LoadVisibleFacts(command.By, cancellation) is { } left)
         {
-            var facts = OfferingTexts.MarkUncheckedIfTextsLost(Journal.DurableState.State.Facts!, left);
+            var facts = OfferingTexts.MarkUncheckedIfTextsLost(Committed.Facts!, left);
             var hashed = OfferingTexts.ReplaceWithHashes(facts);
             await RecordWithTexts(command, facts, it => it.EraseTexts(hashed, Clock.GetUtcNow()), cancellation);
         }
@@ -177,7 +172,7 @@ internal sealed partial class OfferingGrain(
 
     public async Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation)
     {
-        var publishes = to == OfferingState.Published && Journal.DurableState.State.Facts is not null;
+        var publishes = to == OfferingState.Published && Committed.Facts is not null;
         if (publishes && Offering.CheckOwner(await LoadOwner(cancellation)) is { } refusal)
         {
             return refusal;
@@ -205,7 +200,7 @@ internal sealed partial class OfferingGrain(
         var changed = facts with { Times = facts.Times.With(date) };
         return await ValidateAndStore(
             command,
-            Journal.DurableState.State.Owner,
+            Committed.Owner,
             changed,
             (it, prepared) => it.ChangeSingleDate(command.By, prepared, Clock.GetUtcNow()),
             cancellation
@@ -224,7 +219,10 @@ internal sealed partial class OfferingGrain(
             return OfferingRefusals.NotFound;
         }
 
-        var changed = facts with { Times = days.Aggregate(facts.Times, (times, day) => times.OverruleClosing(day, goesOn)) };
+        var changed = facts with
+        {
+            Times = days.Aggregate(facts.Times, (times, day) => times.OverruleClosing(day, goesOn)),
+        };
         return await Change(command, changed, cancellation);
     }
 
@@ -251,7 +249,7 @@ internal sealed partial class OfferingGrain(
         var restored = facts with { Times = facts.Times.Without(date) };
         return await ValidateAndStore(
             command,
-            Journal.DurableState.State.Owner,
+            Committed.Owner,
             restored,
             (it, prepared) => it.RestoreDate(command.By, prepared, date, Clock.GetUtcNow()),
             cancellation
@@ -269,7 +267,9 @@ internal sealed partial class OfferingGrain(
         }
 
         var offering = current.State;
-        var isVisible = offering.IsVisibleTo(by) || offering.IsVisibleTo(by, await IsInMembersOnlyAudience(offering, by, cancellation));
+        var isVisible =
+            offering.IsVisibleTo(by)
+            || offering.IsVisibleTo(by, await IsInMembersOnlyAudience(offering, by, cancellation));
         return isVisible ? await LoadView(current, by, cancellation) : OfferingRefusals.NotFound;
     }
 
@@ -306,7 +306,12 @@ internal sealed partial class OfferingGrain(
         {
             var moved = facts with { Place = place };
             var hashed = OfferingTexts.ReplaceWithHashes(moved);
-            await RecordWithTexts(command, moved, it => it.ReplaceFacts(command.By, hashed, Clock.GetUtcNow()), cancellation);
+            await RecordWithTexts(
+                command,
+                moved,
+                it => it.ReplaceFacts(command.By, hashed, Clock.GetUtcNow()),
+                cancellation
+            );
         }
     }
 
@@ -319,8 +324,8 @@ internal sealed partial class OfferingGrain(
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>
     protected override async Task RecordDueEvents(CancellationToken cancellation)
     {
-        var version = Journal.DurableState.Version;
-        var facts = Journal.DurableState.State.Facts!;
+        var version = Journal.LastCommit.Version;
+        var facts = Committed.Facts!;
         var today = Today;
         var kept = OfferingTexts.HashesIn(facts with { Times = facts.Times.WithoutExpiredExceptions(today) });
         Command command = new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version);
@@ -375,7 +380,7 @@ internal sealed partial class OfferingGrain(
 
     /// <summary>The owner of an existing offering, which is always a centre.</summary>
     private async Task<OfferingOwnerContext> LoadOwner(CancellationToken cancellation) =>
-        new(IsCentre: true, await GrainFactory.IsClosed(Journal.DurableState.State.Owner, cancellation));
+        new(IsCentre: true, await GrainFactory.IsClosed(Committed.Owner, cancellation));
 
     /// <summary>Records facts with their texts, and erases all earlier texts.</summary>
     private async Task<Outcome<OfferingView>> RecordWithTexts(
@@ -401,7 +406,7 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(command, it => it.WithHostNotice(decide(it)), AppendExtras.None, cancellation);
+        var outcome = await Record(command, it => it.WithHostNotice(decide(it)), cancellation);
         return await outcome.Then(it => LoadView(it, command.By, cancellation));
     }
 

@@ -1,18 +1,26 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Places;
 
 namespace NetworkBackend.Offerings;
 
-/// <summary>Keeps the town and the address of an offering the same as those of the centre that it is at. Pure.</summary>
+/// <summary>
+/// Keeps the town and the address of an offering the same as those of the centre that it is at. Pure.
+/// </summary>
 internal static class OfferingPlaces
 {
-    /// <summary>The place to store. Another address alone takes it away from its centre's premises, as programs of earlier releases expect.</summary>
+    /// <summary>
+    /// The place to store. Another address alone takes it away from its centre's premises, as programs of earlier
+    /// releases expect.
+    /// </summary>
     /// <param name="sent">The place in the request, with the stored location if it has none.</param>
     /// <param name="stored">The stored place; null for a new offering.</param>
-    /// <param name="house">The house that it names; null if there is no such centre.</param>
-    public static Outcome<OfferingPlace> ResolvePlaceToStore(OfferingPlace sent, OfferingPlace? stored, CentreWithHours? house)
+    /// <param name="house">The centre whose premises it names; null if there is no such centre.</param>
+    public static Outcome<OfferingPlace> ResolvePlaceToStore(
+        OfferingPlace sent,
+        OfferingPlace? stored,
+        CentreWithHours? house
+    )
     {
         var isSameLocation = sent.Location == stored?.Location;
         var isSameAddress = stored is not null && (sent.Town, sent.Address) == (stored.Town, stored.Address);
@@ -35,7 +43,9 @@ internal static class OfferingPlaces
         return moved?.Town is null ? OfferingRefusals.NotInHouse : moved;
     }
 
-    /// <summary>The place after a centre has moved. Without a location, a matching street address means its premises.</summary>
+    /// <summary>
+    /// The place after a centre has moved. Without a location, a matching street address means its premises.
+    /// </summary>
     public static OfferingPlace FollowCentreMove(OfferingPlace place, CentreWithHours before, CentreWithHours after)
     {
         var isInHouse = place.Location is { } location
@@ -49,7 +59,11 @@ internal static class OfferingPlaces
         place.Town is not null
         && (
             (place.Location is not null && house.Address is null)
-            || CentrePremisesMatching.IsAtCentre(house, place, CentrePremisesMatching.LocateOnMap(house, place.Town, place.Address))
+            || CentrePremisesMatching.IsAtCentre(
+                house,
+                place,
+                CentrePremisesMatching.LocateOnMap(house, place.Town, place.Address)
+            )
         );
 
     /// <summary>An address that people get on contact stays hidden.</summary>

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Offerings;
@@ -34,20 +30,26 @@ internal sealed class OfferingQueries(
         Conditions where = new(("o.owner =", centre?.Value), ("o.id >", after ?? ""));
         where.Add(
             $"""
-            (o.owner = {where.AddParameter(own)} OR (o.state IN ('Published', 'Paused') AND (o.members_of = '' OR EXISTS (
+            (o.owner = {where.AddParameter(
+                own
+            )} OR (o.state IN ('Published', 'Paused') AND (o.members_of = '' OR EXISTS (
               SELECT 1 FROM membership_row r WHERE r.member = {where.AddParameter(reader)}
                 AND r.state = 'active' AND o.members_of LIKE '%,' || r.network || ',%'))))
             """
         );
         var found = await readModel.Query(
-            where.ToStatement($"SELECT * FROM offering_row o WHERE {where} ORDER BY o.id LIMIT {where.AddParameter((long)limit)}"),
+            where.ToStatement(
+                $"SELECT * FROM offering_row o WHERE {where} ORDER BY o.id LIMIT {where.AddParameter((long)limit)}"
+            ),
             ReadRow,
             cancellation
         );
         return await WithTextsAndCounts(found, by, cancellation);
     }
 
-    /// <remarks>The whole country has a few thousand, so they are checked one by one, by the same rule as in the agenda.</remarks>
+    /// <remarks>
+    /// The whole country has a few thousand, so they are checked one by one, by the same rule as in the agenda.
+    /// </remarks>
     public async Task<ImmutableArray<OfferingView>> Select(
         Caller by,
         Selection selection,
@@ -125,7 +127,10 @@ internal sealed class OfferingQueries(
             JournalJson.Read<ImmutableArray<OfferingCount>>(row.Text("counts"))
         );
 
-    /// <summary>The offerings with their texts, which are stored beside the event log, and with the numbers that the caller may see.</summary>
+    /// <summary>
+    /// The offerings with their texts, which are stored beside the event log, and with the numbers that the caller may
+    /// see.
+    /// </summary>
     private async Task<ImmutableArray<OfferingView>> WithTextsAndCounts(
         ImmutableArray<(OfferingView View, ImmutableArray<OfferingCount> Counts)> stored,
         Caller by,

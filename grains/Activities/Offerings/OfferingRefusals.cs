@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Offerings;
 
 /// <summary>The refusals for offerings. Their codes are public and never change.</summary>

@@ -1,8 +1,5 @@
-using NetworkBackend.Members;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Weekly;
 
@@ -38,11 +35,8 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
         return removal.Kind switch
         {
             Ended => state.ChangeState(Caller.System, OfferingState.Ended, context.Now),
-            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.Subject)) => new OfferingHostAnswered(
-                new OrganisationId(removal.Subject),
-                Agrees: false,
-                context.Now
-            ),
+            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.Subject)) =>
+                new OfferingHostAnswered(new OrganisationId(removal.Subject), Agrees: false, context.Now),
             Paused => state.ChangeState(Caller.System, OfferingState.Paused, context.Now),
             MembersOnly => Write(facts with { MembersOf = [.. removal.SubjectParts.Select(it => new NetworkId(it))] }),
             ClosedDayRemovals.Kind => Write(

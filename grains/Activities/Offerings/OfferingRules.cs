@@ -1,4 +1,3 @@
-using NetworkBackend.Outcomes;
 using NetworkBackend.Places;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;

@@ -1,13 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
 
 /// <summary>
-/// Keeps what people wrote about offerings out of the event log: it may name somebody, and must be erasable. Events have the hash of each text.
+/// Keeps what people wrote about offerings out of the event log: it may name somebody, and must be erasable. Events
+/// have the hash of each text.
 /// </summary>
 internal static class OfferingTexts
 {
@@ -28,7 +27,9 @@ internal static class OfferingTexts
                 .DistinctBy(it => it.Hash),
         ];
 
-    /// <summary>The same facts with the hash of each text. That of a title and its description takes the place of the title.</summary>
+    /// <summary>
+    /// The same facts with the hash of each text. That of a title and its description takes the place of the title.
+    /// </summary>
     public static OfferingFacts ReplaceWithHashes(OfferingFacts facts)
     {
         var texts = facts.Texts.Select(it => it with { Title = WrittenText.Hash(it.Title, it.Body), Body = "" });
@@ -58,14 +59,17 @@ internal static class OfferingTexts
     }
 
     /// <summary>
-    /// The facts after a restore has deleted texts. They are known to be outdated, so they count as unchecked: the site asks people
-    /// to ring first, and the centre gets a task. Reasons of dates do not count, because they are also deleted when they are old.
+    /// The facts after a restore has deleted texts. They are known to be outdated, so they count as unchecked: the site
+    /// asks people to ring first, and the centre gets a task. Reasons of dates do not count, because they are also
+    /// deleted when they are old.
     /// </summary>
     /// <param name="hashed">The facts in the backup.</param>
     /// <param name="left">The same with the texts that are left.</param>
     public static OfferingFacts MarkUncheckedIfTextsLost(OfferingFacts hashed, OfferingFacts left)
     {
-        var hasLostText = HashesIn(hashed with { Times = WeeklyTimes.None }).Except(HashesIn(ReplaceWithHashes(left))).Any();
+        var hasLostText = HashesIn(hashed with { Times = WeeklyTimes.None })
+            .Except(HashesIn(ReplaceWithHashes(left)))
+            .Any();
         if (!hasLostText)
         {
             return left;

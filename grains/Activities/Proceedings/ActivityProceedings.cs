@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Proceedings;
 
@@ -21,8 +17,8 @@ internal sealed record ActivityProceedings
         ImmutableDictionary<RegistrationId, int>.Empty;
 
     /// <summary>
-    /// The last version of each text that was written before the report: the one that became public with it. Texts that were written later are public in all
-    /// versions, and missing here.
+    /// The last version of each text that was written before the report: the one that became public with it. Texts that
+    /// were written later are public in all versions, and missing here.
     /// </summary>
     public ImmutableDictionary<PartId, int> BeforeReport { get; init; } = ImmutableDictionary<PartId, int>.Empty;
 
@@ -32,7 +28,9 @@ internal sealed record ActivityProceedings
     [JsonIgnore]
     public ProceedingsPart? Minutes => FindPart(PartId.Minutes);
 
-    /// <summary>The number of registrants who agree to the current minutes. Stored as a count, so that reading it stays cheap.</summary>
+    /// <summary>
+    /// The number of registrants who agree to the current minutes. Stored as a count, so that reading it stays cheap.
+    /// </summary>
     public int Agreed { get; init; }
 
     public ProceedingsPart? FindPart(PartId id) => Parts.FirstOrDefault(it => it.Id == id);
@@ -42,8 +40,8 @@ internal sealed record ActivityProceedings
         FindPart(id) is { } part && MaySeeProceedings(standing) ? (part, null) : (null, ProceedingsRefusals.NotFound);
 
     /// <summary>
-    /// The first version of a text that the caller may see. What was corrected before the report is for organisers only; participants see the current version
-    /// until then.
+    /// The first version of a text that the caller may see. What was corrected before the report is for organisers
+    /// only; participants see the current version until then.
     /// </summary>
     public int FirstVisibleVersion(ProceedingsPart part, ActivityStanding standing) =>
         standing switch
@@ -73,7 +71,9 @@ internal sealed record ActivityProceedings
     public static Refusal? CheckReportVisible(ActivityStanding standing) =>
         standing.IsOrganiser || standing.IsReported ? null : ProceedingsRefusals.NotReported;
 
-    /// <summary>The first rules of <see cref="WritePart"/>. They also refuse a repeated command, so they precede the decision.</summary>
+    /// <summary>
+    /// The first rules of <see cref="WritePart"/>. They also refuse a repeated command, so they precede the decision.
+    /// </summary>
     public static Outcome<(ProceedingsPart Part, StoredText Text)> ValidateAndNormalisePart(
         ActivityStanding standing,
         PartId id,
@@ -91,7 +91,10 @@ internal sealed record ActivityProceedings
         return (part!, stored!);
     }
 
-    /// <summary>Creates or replaces a text, based on a version of it. <see cref="ValidateAndNormalisePart"/> has checked the text.</summary>
+    /// <summary>
+    /// Creates or replaces a text, based on a version of it. <see cref="ValidateAndNormalisePart"/> has checked the
+    /// text.
+    /// </summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="basedOn">The version that the edit is based on; 0 for a new text.</param>
     /// <param name="written">The new text.</param>
@@ -178,7 +181,10 @@ internal sealed record ActivityProceedings
             {
                 Parts =
                 [
-                    .. Parts.Where(part => part.Id != written.Part.Id).Append(written.Part).OrderBy(part => part.SortKey),
+                    .. Parts
+                        .Where(part => part.Id != written.Part.Id)
+                        .Append(written.Part)
+                        .OrderBy(part => part.SortKey),
                 ],
                 Agreed = written.Part.Id == PartId.Minutes ? 0 : Agreed,
                 BeforeReport = written.IsPublic

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Proceedings;
 
@@ -12,7 +9,12 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
     private const int TitlesAtOnce = 500;
 
     /// <summary>A text in a given version; null if there is none.</summary>
-    public async Task<ProceedingsPart?> FindVersion(ActivityId activity, PartId part, int version, CancellationToken cancellation)
+    public async Task<ProceedingsPart?> FindVersion(
+        ActivityId activity,
+        PartId part,
+        int version,
+        CancellationToken cancellation
+    )
     {
         var parts = await readModel.Query(
             $"SELECT data FROM proceedings_part WHERE activity = {activity.Value} AND part = {part.Value} AND version = {(long)version}",
@@ -23,7 +25,11 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
     }
 
     /// <summary>All versions of a text, oldest first.</summary>
-    public Task<ImmutableArray<ProceedingsPart>> LoadAllVersions(ActivityId activity, PartId part, CancellationToken cancellation) =>
+    public Task<ImmutableArray<ProceedingsPart>> LoadAllVersions(
+        ActivityId activity,
+        PartId part,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"SELECT data FROM proceedings_part WHERE activity = {activity.Value} AND part = {part.Value} ORDER BY version",
             row => JournalJson.Read<ProceedingsPart>(row.Text("data")),

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Proceedings;
 
@@ -36,8 +33,12 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    /// <summary>If a current text is among them, because its correction came after the backup, the reason takes its place.</summary>
-    public IEnumerable<ProceedingsEvent> RepeatedErasureEvents(RepeatedErasure<ActivityProceedings, ProceedingsEvent> erased)
+    /// <summary>
+    /// If a current text is among them, because its correction came after the backup, the reason takes its place.
+    /// </summary>
+    public IEnumerable<ProceedingsEvent> RepeatedErasureEvents(
+        RepeatedErasure<ActivityProceedings, ProceedingsEvent> erased
+    )
     {
         var written = erased
             .History.Select(it => it.Change)
@@ -45,7 +46,8 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
             .Where(it => erased.ErasedTextHashes.Contains(it.Part.Stored));
         foreach (var some in written.GroupBy(it => it.Part.Id))
         {
-            // Followers begin anew after a restore, so it does not matter whether the texts became public only later, with the report.
+            // Followers begin anew after a restore, so it does not matter whether the texts became public only later,
+            // with the report.
             var hashes = some.Select(it => it.Part.Stored).Distinct().ToImmutableArray();
             var last = some.Last();
             yield return new PartRedacted(
@@ -69,7 +71,9 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
     }
 
     /// <summary>Empty, because the author's organisation always finds its own changes.</summary>
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened) => [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(
+        AppliedEvent<ActivityProceedings, ProceedingsEvent> happened
+    ) => [];
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened)
     {
@@ -95,7 +99,13 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
         if (isListed)
         {
             rows.Add(
-                PublicChanges.InsertPublic("proceedings.changed", "proceedings", happened.Id, happened.Version, happened.At)
+                PublicChanges.InsertPublic(
+                    "proceedings.changed",
+                    "proceedings",
+                    happened.Id,
+                    happened.Version,
+                    happened.At
+                )
             );
         }
 

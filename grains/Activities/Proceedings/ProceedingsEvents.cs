@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 
@@ -25,10 +24,15 @@ internal sealed record PartWritten(
 /// <param name="Version">The version of the minutes.</param>
 internal sealed record MinutesAgreed(RegistrationId Registration, int Version) : ProceedingsEvent;
 
-/// <summary>Earlier versions of a text were erased. The hashes are kept, so that the same texts cannot be written again.</summary>
+/// <summary>
+/// Earlier versions of a text were erased. The hashes are kept, so that the same texts cannot be written again.
+/// </summary>
 /// <param name="Part">The text.</param>
 /// <param name="Versions">The erased versions.</param>
-/// <param name="Hashes">The hashes of the stored texts that were erased with them. A text that something current has, too, is not among them.</param>
+/// <param name="Hashes">
+/// The hashes of the stored texts that were erased with them. A text that something current has, too, is not among
+/// them.
+/// </param>
 /// <param name="ReasonHash">The hash of the reason, which stays readable.</param>
 /// <param name="At">The time of the event.</param>
 /// <param name="IsPublic">True if the proceedings were public at that time.</param>

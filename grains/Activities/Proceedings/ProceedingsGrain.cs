@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings.Reports;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Proceedings;
@@ -45,9 +41,19 @@ internal sealed class ProceedingsGrain(
         var erasesEarlier = text.ErasesEarlier && basedOn > 0;
         PartRedaction earlierVersions = new(part, Version: null, ErasedTexts.AfterCorrection);
         var outcome = erasesEarlier
-            ? await RecordRedactionAndEraseTexts(command, Decide, [stored], standing.Value, earlierVersions, cancellation)
+            ? await RecordRedactionAndEraseTexts(
+                command,
+                Decide,
+                [stored],
+                standing.Value,
+                earlierVersions,
+                cancellation
+            )
             : await Record(command, Decide, AppendExtras.None with { Texts = [stored] }, cancellation);
-        return outcome.Select(it => new PartView(it.State.FindPart(part)!.WithTitleIfMissing(stored.Title).Summary, stored.Body));
+        return outcome.Select(it => new PartView(
+            it.State.FindPart(part)!.WithTitleIfMissing(stored.Title).Summary,
+            stored.Body
+        ));
 
         Decision<ProceedingsEvent> Decide(ActivityProceedings proceedings) =>
             proceedings.WritePart(standing.Value, basedOn, written);
@@ -65,11 +71,18 @@ internal sealed class ProceedingsGrain(
             return standing.Refusal;
         }
 
-        var outcome = await RecordRedactionAndEraseTexts(command, _ => Decision.AlreadySo, [], standing.Value, redaction, cancellation);
+        var outcome = await RecordRedactionAndEraseTexts(
+            command,
+            _ => Decision.AlreadySo,
+            [],
+            standing.Value,
+            redaction,
+            cancellation
+        );
 
         // The current text: the one of that time may have been erased before a repeated request.
         return await outcome.Then(async _ =>
-            (await LoadView(Journal.DurableState.State.FindPart(redaction.Part)!, cancellation)).Value!
+            (await LoadView(Committed.FindPart(redaction.Part)!, cancellation)).Value!
         );
     }
 
@@ -81,7 +94,7 @@ internal sealed class ProceedingsGrain(
             return standing.Refusal;
         }
 
-        var (found, refusal) = Journal.DurableState.State.FindVisible(part, standing.Value);
+        var (found, refusal) = Committed.FindVisible(part, standing.Value);
         return refusal is not null ? refusal : await LoadView(found!, version, standing.Value, cancellation);
     }
 
@@ -94,7 +107,7 @@ internal sealed class ProceedingsGrain(
     )
     {
         var standing = await LoadActivityStatus(by, cancellation);
-        var proceedings = Journal.DurableState.State;
+        var proceedings = Committed;
         var refusal = standing.Refusal ?? proceedings.FindVisible(part, standing.Value!).Refusal;
         if (refusal is not null)
         {
@@ -128,7 +141,7 @@ internal sealed class ProceedingsGrain(
             return standing.Refusal;
         }
 
-        var parts = Journal.DurableState.State.VisibleGroupWork(standing.Value);
+        var parts = Committed.VisibleGroupWork(standing.Value);
         var titled = await history.WithTitles(Journal.Stream, [.. parts], cancellation);
         return titled.Select(it => it.Summary).ToImmutableArray();
     }
@@ -142,12 +155,12 @@ internal sealed class ProceedingsGrain(
             return standing.Refusal;
         }
 
-        if (Journal.DurableState.State.FindVisible(PartId.Minutes, standing.Value).Refusal is { } refusal)
+        if (Committed.FindVisible(PartId.Minutes, standing.Value).Refusal is { } refusal)
         {
             return refusal;
         }
 
-        return await LoadView(Journal.DurableState.State, standing.Value, cancellation);
+        return await LoadView(Committed, standing.Value, cancellation);
     }
 
     public async Task<Outcome<MinutesView>> Agree(Command command, string hash, CancellationToken cancellation)
@@ -162,12 +175,11 @@ internal sealed class ProceedingsGrain(
         var outcome = await Record(
             registrants.AnonymiseCommand(command),
             it => it.AgreeToMinutes(command.By, standing.Value, hash),
-            AppendExtras.None,
             cancellation
         );
 
         // The current minutes: those of that time may have been corrected before a repeated request.
-        return await outcome.Then(_ => LoadView(Journal.DurableState.State, standing.Value, cancellation));
+        return await outcome.Then(_ => LoadView(Committed, standing.Value, cancellation));
     }
 
     public async Task<Outcome<QuotedPart>> Quote(Caller by, PartId part, int? version, CancellationToken cancellation)
@@ -178,7 +190,7 @@ internal sealed class ProceedingsGrain(
             return standing.Refusal;
         }
 
-        var (found, refusal) = Journal.DurableState.State.FindQuotable(part, standing.Value);
+        var (found, refusal) = Committed.FindQuotable(part, standing.Value);
         if (refusal is not null)
         {
             return refusal;
@@ -210,7 +222,7 @@ internal sealed class ProceedingsGrain(
             return refusal;
         }
 
-        return await reports.Render(Id, by, Journal.Stream, Journal.DurableState.State, format, cancellation);
+        return await reports.Render(Id, by, Journal.Stream, Committed, format, cancellation);
     }
 
     private async Task<MinutesView> LoadView(
@@ -236,7 +248,7 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var proceedings = Journal.DurableState.State;
+        var proceedings = Committed;
         if (version is null || version == newest.Version)
         {
             return await LoadView(newest, cancellation);
@@ -292,12 +304,24 @@ internal sealed class ProceedingsGrain(
         {
             var reason = WrittenText.FromBody(redaction.Reason);
             var versions = redaction.Version is { } one
-                ? [.. new[] { await history.FindVersion(Id, redaction.Part, one, cancellation) }.OfType<ProceedingsPart>()]
+                ?
+                [
+                    .. new[]
+                    {
+                        await history.FindVersion(Id, redaction.Part, one, cancellation),
+                    }.OfType<ProceedingsPart>(),
+                ]
                 : await history.LoadAllVersions(Id, redaction.Part, cancellation);
             var decision = events
                 .Aggregate(before, (state, change) => state.With(change))
                 .RedactEarlierVersions(standing, redaction, versions, reason.Hash, clock.Now());
-            return new(decision, new AppendExtras([.. texts, reason], ErasedTexts.ExtrasForErasure(Journal.Stream, RedactedHashes(decision)).ExtraStatements));
+            return new(
+                decision,
+                new AppendExtras(
+                    [.. texts, reason],
+                    ErasedTexts.ExtrasForErasure(Journal.Stream, RedactedHashes(decision)).ExtraStatements
+                )
+            );
         }
     }
 }

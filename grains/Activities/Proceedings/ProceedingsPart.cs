@@ -1,15 +1,15 @@
 using System.Text;
 using System.Text.Json.Serialization;
 using NetworkBackend.Html;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Proceedings;
 
 /// <summary>The current version of a text.</summary>
 /// <param name="Id">The text's id.</param>
-/// <param name="Title">The title, one line. Empty in events from release 0.4.0 on: the stored text has it, so that it can be erased.</param>
+/// <param name="Title">
+/// The title, one line. Empty in events from release 0.4.0 on: the stored text has it, so that it can be erased.
+/// </param>
 /// <param name="Version">The version, from 1.</param>
 /// <param name="Hash">SHA-256 of the title, two line feeds and the text.</param>
 /// <param name="Stored">The hash of the stored text, by which it is found.</param>
@@ -27,7 +27,9 @@ internal sealed record ProceedingsPart(
 {
     public const int MostBytes = 200_000;
 
-    /// <summary>The sort key: questions in their order, each followed by its tables' answers; the minutes last.</summary>
+    /// <summary>
+    /// The sort key: questions in their order, each followed by its tables' answers; the minutes last.
+    /// </summary>
     [JsonIgnore]
     public (int Question, int Table) SortKey => (Id.Question ?? int.MaxValue, Id.Table ?? 0);
 
@@ -35,14 +37,19 @@ internal sealed record ProceedingsPart(
     public PartSummary Summary => new(Id, Title, Version, Hash, Bytes, At);
 
     /// <summary>The version with its title, which the stored text has unless the event is older.</summary>
-    public ProceedingsPart WithTitleIfMissing(string? title) => Title.Length > 0 ? this : this with { Title = title ?? "" };
+    public ProceedingsPart WithTitleIfMissing(string? title) =>
+        Title.Length > 0 ? this : this with { Title = title ?? "" };
 
     /// <summary>The next version, with a title that names nobody and a text that is stored already.</summary>
     public ProceedingsPart NextVersionWith(string title, StoredText text, DateTimeOffset at) =>
         new(Id, title, Version + 1, HashOf(title, text.Body), text.Hash, Encoding.UTF8.GetByteCount(text.Body), at);
 
     /// <summary>Normalises a written text, and returns it with the text to store, or a refusal.</summary>
-    public static (ProceedingsPart? Part, StoredText? Text, Refusal? Refusal) NormaliseAndCreate(PartId id, PartText written, DateTimeOffset at)
+    public static (ProceedingsPart? Part, StoredText? Text, Refusal? Refusal) NormaliseAndCreate(
+        PartId id,
+        PartText written,
+        DateTimeOffset at
+    )
     {
         var (text, refusal) = NormalisedText.Normalise(written.Text);
         if (Characters.IndexOfFirstInvalid(written.Title) is { } place)

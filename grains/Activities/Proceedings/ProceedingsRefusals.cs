@@ -1,6 +1,3 @@
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Proceedings;
 
 /// <summary>The refusals for an activity's proceedings. Their codes are public and never change.</summary>

@@ -1,12 +1,11 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using Orleans.Metadata;
 
 namespace NetworkBackend.Monitoring;
 
 /// <summary>
-/// Counts silos and grains. The members come from this silo's memory, and each is asked by itself: Orleans' queries for the whole cluster read the database
-/// first, and fail if one silo does.
+/// Counts silos and grains. The members come from this silo's memory, and each is asked by itself: Orleans' queries for
+/// the whole cluster read the database first, and fail if one silo does.
 /// </summary>
 internal sealed class ClusterCensus(
     IClusterMembershipService membership,

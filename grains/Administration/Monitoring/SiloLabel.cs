@@ -4,14 +4,16 @@ using System.Security.Cryptography;
 namespace NetworkBackend.Monitoring;
 
 /// <summary>
-/// A silo's version and start, as its name in the cluster: <c>0.5.0_20261103T090000Z_3f2a1</c>. Every silo has the names of all others in memory, so both are
-/// known also of a silo that is dead, and without the database.
+/// A silo's version and start, as its name in the cluster: <c>0.5.0_20261103T090000Z_3f2a1</c>. Every silo has the
+/// names of all others in memory, so both are known also of a silo that is dead, and without the database.
 /// </summary>
 internal static class SiloLabel
 {
     private const string Time = "yyyyMMdd'T'HHmmss'Z'";
 
-    /// <summary>A new name for a silo of this release. Its random end tells silos apart that start in the same second.</summary>
+    /// <summary>
+    /// A new name for a silo of this release. Its random end tells silos apart that start in the same second.
+    /// </summary>
     public static string Generate(DateTimeOffset started) =>
         string.Join(
             '_',

@@ -1,11 +1,11 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Monitoring;
 
 /// <summary>Decides which members of the cluster operators see, and in which state.</summary>
 internal static class SiloOverview
 {
-    /// <summary>The latest process at each address. Earlier ones were replaced, and would look like silos that are missing.</summary>
+    /// <summary>
+    /// The latest process at each address. Earlier ones were replaced, and would look like silos that are missing.
+    /// </summary>
     public static ImmutableArray<ClusterMember> LatestPerAddress(IEnumerable<ClusterMember> members) =>
         [
             .. members

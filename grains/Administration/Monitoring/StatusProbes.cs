@@ -20,7 +20,8 @@ internal sealed class StatusProbes(StatusTimeLimit limit, TimeProvider clock) : 
     {
         try
         {
-            // The question is left to its own time limit. Cancelling a query blocks the thread until PostgreSQL responds, which one that hangs does not.
+            // The question is left to its own time limit. Cancelling a query blocks the thread until PostgreSQL
+            // responds, which one that hangs does not.
             var asked = ask(CancellationToken.None);
             asked.Ignore();
             return (true, await asked.WaitAsync(limit.PerProbe, clock, cancellation));

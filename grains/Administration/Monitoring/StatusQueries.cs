@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Hearings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
@@ -11,8 +8,8 @@ namespace NetworkBackend.Monitoring;
 
 /// <summary>Reports the health of the installation.</summary>
 /// <remarks>
-/// It runs on the silo that got the call, and needs neither the grain directory nor the database to start. Reentrant, so that nobody waits behind another
-/// call's time limit; it has no state.
+/// It runs on the silo that got the call, and needs neither the grain directory nor the database to start. Reentrant,
+/// so that nobody waits behind another call's time limit; it has no state.
 /// </remarks>
 [GrainType("status-queries"), StatelessWorker, Reentrant]
 internal sealed class StatusQueries(

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Monitoring;
 
 /// <summary>The refusals for the status. Their codes are public and never change.</summary>

@@ -1,8 +1,8 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Monitoring;
 
-/// <summary>Decides what counts as trouble, for the operator's page, the API, the health check and the metrics.</summary>
+/// <summary>
+/// Decides what counts as trouble, for the operator's page, the API, the health check and the metrics.
+/// </summary>
 internal static class TroubleRules
 {
     private static readonly TimeSpan timeForFirstBackup = TimeSpan.FromDays(2);

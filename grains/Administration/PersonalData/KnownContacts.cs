@@ -4,8 +4,8 @@ using NetworkBackend.Shared.PersonalData;
 namespace NetworkBackend.PersonalData;
 
 /// <summary>
-/// Contact details that need no review: those of organisations, and those that the publisher has already published. Nobody reads a question that comes with
-/// every news item.
+/// Contact details that need no review: those of organisations, and those that the publisher has already published.
+/// Nobody reads a question that comes with every news item.
 /// </summary>
 /// <param name="texts">Texts with known contact details.</param>
 /// <param name="sites">The organisations' own websites. Addresses at their domains belong to their staff.</param>
@@ -32,7 +32,10 @@ internal sealed class KnownContacts(IEnumerable<string> texts, IEnumerable<strin
         "PÅMELDING"
     );
 
-    private readonly HashSet<string> _known = new(texts.SelectMany(PersonalDataCheck.FindContactDetails), StringComparer.Ordinal);
+    private readonly HashSet<string> _known = new(
+        texts.SelectMany(PersonalDataCheck.FindContactDetails),
+        StringComparer.Ordinal
+    );
 
     private readonly HashSet<string> _domains = new(
         sites.Select(DomainOf).OfType<string>(),
@@ -41,7 +44,8 @@ internal sealed class KnownContacts(IEnumerable<string> texts, IEnumerable<strin
 
     /// <summary>True for contact details that need no review.</summary>
     /// <param name="contact">The canonical form of a passage.</param>
-    public bool NeedsNoReview(string contact) => _known.Contains(contact) || IsServiceNumber(contact) || IsWorkAddress(contact);
+    public bool NeedsNoReview(string contact) =>
+        _known.Contains(contact) || IsServiceNumber(contact) || IsWorkAddress(contact);
 
     /// <summary>Only services have numbers that begin with 8.</summary>
     private static bool IsServiceNumber(string passage) =>

@@ -1,12 +1,8 @@
-using NetworkBackend.Activities;
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Callers;
+using NetworkBackend.Activities;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.PersonalData;
 using Orleans.Concurrency;
 
@@ -19,7 +15,9 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
     /// <summary>The maximum number of findings. After these are confirmed, the next check returns the rest.</summary>
     private const int MaxFindings = 200;
 
-    /// <summary>How many of the publisher's latest updates and activities are searched for known contact details.</summary>
+    /// <summary>
+    /// How many of the publisher's latest updates and activities are searched for known contact details.
+    /// </summary>
     private const int Recent = 100;
 
     public async Task<ImmutableArray<PublicationFinding>> Find(PublicationTexts texts, CancellationToken cancellation)

@@ -83,7 +83,12 @@ internal sealed partial record PersonSearchTerm
 
     /// <summary>The telephone numbers in a text as digits. Norwegian ones have no country code.</summary>
     public static string[] PhoneNumbersIn(string text) =>
-        [.. PhoneNumberPattern().Matches(text).Select(it => ContactComparison.NormalisePhone(it.Value)).Where(it => it.Length >= ShortestNumber)];
+        [
+            .. PhoneNumberPattern()
+                .Matches(text)
+                .Select(it => ContactComparison.NormalisePhone(it.Value))
+                .Where(it => it.Length >= ShortestNumber),
+        ];
 
     private bool MatchesName(string name)
     {

@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Requests;
 
-/// <summary>What was done for people who asked about their data, for the audit log. The names of the events are stored in the journal permanently.</summary>
+/// <summary>
+/// What was done for people who asked about their data, for the audit log. The names of the events are stored in the
+/// journal permanently.
+/// </summary>
 [JsonDerivedType(typeof(PeopleSearched), "request.person_searched")]
 [JsonDerivedType(typeof(DataShown), "request.data_shown")]
 [JsonDerivedType(typeof(DataErased), "request.data_erased")]
@@ -15,13 +15,17 @@ internal abstract record RequestEvent;
 /// <param name="Found">How many people were found.</param>
 internal sealed record PeopleSearched(int Found) : RequestEvent;
 
-/// <param name="Registrations">The number of registrations. Their ids together would show that they are one person's.</param>
+/// <param name="Registrations">
+/// The number of registrations. Their ids together would show that they are one person's.
+/// </param>
 internal sealed record DataShown(int Registrations) : RequestEvent;
 
 /// <inheritdoc cref="DataShown"/>
 internal sealed record DataErased(int Registrations) : RequestEvent;
 
-/// <summary>The rules for requests about personal data. The stream has no state, and they are checked before any data is read.</summary>
+/// <summary>
+/// The rules for requests about personal data. The stream has no state, and they are checked before any data is read.
+/// </summary>
 internal sealed record RequestLog
 {
     public static RequestLog Empty { get; } = new();

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Requests;
 

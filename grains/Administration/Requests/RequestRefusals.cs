@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Requests;
 
 /// <summary>The refusals for these requests. Their codes are public and never change.</summary>

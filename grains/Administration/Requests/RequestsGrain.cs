@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Requests;
 
@@ -16,7 +11,8 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
     private const int MaxResults = 50;
 
     /// <summary>The organisation that was asked; null for the installation.</summary>
-    private OrganisationId? AskedOrganisation => OrganisationId.TryFrom(IdText, out var organisation) ? organisation : null;
+    private OrganisationId? AskedOrganisation =>
+        OrganisationId.TryFrom(IdText, out var organisation) ? organisation : null;
 
     public async Task<Outcome<FoundPeople>> Find(Command command, string words, CancellationToken cancellation)
     {
@@ -32,16 +28,21 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
                 await people.FindColleagues(AskedOrganisation, search, cancellation)
             );
         List<FoundPerson> found = [];
-        foreach (var group in entries.GroupBy(SamePersonKeyOf).OrderBy(it => it.First().Name, StringComparer.CurrentCulture))
+        foreach (
+            var group in entries.GroupBy(SamePersonKeyOf).OrderBy(it => it.First().Name, StringComparer.CurrentCulture)
+        )
         {
             // One more than fits, to know that there are more.
-            if (found.Count <= MaxResults && await FilterVisibleEntries(command.By, search, [.. group], cancellation) is { } person)
+            if (
+                found.Count <= MaxResults
+                && await FilterVisibleEntries(command.By, search, [.. group], cancellation) is { } person
+            )
             {
                 found.Add(person);
             }
         }
 
-        var outcome = await Record(command, _ => new PeopleSearched(found.Count), AppendExtras.None, cancellation);
+        var outcome = await Record(command, _ => new PeopleSearched(found.Count), cancellation);
         return outcome.Select(_ => new FoundPeople([.. found.Take(MaxResults)], found.Count > MaxResults));
     }
 
@@ -55,7 +56,11 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         var person = subject.Person is { } id
             ? (await GrainFactory.Person(id).Get(command.By, cancellation)).Value
             : null;
-        var registrations = await ReadRegistrations(command.By, await RegistrationsToShow(subject, cancellation), cancellation);
+        var registrations = await ReadRegistrations(
+            command.By,
+            await RegistrationsToShow(subject, cancellation),
+            cancellation
+        );
         if (person is not null && AskedOrganisation is { } own)
         {
             person = person with { Authorities = [.. person.Authorities.Where(it => it.Organisation == own)] };
@@ -70,7 +75,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         {
             Unsaved = person is null ? [] : await people.UnsavedTextsOf(person.Id, AskedOrganisation, cancellation),
         };
-        var outcome = await Record(command, _ => new DataShown(registrations.Length), AppendExtras.None, cancellation);
+        var outcome = await Record(command, _ => new DataShown(registrations.Length), cancellation);
         return outcome.Select(_ => data);
     }
 
@@ -104,12 +109,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             return rest; // nothing was erased, and the audit log must not say so
         }
 
-        var outcome = await Record(
-            command,
-            _ => new DataErased(registrations.Length - left.Count),
-            AppendExtras.None,
-            cancellation
-        );
+        var outcome = await Record(command, _ => new DataErased(registrations.Length - left.Count), cancellation);
         return outcome.Select(_ => rest);
     }
 
@@ -140,8 +140,13 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         return (await person.Erase(CommandForStep(command, "person"), cancellation)).Succeeded;
     }
 
-    /// <summary>An operator also sees what was not searched for: the registrations that a person made with their account.</summary>
-    private async Task<IEnumerable<RegistrationPlace>> RegistrationsToShow(DataSubject subject, CancellationToken cancellation) =>
+    /// <summary>
+    /// An operator also sees what was not searched for: the registrations that a person made with their account.
+    /// </summary>
+    private async Task<IEnumerable<RegistrationPlace>> RegistrationsToShow(
+        DataSubject subject,
+        CancellationToken cancellation
+    ) =>
         AskedOrganisation is null && subject.Person is { } person
             ? subject.Registrations.Union(await people.RegistrationsOf(person, cancellation))
             : subject.Registrations;
@@ -194,12 +199,17 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         }
 
         var matches = registrations.Select(it => new RegistrationPlace(it.Activity.Id, it.Registration.Id));
-        return new(name, person?.Details?.Email ?? known?.Email, known?.Phone, new DataSubject(person?.Id, [.. matches]));
+        return new(
+            name,
+            person?.Details?.Email ?? known?.Email,
+            known?.Phone,
+            new DataSubject(person?.Id, [.. matches])
+        );
     }
 
     /// <summary>
-    /// Entries of one human being: with the same account, or with the same name and contact. People of one household can share an address, and entries without
-    /// any contact can be of two people with the same name.
+    /// Entries of one human being: with the same account, or with the same name and contact. People of one household
+    /// can share an address, and entries without any contact can be of two people with the same name.
     /// </summary>
     private static string SamePersonKeyOf(PersonEntry entry)
     {

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Requests;
@@ -18,7 +14,9 @@ internal sealed record PersonEntry(
     RegistrationPlace? Registration
 );
 
-/// <summary>Reads the tables that say who people are. What a caller may see is up to the grains of activities and persons.</summary>
+/// <summary>
+/// Reads the tables that say who people are. What a caller may see is up to the grains of activities and persons.
+/// </summary>
 internal sealed class StoredPeople(IReadModel readModel) : ISingleton
 {
     private const int PageSize = 1000;
@@ -81,7 +79,9 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         }
     }
 
-    /// <summary>The colleagues of an organisation, also former ones whom it registered, or everybody with an account.</summary>
+    /// <summary>
+    /// The colleagues of an organisation, also former ones whom it registered, or everybody with an account.
+    /// </summary>
     public async Task<IEnumerable<PersonEntry>> FindColleagues(
         OrganisationId? onlyOrganisation,
         PersonSearchTerm search,
@@ -90,7 +90,9 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
     {
         Conditions where = new();
         where.Add("p.name IS NOT NULL");
-        var organisationParameter = onlyOrganisation is { } organisation ? where.AddParameter(organisation.Value) : null;
+        var organisationParameter = onlyOrganisation is { } organisation
+            ? where.AddParameter(organisation.Value)
+            : null;
         if (organisationParameter is not null)
         {
             where.Add(
@@ -165,13 +167,19 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         ];
 
     /// <summary>All registrations that a person made with their account.</summary>
-    public async Task<IEnumerable<RegistrationPlace>> RegistrationsOf(PersonId person, CancellationToken cancellation) =>
+    public async Task<IEnumerable<RegistrationPlace>> RegistrationsOf(
+        PersonId person,
+        CancellationToken cancellation
+    ) =>
         (await Registrants.Find(readModel, person, cancellation)).Select(registration => new RegistrationPlace(
             registration.Activity,
             registration.Registration
         ));
 
-    /// <summary>True if the organisation registered the person, nobody else has given them a role, and they have no operator key.</summary>
+    /// <summary>
+    /// True if the organisation registered the person, nobody else has given them a role, and they have no operator
+    /// key.
+    /// </summary>
     public async Task<bool> BelongsOnlyTo(PersonId person, OrganisationId organisation, CancellationToken cancellation)
     {
         var matches = await readModel.Query(

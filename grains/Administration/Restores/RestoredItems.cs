@@ -1,11 +1,8 @@
 using System.Globalization;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
@@ -24,7 +21,9 @@ internal sealed record RestoredItem(
     bool HasEnded = false
 );
 
-/// <summary>Looks up names for the ids in <c>erased.log</c>. They are never stored, so an erasure reaches them.</summary>
+/// <summary>
+/// Looks up names for the ids in <c>erased.log</c>. They are never stored, so an erasure reaches them.
+/// </summary>
 internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) : ISingleton
 {
     /// <summary>Null if the item is gone, or hidden from the caller.</summary>
@@ -42,20 +41,34 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             "webhook" => await FindWebhook(by, id, cancellation),
             "key" => await FindKey(id, cancellation),
             "person" => await FindPerson(by, id, cancellation),
-            "centre" => new(await LoadOrganisationName(new OrganisationId(id), cancellation) ?? id, new OrganisationId(id), "senteret"),
-            "member" => new(await LoadOrganisationName(new OrganisationId(id), cancellation) ?? id, new OrganisationId(id), "organisasjonen"),
+            "centre" => new(
+                await LoadOrganisationName(new OrganisationId(id), cancellation) ?? id,
+                new OrganisationId(id),
+                "senteret"
+            ),
+            "member" => new(
+                await LoadOrganisationName(new OrganisationId(id), cancellation) ?? id,
+                new OrganisationId(id),
+                "organisasjonen"
+            ),
             "network" => new(await LoadNetworkName(id, cancellation), DeskPath: $"nettverk/{id}"),
             "membership" when id.Split('/') is [var network, var member] => new(
                 await LoadNetworkName(network, cancellation),
                 new OrganisationId(member)
             ),
-            "hours" => new(say["Åpningstider", "Opningstider", "Opening hours"], new OrganisationId(id), "apningstider"),
+            "hours" => new(
+                say["Åpningstider", "Opningstider", "Opening hours"],
+                new OrganisationId(id),
+                "apningstider"
+            ),
             "help-words" => new(say["Hjelpeord", "Help words"], DeskPath: "hjelpeord"),
             _ => null,
         };
     }
 
-    /// <summary>What a step is about within its item; null if that means nothing to people. Participants are never named.</summary>
+    /// <summary>
+    /// What a step is about within its item; null if that means nothing to people. Participants are never named.
+    /// </summary>
     public async Task<string?> DescribeRemovalSubject(Removal step, Phrases say, CancellationToken cancellation) =>
         step.Kind switch
         {

@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using Orleans.Concurrency;
@@ -46,9 +41,18 @@ internal sealed class RestoresGrain(
             notes.Add(
                 type switch
                 {
-                    RestoreTaskTypes.Check => new(type, RestoreWording.LostPeriodTitle(lost, say), RestoreTaskTypes.Page),
+                    RestoreTaskTypes.Check => new(
+                        type,
+                        RestoreWording.LostPeriodTitle(lost, say),
+                        RestoreTaskTypes.Page
+                    ),
                     RestoreTaskTypes.Texts => await EmptiedFieldNote(by, stream, detail, say, cancellation),
-                    _ => await ParticipantNote(by, new ActivityId(GrainAccess.IdOfStream(stream)), new RegistrationId(detail), cancellation),
+                    _ => await ParticipantNote(
+                        by,
+                        new ActivityId(GrainAccess.IdOfStream(stream)),
+                        new RegistrationId(detail),
+                        cancellation
+                    ),
                 }
             );
         }
@@ -105,7 +109,9 @@ internal sealed class RestoresGrain(
         return [.. steps];
     }
 
-    /// <summary>The empty owner of the whole site's tasks if the organisation edits that, and otherwise the organisation itself.</summary>
+    /// <summary>
+    /// The empty owner of the whole site's tasks if the organisation edits that, and otherwise the organisation itself.
+    /// </summary>
     private async Task<string> OwnerOfSiteTasks(OrganisationId organisation, CancellationToken cancellation)
     {
         var editor = Caller.Public with { Organisation = organisation, Role = Role.Editor };

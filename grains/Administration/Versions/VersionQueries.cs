@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
@@ -25,7 +20,12 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         string mine,
         string theirs,
         CancellationToken cancellation
-    ) => Task.FromResult(SectionHistory.DifferencePartsOf(Shared.Texts.ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()));
+    ) =>
+        Task.FromResult(
+            SectionHistory.DifferencePartsOf(
+                Shared.Texts.ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()
+            )
+        );
 
     public Task<ImmutableArray<DifferenceRun>> Compare(string before, string after, CancellationToken cancellation) =>
         Task.FromResult(Difference.RunsBetween(before, after));

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>
@@ -31,7 +27,8 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
         Response.Sections.Where(it => Response.CheckContributor(by, it) is null).Select(it => it.Number);
 
     public bool CanConfirmFinding(PlacedFinding finding) =>
-        !Response.Confirmed.Contains(finding.Finding.Id) && Response.CheckCanConfirm(CallerWorkContext, finding) is null;
+        !Response.Confirmed.Contains(finding.Finding.Id)
+        && Response.CheckCanConfirm(CallerWorkContext, finding) is null;
 
     private bool Allows(ConsultationAction action, bool coordinates) =>
         action switch
@@ -54,15 +51,23 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
             ResponseAction.AddSection => Response.CheckCanWrite(CallerWorkContext, section: null) is null,
             ResponseAction.ArrangeSections => Response.CheckCanArrange(CallerWorkContext) is null,
             ResponseAction.Discuss => CanDiscuss(CallerWorkContext),
-            ResponseAction.DecideAmendment => Response.OpenAmendments.DistinctBy(it => it.Section).Any(CanDecideAmendment),
-            ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty && CanDiscuss(CallerWorkContext.WithoutTimeLimits()),
+            ResponseAction.DecideAmendment => Response
+                .OpenAmendments.DistinctBy(it => it.Section)
+                .Any(CanDecideAmendment),
+            ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty
+                && CanDiscuss(CallerWorkContext.WithoutTimeLimits()),
             ResponseAction.ConfirmFinding => Response.FindingsShownTo(by).Any(CanConfirmFinding),
             ResponseAction.Freeze => HasEffect(Response.Freeze(CallerWorkContext)),
             ResponseAction.BeginSigning => CanBeginSigning(),
-            ResponseAction.GiveVerdict => Response.CheckCanGiveVerdict(CallerWorkContext, by.Organisation ?? Response.Lead) is null,
+            ResponseAction.GiveVerdict => Response.CheckCanGiveVerdict(
+                CallerWorkContext,
+                by.Organisation ?? Response.Lead
+            )
+                is null,
 
             // These two would reveal whether hidden verdicts reach the quorum.
-            ResponseAction.EndSigning => Response.ShowsVerdictsToAllParties && HasEffect(Response.EndSigning(CallerWorkContext)),
+            ResponseAction.EndSigning => Response.ShowsVerdictsToAllParties
+                && HasEffect(Response.EndSigning(CallerWorkContext)),
             ResponseAction.Submit => Response.ShowsVerdictsToAllParties && text.CheckCanSubmit(by, now) is null,
 
             ResponseAction.ConfirmSending => Response.FinalFile is { Facts.IsUnsent: true }
@@ -88,7 +93,8 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
         return !needsPerson && HasEffect(Response.BeginSigning(CallerWorkContext));
     }
 
-    private bool CanDecideAmendment(OpenAmendment amendment) => Response.CheckCanDecideAmendment(CallerWorkContext, amendment.Id) is null;
+    private bool CanDecideAmendment(OpenAmendment amendment) =>
+        Response.CheckCanDecideAmendment(CallerWorkContext, amendment.Id) is null;
 
     private bool CanBeginResponse(bool coordinates)
     {

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Consultations;
 
-/// <summary>The centres that do not want to answer. Each speaks for itself: the consultation stays open to the others.</summary>
+/// <summary>
+/// The centres that do not want to answer. Each speaks for itself: the consultation stays open to the others.
+/// </summary>
 internal sealed partial record Consultation
 {
     public ImmutableArray<OrganisationId> Declined { get; init; } = [];

@@ -1,9 +1,6 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
@@ -32,13 +29,18 @@ internal sealed partial record Consultation
             return refusal;
         }
 
-        if (ConsultationDetails.CheckLocalTimesAreUnambiguous(request.Deadline, request.HeldAt, request.NotesDue) is { } timeRefusal)
+        if (
+            ConsultationDetails.CheckLocalTimesAreUnambiguous(request.Deadline, request.HeldAt, request.NotesDue) is
+            { } timeRefusal
+        )
         {
             return timeRefusal;
         }
 
         var details = DetailsOf(request);
-        var invalid = CheckDetails(details) ?? CheckDeadlineNotPast(by, details.ReadyBy, now) ?? context.CheckCanPublishInNetwork();
+        var invalid = CheckDetails(details)
+            ?? CheckDeadlineNotPast(by, details.ReadyBy, now)
+            ?? context.CheckCanPublishInNetwork();
         if (invalid is not null)
         {
             return invalid;
@@ -85,7 +87,10 @@ internal sealed partial record Consultation
             return accessRefusal;
         }
 
-        if (ConsultationDetails.CheckLocalTimesAreUnambiguous(change.Deadline, change.HeldAt, change.NotesDue) is { } timeRefusal)
+        if (
+            ConsultationDetails.CheckLocalTimesAreUnambiguous(change.Deadline, change.HeldAt, change.NotesDue) is
+            { } timeRefusal
+        )
         {
             return timeRefusal;
         }
@@ -104,7 +109,11 @@ internal sealed partial record Consultation
         };
     }
 
-    private Decision<ConsultationEvent> ChangeDetailsIfStateAllows(Caller by, ConsultationDetails wanted, DateTimeOffset now)
+    private Decision<ConsultationEvent> ChangeDetailsIfStateAllows(
+        Caller by,
+        ConsultationDetails wanted,
+        DateTimeOffset now
+    )
     {
         var isSubmitted = Response.State == ResponseState.Submitted;
         if (isSubmitted && wanted.EqualsExceptNetwork(Details))
@@ -153,9 +162,11 @@ internal sealed partial record Consultation
 
     /// <summary>True if the caller can change any detail now, be it only the network or the deadline.</summary>
     public bool AcceptsChangesFrom(Caller by, bool coordinates) =>
-        CheckManager(by, coordinates) is null && (Response.State == ResponseState.Submitted || !IsManuallyClosedFor(by));
+        CheckManager(by, coordinates) is null
+        && (Response.State == ResponseState.Submitted || !IsManuallyClosedFor(by));
 
-    private ConsultationChanged ProfileChangedEvent(ConsultationProfile profile) => new(profile, Deadline, Rule, LeftToOperator);
+    private ConsultationChanged ProfileChangedEvent(ConsultationProfile profile) =>
+        new(profile, Deadline, Rule, LeftToOperator);
 
     /// <summary>The lead corrects the details for as long as it works on the text.</summary>
     private Refusal? CheckCanCorrectAfterDeadline(Caller by, DateTimeOffset now) =>
@@ -186,7 +197,9 @@ internal sealed partial record Consultation
         var profile = ProfileAfter(change);
         var deadline = DeadlineAfterChange(profile.HeldAt, ConsultationDetails.InstantOf(change.Deadline));
         var readyBy = profile.ReadyBy(deadline);
-        var isCutShort = Response.IsUnderWay && Response.WouldCutStepShort(EnforcedTimeLimits, Planning.CalculatePlan(readyBy, Rule), now);
+        var isCutShort =
+            Response.IsUnderWay
+            && Response.WouldCutStepShort(EnforcedTimeLimits, Planning.CalculatePlan(readyBy, Rule), now);
         var fitted = isCutShort ? Planning.FitRuleToTimeLeft(readyBy, Rule, now) : Rule;
         return new(profile, deadline, change.Rule ?? fitted);
     }

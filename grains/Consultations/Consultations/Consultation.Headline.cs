@@ -1,13 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>Parties sign the title, issuer and reference with the text. The authors of an op-ed can erase its title.</summary>
+/// <summary>
+/// Parties sign the title, issuer and reference with the text. The authors of an op-ed can erase its title.
+/// </summary>
 internal sealed partial record Consultation
 {
     public bool IsTitleErased { get; init; }
@@ -26,7 +24,11 @@ internal sealed partial record Consultation
     /// <param name="texts">
     /// The hashes of all texts that it concerns. For the headline, that is the submitted file.
     /// </param>
-    public Decision<ConsultationEvent> RedactResponseTextOrTitle(Caller by, ResponseRedaction redaction, ImmutableArray<string> texts)
+    public Decision<ConsultationEvent> RedactResponseTextOrTitle(
+        Caller by,
+        ResponseRedaction redaction,
+        ImmutableArray<string> texts
+    )
     {
         Decision<ConsultationEvent> decision = Response.CheckCanRedact(by) switch
         {
@@ -67,10 +69,13 @@ internal sealed partial record Consultation
         return isAnotherLetter ? [change, .. Response.LapseVerdictsOnHeadlineChange()] : [change];
     }
 
-    private static (string Title, string Issuer, string? Reference) TitleIssuerAndReferenceOf(ConsultationProfile profile) =>
-        (profile.Title, profile.Issuer, profile.Reference);
+    private static (string Title, string Issuer, string? Reference) TitleIssuerAndReferenceOf(
+        ConsultationProfile profile
+    ) => (profile.Title, profile.Issuer, profile.Reference);
 
-    /// <summary>Filling in a forgotten reference replaces nothing that the parties have read. An op-ed prints none.</summary>
+    /// <summary>
+    /// Filling in a forgotten reference replaces nothing that the parties have read. An op-ed prints none.
+    /// </summary>
     private bool ReplacesPrintedReference(string? before, string? after)
     {
         var wasPrinted = !IsOpEd && !string.IsNullOrWhiteSpace(before);

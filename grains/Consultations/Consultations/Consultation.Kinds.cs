@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
@@ -31,7 +27,8 @@ internal sealed partial record Consultation
 
     /// <summary>The time limits that decisions enforce.</summary>
     [JsonIgnore]
-    public ConsultationPlan EnforcedTimeLimits => Response.Rules.HasAutomaticStops ? DisplayedMilestones : Planning.UnlimitedPlan;
+    public ConsultationPlan EnforcedTimeLimits =>
+        Response.Rules.HasAutomaticStops ? DisplayedMilestones : Planning.UnlimitedPlan;
 
     /// <summary>When the parties should have answered. Signing goes on after written notes were due.</summary>
     [JsonIgnore]
@@ -42,16 +39,21 @@ internal sealed partial record Consultation
     public IEnumerable<OrganisationId> OrganisationsListingIt =>
         IsOpEd && Response.IsBegun ? Response.Centres : Response.Centres.Prepend(Owner);
 
-    /// <summary>A newspaper wants a text that has not been published, so until then an op-ed does not exist for others.</summary>
+    /// <summary>
+    /// A newspaper wants a text that has not been published, so until then an op-ed does not exist for others.
+    /// </summary>
     public bool IsHiddenFrom(Caller by) =>
         IsOpEd && Response.State != ResponseState.Submitted && !OrganisationsListingIt.Any(by.MayReadFor);
 
-    /// <summary>Decides an outsider's command on a hidden op-ed as if nothing had its id, so that no refusal reveals it.</summary>
+    /// <summary>
+    /// Decides an outsider's command on a hidden op-ed as if nothing had its id, so that no refusal reveals it.
+    /// </summary>
     public static Decision<ConsultationEvent> RefuseAsUnknown(Func<Consultation, Decision<ConsultationEvent>> decide) =>
         decide(None).UnlessRefused(ConsultationRefusals.NotFound);
 
     /// <summary>The rule for work that begins now.</summary>
-    public PlanRule PlanRuleStartingAt(DateTimeOffset now) => IsOpEd ? Rule : Planning.FitRuleToTimeLeft(ResponseReadyBy, Rule, now);
+    public PlanRule PlanRuleStartingAt(DateTimeOffset now) =>
+        IsOpEd ? Rule : Planning.FitRuleToTimeLeft(ResponseReadyBy, Rule, now);
 
     private bool IsOralHearing => Profile.Kind == JointTextKind.OralHearing;
 
@@ -65,7 +67,9 @@ internal sealed partial record Consultation
     /// <summary>Such notes can be published after the hearing too, because they say what the speakers said.</summary>
     private bool HasAgreedNotes => IsOralHearing && Response.State == ResponseState.Ready;
 
-    /// <summary>A hearing without a deadline of its own has its time as that, and nobody can ask to take part after it.</summary>
+    /// <summary>
+    /// A hearing without a deadline of its own has its time as that, and nobody can ask to take part after it.
+    /// </summary>
     /// <param name="heldAt">The time of the hearing after the change.</param>
     /// <param name="requested">The deadline in the request; null if it has none.</param>
     private DateTimeOffset DeadlineAfterChange(DateTimeOffset? heldAt, DateTimeOffset? requested)
@@ -102,7 +106,9 @@ internal sealed partial record Consultation
 
     private bool IsPastReadyBy(DateTimeOffset now) => !IsOpEd && now > ResponseReadyBy;
 
-    /// <summary>No deadline closes an op-ed. Its owner becomes public now, so that has to be one of those who signed.</summary>
+    /// <summary>
+    /// No deadline closes an op-ed. Its owner becomes public now, so that has to be one of those who signed.
+    /// </summary>
     private IEnumerable<ConsultationEvent> SubmissionEvents(Submission submission)
     {
         if (IsOpEd && Response.Named.All(it => it.Centre != Owner))

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
@@ -10,8 +6,11 @@ namespace NetworkBackend.Consultations;
 /// <summary>The two ways out of a fixed file: the lead confirms that it was sent, or it is discarded.</summary>
 internal sealed partial record Consultation
 {
-    /// <summary>The caller as a reader of the submission. A key without a scope for it sees what the public sees.</summary>
-    public Caller AsSubmissionReader(Caller by) => by.MayReadResponses() || IsSenderOfFixedFile(by) ? by : Caller.Public;
+    /// <summary>
+    /// The caller as a reader of the submission. A key without a scope for it sees what the public sees.
+    /// </summary>
+    public Caller AsSubmissionReader(Caller by) =>
+        by.MayReadResponses() || IsSenderOfFixedFile(by) ? by : Caller.Public;
 
     /// <summary>A submission is public. A fixed file counts as one only for those who have to send it.</summary>
     public Refusal? CheckCanReadSubmission(Caller by) =>
@@ -60,7 +59,11 @@ internal sealed partial record Consultation
         return decision with
         {
             Events = isDiscarded ? decision.Events : [new ResponseFileDiscarded(now), .. decision.Events],
-            ExtraStatements = [.. decision.ExtraStatements ?? [], .. ErasedTexts.DeleteReplacedStatements(stream, file.FileAndTextHashes())],
+            ExtraStatements =
+            [
+                .. decision.ExtraStatements ?? [],
+                .. ErasedTexts.DeleteReplacedStatements(stream, file.FileAndTextHashes()),
+            ],
         };
     }
 

@@ -1,21 +1,18 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
 /// <summary>Commands on the response whose rules also concern the request, the consultation or other grains.</summary>
 internal sealed partial record Consultation
 {
-    public ResponseWorkContext WorkContextFor(Caller by, DateTimeOffset now) => new(by, now, EnforcedTimeLimits, CheckOpenForWork(by, now));
+    public ResponseWorkContext WorkContextFor(Caller by, DateTimeOffset now) =>
+        new(by, now, EnforcedTimeLimits, CheckOpenForWork(by, now));
 
     /// <summary>Records a party's verdict, and confirms the findings that the request names.</summary>
     /// <remarks>
-    /// Three checks come first, and also refuse a repeated command: <see cref="ResponseTexts.PrepareText"/> must accept the
-    /// statement's characters; the consultation must exist and not be hidden (<see cref="IsHiddenFrom"/>); and
+    /// Three checks come first, and also refuse a repeated command: <see cref="ResponseTexts.PrepareText"/> must accept
+    /// the statement's characters; the consultation must exist and not be hidden (<see cref="IsHiddenFrom"/>); and
     /// <see cref="CheckVerdictRequest"/> must pass.
     /// </remarks>
     /// <param name="given">The request as it will be stored.</param>
@@ -35,7 +32,9 @@ internal sealed partial record Consultation
     public Refusal? CheckVerdictRequest(Caller by, GivenVerdict request, DateTimeOffset now) =>
         Response.CheckCanRead(by) ?? CheckBackdating(by, request.At, now);
 
-    /// <summary>Only an operator can give a verdict or a submission its own time, which must not be in the future.</summary>
+    /// <summary>
+    /// Only an operator can give a verdict or a submission its own time, which must not be in the future.
+    /// </summary>
     public static Refusal? CheckBackdating(Caller by, DateTimeOffset? at, DateTimeOffset now) =>
         at switch
         {
@@ -45,7 +44,9 @@ internal sealed partial record Consultation
             _ => null,
         };
 
-    /// <summary>A centre that has closed down can still decline to sign, and an operator can record its earlier signature.</summary>
+    /// <summary>
+    /// A centre that has closed down can still decline to sign, and an operator can record its earlier signature.
+    /// </summary>
     public static bool IsSignatureGivenNow(GivenVerdict request) =>
         request is { Verdict: Verdict.Sign or Verdict.SignExcept, At: null };
 
@@ -62,7 +63,9 @@ internal sealed partial record Consultation
             .WriteSection(work, basedOn, written, replaced, request.Confirmed)
             .UnlessRefused(SectionTextFields.All.Check(request));
 
-    /// <remarks><see cref="ResponseDiscussion.ValidateAmendment"/> has checked the range against the section's text.</remarks>
+    /// <remarks>
+    /// <see cref="ResponseDiscussion.ValidateAmendment"/> has checked the range against the section's text.
+    /// </remarks>
     public Decision<ConsultationEvent> ProposeAmendment(
         ResponseWorkContext work,
         int section,
@@ -82,7 +85,9 @@ internal sealed partial record Consultation
         string text,
         StoredText stored
     ) =>
-        Response.Comment(work, section, thread, stored.Body, stored.Hash).UnlessRefused(CommandTextFields.Comment.Check(text));
+        Response
+            .Comment(work, section, thread, stored.Body, stored.Hash)
+            .UnlessRefused(CommandTextFields.Comment.Check(text));
 
     /// <summary>Adds a last comment to a thread, and resolves it.</summary>
     public Decision<ConsultationEvent> CommentAndResolveThread(
@@ -91,17 +96,25 @@ internal sealed partial record Consultation
         int thread,
         string text,
         StoredText stored
-    ) => AddComment(work, section, thread, text, stored).Then(events => With(events).Response.ResolveThread(work, thread));
+    ) =>
+        AddComment(work, section, thread, text, stored)
+            .Then(events => With(events).Response.ResolveThread(work, thread));
 
     public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>
         Response.BeginSigning(work).UnlessRefused(Response.CheckTextIsReviewed());
 
     /// <summary>Adds a party. The successor of a lead that has closed down also takes over the lead.</summary>
-    public Decision<ConsultationEvent> AddParty(ResponseWorkContext work, OrganisationId party, NewPartyContext context) =>
+    public Decision<ConsultationEvent> AddParty(
+        ResponseWorkContext work,
+        OrganisationId party,
+        NewPartyContext context
+    ) =>
         Response
             .AddParty(work, party)
             .Then(events =>
-                context.ClosedLeadItSucceeds is { } lead ? With(events).Response.InheritLead(lead, party) : Decision.AlreadySo
+                context.ClosedLeadItSucceeds is { } lead
+                    ? With(events).Response.InheritLead(lead, party)
+                    : Decision.AlreadySo
             )
             .UnlessRefused(context.OrganisationExists ? null : ConsultationRefusals.NotCentres($"{party}"))
             .RefuseIfCentreClosed(work.ClosedCentres, _ => [party]);

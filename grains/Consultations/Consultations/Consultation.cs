@@ -1,18 +1,13 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
 /// <summary>
-/// A public consultation, and the joint response that organisations write to it. They are one aggregate, so that rules about both always see a consistent
-/// state.
+/// A public consultation, and the joint response that organisations write to it. They are one aggregate, so that rules
+/// about both always see a consistent state.
 /// </summary>
 internal sealed partial record Consultation
 {
@@ -22,14 +17,17 @@ internal sealed partial record Consultation
     public OrganisationId Owner { get; init; }
 
     /// <summary>
-    /// Incremented by every change that the public can see: of the consultation, its submission and the outcome. Not by work on the response.
+    /// Incremented by every change that the public can see: of the consultation, its submission and the outcome. Not by
+    /// work on the response.
     /// </summary>
     public int Revision { get; init; }
 
     /// <summary>True if the consultation closed automatically at its deadline.</summary>
     public bool IsOver { get; init; }
 
-    /// <summary>True if an operator imported it after its deadline. It does not close automatically until the deadline is moved.</summary>
+    /// <summary>
+    /// True if an operator imported it after its deadline. It does not close automatically until the deadline is moved.
+    /// </summary>
     public bool LeftToOperator { get; init; }
 
     public ConsultationProfile Profile { get; init; } = new("", "", Reference: null, Documents: [], Questions: []);
@@ -40,9 +38,13 @@ internal sealed partial record Consultation
     /// <summary>The time of the next automatic change; null if none is due.</summary>
     [JsonIgnore]
     public DateTimeOffset? NextDueAt =>
-        State == ConsultationState.Unknown ? null : ScheduledSteps(now: null).Select(it => (DateTimeOffset?)it.DueAt).Min();
+        State == ConsultationState.Unknown
+            ? null
+            : ScheduledSteps(now: null).Select(it => (DateTimeOffset?)it.DueAt).Min();
 
-    /// <summary>Opens it for a response. One that was closed by hand can be opened again, unless the centres have answered.</summary>
+    /// <summary>
+    /// Opens it for a response. One that was closed by hand can be opened again, unless the centres have answered.
+    /// </summary>
     public Decision<ConsultationEvent> Open(Caller by, DateTimeOffset now, ConsultationContext context)
     {
         Decision<ConsultationEvent> decision = (CheckManager(by, context.IsNationalCoordinator), State) switch
@@ -75,7 +77,9 @@ internal sealed partial record Consultation
                     : Decision.AlreadySo
             )
             .Then(events => Response.Begin(by, With(events), response, context, sections, now))
-            .Then(events => response.Asks ? With(events).Response.BeginSigningAtOnce(by, response, now) : Decision.AlreadySo)
+            .Then(events =>
+                response.Asks ? With(events).Response.BeginSigningAtOnce(by, response, now) : Decision.AlreadySo
+            )
             .UnlessRefused(SectionTextFields.All.CheckEach(response.Sections, []))
             .UnlessRefused(context.CheckCanPublishInNetwork())
             .RefuseIfCentreClosed(context.ClosedCentres, _ => context.ClosedCentres);
@@ -101,7 +105,9 @@ internal sealed partial record Consultation
             _ => ProfileChangedEvent(Profile with { IsCancelled = isCancelled }),
         };
 
-    /// <summary>An owner that leaves passes the consultation to the lead, because an owner can move the others' deadline.</summary>
+    /// <summary>
+    /// An owner that leaves passes the consultation to the lead, because an owner can move the others' deadline.
+    /// </summary>
     public Decision<ConsultationEvent> Leave(Caller by, OrganisationId party) =>
         Response.Leave(by, party).Then(_ => PassOwnershipToLead(party));
 
@@ -121,7 +127,8 @@ internal sealed partial record Consultation
     /// <summary>An abandoned response whose sign-off is over gets a new schedule for the days that are left.</summary>
     public Decision<ConsultationEvent> Reopen(Caller by, string reason, string reasonHash, DateTimeOffset now)
     {
-        var needsSchedule = Response.State == ResponseState.Abandoned && now > EnforcedTimeLimits.SignOffStop && !by.IsOperator;
+        var needsSchedule =
+            Response.State == ResponseState.Abandoned && now > EnforcedTimeLimits.SignOffStop && !by.IsOperator;
         ImmutableArray<ConsultationEvent> replanned = needsSchedule
             ? [new ConsultationChanged(Profile, Deadline, PlanRuleStartingAt(now))]
             : [];
@@ -133,7 +140,8 @@ internal sealed partial record Consultation
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CheckCanSubmit(Caller by, DateTimeOffset now) => Response.CheckCanSubmit(SubmissionContextFor(by, now));
+    public Refusal? CheckCanSubmit(Caller by, DateTimeOffset now) =>
+        Response.CheckCanSubmit(SubmissionContextFor(by, now));
 
     public Refusal? CheckCanSubmit(Caller by, NewSubmission request, DateTimeOffset now)
     {
@@ -165,7 +173,8 @@ internal sealed partial record Consultation
         };
 
     /// <summary>
-    /// Applies all automatic changes up to an instant, in their planned order. The result is the same if no silo was running at the planned times.
+    /// Applies all automatic changes up to an instant, in their planned order. The result is the same if no silo was
+    /// running at the planned times.
     /// </summary>
     public Decision<ConsultationEvent> ApplyDueSteps(DateTimeOffset now)
     {
@@ -173,7 +182,11 @@ internal sealed partial record Consultation
         var events = ImmutableArray.CreateBuilder<ConsultationEvent>();
         while (
             consultation.State != ConsultationState.Unknown
-            && consultation.ScheduledSteps(now).Where(step => step.DueAt <= now).OrderBy(step => step.DueAt).FirstOrDefault()
+            && consultation
+                .ScheduledSteps(now)
+                .Where(step => step.DueAt <= now)
+                .OrderBy(step => step.DueAt)
+                .FirstOrDefault()
                 is { } step
         )
         {
@@ -245,7 +258,10 @@ internal sealed partial record Consultation
     public Consultation With(ImmutableArray<ConsultationEvent> events) =>
         events.Aggregate(this, (state, change) => state.With(change));
 
-    /// <summary>Why the consultation accepts no work on its response from this caller; null if it does. Operators can import past work.</summary>
+    /// <summary>
+    /// Why the consultation accepts no work on its response from this caller; null if it does. Operators can import
+    /// past work.
+    /// </summary>
     public Refusal? CheckOpenForWork(Caller by, DateTimeOffset now) =>
         State switch
         {
@@ -294,8 +310,8 @@ internal sealed partial record Consultation
         Response.IsBegun && by.MayEditFor(Response.Lead) ? null : CheckOwner(by, coordinates);
 
     /// <summary>
-    /// Why the caller may not manage the consultation; null for staff of the centre that registered it. Until a response is begun, every centre that
-    /// coordinates the national network may.
+    /// Why the caller may not manage the consultation; null for staff of the centre that registered it. Until a
+    /// response is begun, every centre that coordinates the national network may.
     /// </summary>
     public Refusal? CheckOwner(Caller by, bool coordinates = false)
     {

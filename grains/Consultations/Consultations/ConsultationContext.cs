@@ -1,13 +1,16 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>Facts from other grains that a consultation needs for a decision.</summary>
-/// <param name="NonCentres">The named organisations that are not centres. For participants: neither centres nor member organisations.</param>
-/// <param name="IsNationalCoordinator">True if the caller edits for a centre that coordinates the national network.</param>
-internal sealed record ConsultationContext(ImmutableArray<OrganisationId> NonCentres, bool IsNationalCoordinator = false)
+/// <param name="NonCentres">
+/// The named organisations that are not centres. For participants: neither centres nor member organisations.
+/// </param>
+/// <param name="IsNationalCoordinator">
+/// True if the caller edits for a centre that coordinates the national network.
+/// </param>
+internal sealed record ConsultationContext(
+    ImmutableArray<OrganisationId> NonCentres,
+    bool IsNationalCoordinator = false
+)
 {
     public static ConsultationContext None { get; } = new(NonCentres: []);
 
@@ -20,7 +23,9 @@ internal sealed record ConsultationContext(ImmutableArray<OrganisationId> NonCen
     public Refusal? CheckAllAreCentres() =>
         NonCentres.IsEmpty ? null : ConsultationRefusals.NotCentres(string.Join(", ", NonCentres));
 
-    /// <summary>The announcement appears in the network's feed, so the caller has to be able to publish there.</summary>
+    /// <summary>
+    /// The announcement appears in the network's feed, so the caller has to be able to publish there.
+    /// </summary>
     public Refusal? CheckCanPublishInNetwork() => NamesForeignNetwork ? ConsultationRefusals.NotYourNetwork : null;
 }
 

@@ -1,13 +1,9 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Consultations;
@@ -40,7 +36,10 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public ImmutableArray<string> EditEventTypes { get; } = ["consultation.discovered", "consultation.changed"];
 
-    /// <summary>The titles of sections. All other texts of a response have hashes of their own, and the description of a hearing is its issuer's.</summary>
+    /// <summary>
+    /// The titles of sections. All other texts of a response have hashes of their own, and the description of a hearing
+    /// is its issuer's.
+    /// </summary>
     public EventTexts TextLocations { get; } = EventTexts.AtPaths("section.title", "reason");
 
     public int SnapshotFormatVersion => 5;
@@ -109,7 +108,10 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     public IEnumerable<ConsultationEvent> RepeatedErasureEvents(RepeatedErasure<Consultation, ConsultationEvent> erased)
     {
         var recorded = erased.History.SelectMany(it => RecordedText.AllIn(it.Change, titleHash: null));
-        var texts = recorded.Where(it => it.RedactablePart is not null).IntersectBy(erased.ErasedTextHashes, it => it.Hash).ToArray();
+        var texts = recorded
+            .Where(it => it.RedactablePart is not null)
+            .IntersectBy(erased.ErasedTextHashes, it => it.Hash)
+            .ToArray();
         foreach (var text in texts)
         {
             yield return new ResponseRedacted(
@@ -145,7 +147,9 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ConsultationReconsidered reconsidered => [reconsidered.Centre],
             ConsultationRemovalSeen => [after.ResponsibleCentre],
             PartyLeft => happened.Before.Response.Centres,
-            var change when ChangesConsultationRow(change) => after.IsOpEd ? after.OrganisationsListingIt : [after.Owner],
+            var change when ChangesConsultationRow(change) => after.IsOpEd
+                ? after.OrganisationsListingIt
+                : [after.Owner],
             FindingConfirmed confirmed when AuthorOfStatement(confirmed.Id) is { } centre => [centre],
             _ => after.Response.Centres,
         };
@@ -163,7 +167,10 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                 or ConsultationTaken
                 or ConsultationNetworkRemoved;
 
-    /// <summary>Hides verdicts, which can be secret until all centres have answered. The response shows them to callers who may see them.</summary>
+    /// <summary>
+    /// Hides verdicts, which can be secret until all centres have answered. The response shows them to callers who may
+    /// see them.
+    /// </summary>
     /// <remarks>The headline of an op-ed stays in its events when it is erased, so it is never shown.</remarks>
     public ConsultationEvent WithoutSensitiveFields(ConsultationEvent change) =>
         change switch
@@ -214,12 +221,17 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                 SearchDocumentOf(happened.Before),
                 SearchDocumentOf(happened.After)
             ),
-            .. Deadlines.RowsForChange($"consultation/h:{happened.Id}", happened.Before.NextDueAt, happened.After.NextDueAt),
+            .. Deadlines.RowsForChange(
+                $"consultation/h:{happened.Id}",
+                happened.Before.NextDueAt,
+                happened.After.NextDueAt
+            ),
         ];
 
     public bool HasOutbox => true;
 
-    public string? OutboxMessageFor(Consultation before, Consultation after) => SubmissionOutbox.OutboxMessageForChange(before, after);
+    public string? OutboxMessageFor(Consultation before, Consultation after) =>
+        SubmissionOutbox.OutboxMessageForChange(before, after);
 
     private static string DescribeOutcome(SignOffOutcome outcome) =>
         outcome switch
@@ -229,7 +241,9 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             _ => "it is not submitted",
         };
 
-    /// <summary>The search document. It does not depend on the response, so edits of the response do not rewrite it.</summary>
+    /// <summary>
+    /// The search document. It does not depend on the response, so edits of the response do not rewrite it.
+    /// </summary>
     private static SearchDocument? SearchDocumentOf(Consultation consultation)
     {
         if (consultation.State == ConsultationState.Unknown || consultation.IsHiddenFrom(Caller.Public))
@@ -247,12 +261,15 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             Networks = consultation.Profile.Network is { } network ? [network] : [],
             Topics = consultation.Profile.Topics,
 
-            // The search finds an op-ed by its announcement. This document only serves `q` in the lists that ask for op-eds.
+            // The search finds an op-ed by its announcement. This document only serves `q` in the lists that ask for
+            // op-eds.
             Readers = consultation.IsOpEd ? [] : [SearchLabels.Public],
         };
     }
 
-    private static ImmutableArray<Statement> ConsultationRowStatements(AppliedEvent<Consultation, ConsultationEvent> applied)
+    private static ImmutableArray<Statement> ConsultationRowStatements(
+        AppliedEvent<Consultation, ConsultationEvent> applied
+    )
     {
         var before = applied.Before;
         var after = applied.After;
@@ -316,10 +333,17 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     ) =>
         consultation.State == ConsultationState.Unknown
             ? []
-            : [.. consultation.OrganisationsListingIt.Select(it => (it.Value, consultation.State.LowerCaseName(), consultation.Deadline))];
+            :
+            [
+                .. consultation.OrganisationsListingIt.Select(it =>
+                    (it.Value, consultation.State.LowerCaseName(), consultation.Deadline)
+                ),
+            ];
 
     /// <summary>The centres that are not asked any more.</summary>
-    private static ImmutableArray<Statement> DeclinedCentreStatements(AppliedEvent<Consultation, ConsultationEvent> happened) =>
+    private static ImmutableArray<Statement> DeclinedCentreStatements(
+        AppliedEvent<Consultation, ConsultationEvent> happened
+    ) =>
         happened.Change switch
         {
             ConsultationDeclined declined =>
@@ -369,7 +393,10 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         }
     }
 
-    /// <summary>The public change events: the consultation, its state, the submission and its outcome. Nothing about work on the response, or op-eds.</summary>
+    /// <summary>
+    /// The public change events: the consultation, its state, the submission and its outcome. Nothing about work on the
+    /// response, or op-eds.
+    /// </summary>
     private static IEnumerable<Statement> PublicChangeStatements(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
         var type = applied.Change switch

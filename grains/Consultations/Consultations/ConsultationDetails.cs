@@ -1,10 +1,11 @@
 using NetworkBackend.Calendars;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>All that is entered about a consultation: its description, its deadline and the rule for its plan.</summary>
+/// <summary>
+/// All that is entered about a consultation: its description, its deadline and the rule for its plan.
+/// </summary>
 internal sealed record ConsultationDetails(ConsultationProfile Profile, DateTimeOffset Deadline, PlanRule Rule)
 {
     public DateTimeOffset ReadyBy => Profile.ReadyBy(Deadline);

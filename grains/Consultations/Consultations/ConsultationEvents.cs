@@ -1,10 +1,10 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>The events of a consultation and its joint response. Their names are stored in the journal permanently.</summary>
+/// <summary>
+/// The events of a consultation and its joint response. Their names are stored in the journal permanently.
+/// </summary>
 [JsonDerivedType(typeof(ConsultationDiscovered), "consultation.discovered")]
 [JsonDerivedType(typeof(ConsultationChanged), "consultation.changed")]
 [JsonDerivedType(typeof(ConsultationOpened), "consultation.opened")]
@@ -49,7 +49,9 @@ namespace NetworkBackend.Consultations;
 [JsonDerivedType(typeof(HeadlineChanged), "consultation.headline_changed")]
 internal abstract record ConsultationEvent;
 
-/// <summary><c>LeftToOperator</c> is set for an import after the deadline, which does not close automatically.</summary>
+/// <summary>
+/// <c>LeftToOperator</c> is set for an import after the deadline, which does not close automatically.
+/// </summary>
 internal sealed record ConsultationDiscovered(
     OrganisationId Owner,
     ConsultationProfile Profile,
@@ -82,10 +84,14 @@ internal sealed record ConsultationDeclined(OrganisationId Centre) : Consultatio
 /// <summary>A centre that declined wants to be asked again.</summary>
 internal sealed record ConsultationReconsidered(OrganisationId Centre) : ConsultationEvent;
 
-/// <summary>The consultation has a new owner: another centre began the response, or the owner left it or did not sign its op-ed.</summary>
+/// <summary>
+/// The consultation has a new owner: another centre began the response, or the owner left it or did not sign its op-ed.
+/// </summary>
 internal sealed record ConsultationTaken(OrganisationId Owner) : ConsultationEvent;
 
-/// <summary><c>LeftToOperator</c> is set for an import after the deadline, to which no automatic changes apply.</summary>
+/// <summary>
+/// <c>LeftToOperator</c> is set for an import after the deadline, to which no automatic changes apply.
+/// </summary>
 internal sealed record ResponseBegun(
     OrganisationId Lead,
     ImmutableArray<OrganisationId> Centres,
@@ -146,7 +152,9 @@ internal sealed record ResponseFrozen(bool AsPlanned) : ConsultationEvent;
 
 internal sealed record SigningBegun(DateTimeOffset At) : ConsultationEvent;
 
-/// <summary>The response is being drafted again. The reason is personal text, so the event holds only its hash.</summary>
+/// <summary>
+/// The response is being drafted again. The reason is personal text, so the event holds only its hash.
+/// </summary>
 internal sealed record ResponseReopened(string ReasonHash, DateTimeOffset At, bool LeftToOperator = false)
     : ConsultationEvent;
 
@@ -164,7 +172,9 @@ internal sealed record VerdictGiven(CentreVerdict Verdict) : ConsultationEvent;
 /// <param name="For">The planned time of the reminder.</param>
 internal sealed record CentresReminded(ImmutableArray<OrganisationId> Centres, DateTimeOffset For) : ConsultationEvent;
 
-/// <summary>The sign-off ended as planned, and the quorum rule was applied; or the lead ended it when enough had signed.</summary>
+/// <summary>
+/// The sign-off ended as planned, and the quorum rule was applied; or the lead ended it when enough had signed.
+/// </summary>
 /// <param name="Outcome">The result.</param>
 /// <param name="At">The planned time, or that of the lead's decision.</param>
 internal sealed record SignOffEnded(SignOffOutcome Outcome, DateTimeOffset At) : ConsultationEvent;
@@ -215,7 +225,9 @@ internal sealed record ResponseRedacted(
     string Reason
 ) : ConsultationEvent;
 
-/// <summary>Somebody chose their own text instead of one that another organisation had saved at the same time.</summary>
+/// <summary>
+/// Somebody chose their own text instead of one that another organisation had saved at the same time.
+/// </summary>
 /// <param name="Section">The section's number.</param>
 /// <param name="Version">The version that has the replaced text.</param>
 /// <param name="Of">The organisation that wrote it.</param>

@@ -1,4 +1,3 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 
 namespace NetworkBackend.Consultations;

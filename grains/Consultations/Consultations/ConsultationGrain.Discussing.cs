@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -73,7 +68,7 @@ internal sealed partial class ConsultationGrain
     )
     {
         var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
-        var before = Journal.DurableState.State;
+        var before = Committed;
         var mayDecide = before.Response.CheckCanDecideAmendment(WorkContextFor(before, command), id) is null;
         var open = mayDecide ? before.Response.OpenAmendments.First(it => it.Id == id) : null;
         var carried = open is null
@@ -127,7 +122,7 @@ internal sealed partial class ConsultationGrain
             return ConsultationRefusals.NoSectionVersion;
         }
 
-        var renewal = await discussion.RenewedReplacement(Id, Journal.DurableState.State.Response, old, version, cancellation);
+        var renewal = await discussion.RenewedReplacement(Id, Committed.Response, old, version, cancellation);
         var stored = WrittenText.ToSalted(renewal?.Text ?? "");
         OpenAmendment? renewed = renewal is { } range
             ? new(0, old.Section, basedOn, range.From, range.To, stored.Hash)
@@ -157,7 +152,16 @@ internal sealed partial class ConsultationGrain
         var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
         var outcome = await Record(
             command,
-            it => it.Response.RejectAmendment(WorkContextFor(it, command) with { DiscussionAuthors = authors }, id, reason, stored[0].Hash),
+            it =>
+                it.Response.RejectAmendment(
+                    WorkContextFor(it, command) with
+                    {
+                        DiscussionAuthors = authors,
+                    },
+                    id,
+                    reason,
+                    stored[0].Hash
+                ),
             ExtrasWithTexts(stored),
             cancellation
         );
@@ -171,7 +175,7 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var amendment = await discussion.ShowAmendment(Id, Journal.DurableState.State.Response, id, cancellation);
+        var amendment = await discussion.ShowAmendment(Id, Committed.Response, id, cancellation);
         return amendment is null ? ConsultationRefusals.NoAmendment : amendment;
     }
 
@@ -213,7 +217,16 @@ internal sealed partial class ConsultationGrain
             command,
             text,
             (state, stored) =>
-                state.CommentAndResolveThread(WorkContextFor(state, command) with { DiscussionAuthors = authors }, section, thread, text, stored),
+                state.CommentAndResolveThread(
+                    WorkContextFor(state, command) with
+                    {
+                        DiscussionAuthors = authors,
+                    },
+                    section,
+                    thread,
+                    text,
+                    stored
+                ),
             cancellation
         );
     }
@@ -236,7 +249,6 @@ internal sealed partial class ConsultationGrain
         var outcome = await Record(
             command,
             it => it.Response.ResolveThread(WorkContextFor(it, command) with { DiscussionAuthors = authors }, comment),
-            AppendExtras.None,
             cancellation
         );
         return await CommentViewOf(outcome, _ => comment, cancellation);
@@ -266,10 +278,13 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var consultation = Journal.DurableState.State;
+        var consultation = Committed;
         var unanswered = await discussion.SectionsAwaitingAnswer(Id, consultation.Response, organisation, cancellation);
         var sections = unanswered.RemoveAll(section => !consultation.Response.IsCurrentSection(section));
-        return new ResponseSteps(ResponseTasks.ForParty(consultation, organisation, !sections.IsEmpty, Clock.Now()), sections)
+        return new ResponseSteps(
+            ResponseTasks.ForParty(consultation, organisation, !sections.IsEmpty, Clock.Now()),
+            sections
+        )
         {
             PartyChanges = consultation.Response.ChangesUnseenBy(organisation),
             Replaced =
@@ -302,7 +317,10 @@ internal sealed partial class ConsultationGrain
         Outcome<Versioned<Consultation>> outcome,
         Func<Consultation, int> selectId,
         CancellationToken cancellation
-    ) => outcome.Then(async it => (await discussion.ShowAmendment(Id, it.State.Response, selectId(it.State), cancellation))!);
+    ) =>
+        outcome.Then(async it =>
+            (await discussion.ShowAmendment(Id, it.State.Response, selectId(it.State), cancellation))!
+        );
 
     private Task<Outcome<CommentView>> CommentViewOf(
         Outcome<Versioned<Consultation>> outcome,

@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
@@ -23,10 +18,13 @@ internal sealed partial class ConsultationGrain
 
         var missing = await GrainFactory.MemberQueries.Missing([party], cancellation);
         var closed = await GrainFactory.ClosedAmong([party], command.By, cancellation);
-        var lead = Journal.DurableState.State.Response.Lead;
+        var lead = Committed.Response.Lead;
         var leadCentre = await GrainFactory.Centre(lead).Get(cancellation);
         var isSuccessor = leadCentre.Value?.Closing?.Successor == party;
-        NewPartyContext context = new(OrganisationExists: missing.IsEmpty, ClosedLeadItSucceeds: isSuccessor ? lead : null);
+        NewPartyContext context = new(
+            OrganisationExists: missing.IsEmpty,
+            ClosedLeadItSucceeds: isSuccessor ? lead : null
+        );
         return await RecordAndViewResponse(
             command,
             it => it.AddParty(WorkContextFor(it, command) with { ClosedCentres = closed }, party, context),
@@ -37,19 +35,14 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation)
     {
-        var authors = await ResponseAuthors.Read(readModel, Id, Journal.DurableState.State.Response, cancellation);
-        var outcome = await Record(
-            command,
-            it => it.RemoveParty(command.By, party, authors),
-            AppendExtras.None,
-            cancellation
-        );
+        var authors = await ResponseAuthors.Read(readModel, Id, Committed.Response, cancellation);
+        var outcome = await Record(command, it => it.RemoveParty(command.By, party, authors), cancellation);
         return outcome.Refusal;
     }
 
     public async Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation)
     {
-        var response = Journal.DurableState.State.Response;
+        var response = Committed.Response;
         var refusal = CheckCanReadResponse(by) ?? response.CheckCanChangeParties(by);
         if (refusal is not null)
         {
@@ -69,7 +62,7 @@ internal sealed partial class ConsultationGrain
 
         var isOfCentre =
             by.Organisation is { } own && (await GrainFactory.CentreQueries.Missing([own], cancellation)).IsEmpty;
-        return Journal.DurableState.State.Response.LeadShownTo(by, isOfCentre);
+        return Committed.Response.LeadShownTo(by, isOfCentre);
     }
 
     public async Task<Outcome<ResponseView>> HandOver(
@@ -98,8 +91,13 @@ internal sealed partial class ConsultationGrain
 
     public Task InheritLead(OrganisationId closed, OrganisationId successor, CancellationToken cancellation)
     {
-        Command command = new(Caller.System, $"{Id}:inherit:{closed}@{Journal.DurableState.Version}", "");
-        return Record(command, it => it.Response.InheritLead(closed, successor), AppendExtras.SkipIfNoEvents, cancellation);
+        Command command = new(Caller.System, $"{Id}:inherit:{closed}@{Journal.LastCommit.Version}", "");
+        return Record(
+            command,
+            it => it.Response.InheritLead(closed, successor),
+            AppendExtras.SkipIfNoEvents,
+            cancellation
+        );
     }
 
     public Task<Outcome<ResponseView>> SeePartyChanges(

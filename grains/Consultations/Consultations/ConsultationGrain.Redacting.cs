@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -20,7 +17,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var response = Journal.DurableState.State.Response;
+        var response = Committed.Response;
         var refusal = CheckCanReadResponse(command.By) ?? response.CheckCanRedact(command.By);
         if (refusal is not null)
         {

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -27,7 +22,9 @@ internal sealed partial class ConsultationGrain
 
         // The version before the new one: a command that is based on another one is refused.
         var replaced = text.Replaces
-            ? (await SectionHistory.ListVersions(readModel, Id, number, basedOn - 1, 1, [], cancellation)).FirstOrDefault()
+            ? (
+                await SectionHistory.ListVersions(readModel, Id, number, basedOn - 1, 1, [], cancellation)
+            ).FirstOrDefault()
             : null;
         var written = await findings.ScanForSaving(Id, section!, stored!.Body);
         var outcome = await Record(
@@ -38,7 +35,13 @@ internal sealed partial class ConsultationGrain
         );
         if (outcome.Refusal is { Kind: RefusalKind.Stale } stale && basedOn > 0)
         {
-            return await RefuseWithDifferences(stale, number, basedOn, $"{section!.Title}\n\n{stored.Body}", cancellation);
+            return await RefuseWithDifferences(
+                stale,
+                number,
+                basedOn,
+                $"{section!.Title}\n\n{stored.Body}",
+                cancellation
+            );
         }
 
         if (!outcome.Succeeded)
@@ -68,7 +71,12 @@ internal sealed partial class ConsultationGrain
         );
 
     public Task<Outcome<ResponseView>> DeleteSection(Command command, int number, CancellationToken cancellation) =>
-        RecordAndViewResponse(command, it => it.Response.DeleteSection(WorkContextFor(it, command), number), AppendExtras.None, cancellation);
+        RecordAndViewResponse(
+            command,
+            it => it.Response.DeleteSection(WorkContextFor(it, command), number),
+            AppendExtras.None,
+            cancellation
+        );
 
     public async Task<Outcome<SectionView>> Section(Caller by, int number, CancellationToken cancellation)
     {
@@ -78,7 +86,7 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        return await BuildView(Journal.DurableState.State.Response.Sections[number - 1], cancellation);
+        return await BuildView(Committed.Response.Sections[number - 1], cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<SectionVersion>>> SectionVersions(
@@ -95,7 +103,7 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        var redacted = Journal.DurableState.State.Response.Redacted;
+        var redacted = Committed.Response.Redacted;
         return await SectionHistory.ListVersions(readModel, Id, number, after, limit, redacted, cancellation);
     }
 
@@ -130,7 +138,7 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        var last = to ?? Journal.DurableState.State.Response.Sections[number - 1].Version;
+        var last = to ?? Committed.Response.Sections[number - 1].Version;
         var first = from ?? Math.Max(1, last - 1);
         var before = await SectionHistory.ReadVersion(readModel, Id, number, first, cancellation);
         var after = await SectionHistory.ReadVersion(readModel, Id, number, last, cancellation);
@@ -155,7 +163,7 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var response = Journal.DurableState.State.Response;
+        var response = Committed.Response;
         if (response.VerdictShownTo(by, centre) is not { } given)
         {
             return ConsultationRefusals.NoVerdictGiven;
@@ -180,7 +188,10 @@ internal sealed partial class ConsultationGrain
     private async Task<string> ReadSignedText(Section section, CancellationToken cancellation) =>
         $"{section.Title}\n\n{await texts.ReadText(section.Stored, cancellation)}";
 
-    /// <summary>Creates a section from the given text, or from a quoted part of an activity's proceedings, and the text to store.</summary>
+    /// <summary>
+    /// Creates a section from the given text, or from a quoted part of an activity's proceedings, and the text to
+    /// store.
+    /// </summary>
     private async Task<(Section? Section, StoredText? Text, Refusal? Refusal)> PrepareSection(
         int number,
         SectionText text,
@@ -196,10 +207,14 @@ internal sealed partial class ConsultationGrain
         var quoted = await GrainFactory
             .Proceedings(source.Activity)
             .Quote(by, source.Part, source.Version, cancellation);
-        return quoted.Succeeded ? ResponseTexts.PrepareSection(number, text, quoted.Value) : (null, null, quoted.Refusal);
+        return quoted.Succeeded
+            ? ResponseTexts.PrepareSection(number, text, quoted.Value)
+            : (null, null, quoted.Refusal);
     }
 
-    /// <summary>Adds the differences between the versions to the refusal of a conflicting edit. Nothing of the edit is saved.</summary>
+    /// <summary>
+    /// Adds the differences between the versions to the refusal of a conflicting edit. Nothing of the edit is saved.
+    /// </summary>
     private async Task<Outcome<SectionView>> RefuseWithDifferences(
         Refusal stale,
         int number,
@@ -208,7 +223,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var current = Journal.DurableState.State.Response.Sections[number - 1];
+        var current = Committed.Response.Sections[number - 1];
         var before = await SectionHistory.ReadVersion(readModel, Id, number, basedOn, cancellation);
         if (before is null)
         {
@@ -223,6 +238,6 @@ internal sealed partial class ConsultationGrain
     private async Task<SectionView> BuildView(Section section, CancellationToken cancellation) =>
         new(section.Summary, await texts.ReadText(section.Stored, cancellation))
         {
-            PartyChanges = Journal.DurableState.State.Response.PartyChanges,
+            PartyChanges = Committed.Response.PartyChanges,
         };
 }

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.PersonalData;
 using NetworkBackend.Shared.Texts;
 
@@ -24,19 +19,14 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var response = Journal.DurableState.State.Response;
+        var response = Committed.Response;
         var page = response
             .FindingsShownTo(by)
             .Index()
             .Skip(after)
             .Where(one => confirmed is null || response.Confirmed.Contains(one.Item.Finding.Id) == confirmed)
             .Take(limit);
-        return await BuildFindingViews(
-            Journal.DurableState.State,
-            by,
-            [.. page.Select(one => (one.Index + 1, one.Item))],
-            cancellation
-        );
+        return await BuildFindingViews(Committed, by, [.. page.Select(one => (one.Index + 1, one.Item))], cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInSection(
@@ -47,7 +37,7 @@ internal sealed partial class ConsultationGrain
     )
     {
         var coordinates = await IsNationalCoordinator(by, cancellation);
-        var state = Journal.DurableState.State;
+        var state = Committed;
         var accessRefusal = state.Response.IsBegun
             ? CheckCanReadResponse(by)
             : CheckCanRead(by) ?? state.CheckOwner(by, coordinates);
@@ -89,7 +79,6 @@ internal sealed partial class ConsultationGrain
         var outcome = await Record(
             command,
             it => it.Response.ConfirmFinding(WorkContextFor(it, command), finding),
-            AppendExtras.None,
             cancellation
         );
         return await outcome.Then(async current =>
@@ -107,7 +96,7 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation)
     {
-        var consultation = Journal.DurableState.State;
+        var consultation = Committed;
         return consultation.Response.Submission is null && CheckCanReadResponse(by) is { } hidden
             ? hidden
             : await files.RenderCurrent(consultation, format, cancellation);
@@ -134,7 +123,7 @@ internal sealed partial class ConsultationGrain
 
         async Task<WriteAttempt<Versioned<Consultation>>> RenderAndRecord()
         {
-            var before = Journal.DurableState.State;
+            var before = Committed;
             var at = submission.At?.ToUniversalTime() ?? Clock.Now();
             var sent = before.CheckCanSubmit(command.By, submission, Clock.Now()) is null
                 ? await RenderSubmission(before, submission, at, cancellation)
@@ -160,7 +149,7 @@ internal sealed partial class ConsultationGrain
     /// <summary>A restore has deleted a file again that was discarded after the backup.</summary>
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
-        var state = Journal.DurableState.State;
+        var state = Committed;
         if (state.Response.FixedFile is not null && await files.ReadSubmitted(state, cancellation) is null)
         {
             await DiscardFile(command, cancellation);
@@ -170,7 +159,7 @@ internal sealed partial class ConsultationGrain
     public async Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var state = Journal.DurableState.State;
+        var state = Committed;
         return CheckCanReadSubmission(by) is { } refusal
             ? refusal
             : await views.BuildView(Id, state, state.AsSubmissionReader(by), cancellation);
@@ -183,7 +172,7 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        var file = await files.ReadSubmitted(Journal.DurableState.State, cancellation);
+        var file = await files.ReadSubmitted(Committed, cancellation);
         return file is null ? ConsultationRefusals.FileRedacted : file;
     }
 
@@ -230,7 +219,13 @@ internal sealed partial class ConsultationGrain
                 .SelectMany(it => it.After.Response.FinalFile?.ChangeableTextHashes() ?? [])
                 .ToListAsync(cancellation);
             var replaced = ever.Except(before.With(events).Response.Submission!.ChangeableTextHashes());
-            return new(Decision.AlreadySo, extras with { ExtraStatements = ErasedTexts.DeleteReplacedStatements(Journal.Stream, replaced) });
+            return new(
+                Decision.AlreadySo,
+                extras with
+                {
+                    ExtraStatements = ErasedTexts.DeleteReplacedStatements(Journal.Stream, replaced),
+                }
+            );
         }
     }
 
@@ -264,7 +259,13 @@ internal sealed partial class ConsultationGrain
             new SubmissionChange(submission.Channel, submission.Receipt, submission.Reference, submission.PublishedUrl),
             isSalted: submission.OnlyFixesFile
         );
-        SubmissionDetailHashes sending = new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash)
+        SubmissionDetailHashes sending = new(
+            facts.Channel!,
+            facts.Receipt,
+            facts.Reference,
+            facts.PublishedUrl,
+            sender.Hash
+        )
         {
             IsUnsent = submission.IsUnsent || submission.OnlyFixesFile,
         };
@@ -280,7 +281,7 @@ internal sealed partial class ConsultationGrain
 
     private Refusal? CheckCanReadSubmission(Caller by)
     {
-        var state = Journal.DurableState.State;
+        var state = Committed;
         return CheckCanRead(state.AsSubmissionReader(by)) ?? state.CheckCanReadSubmission(by);
     }
 
@@ -348,7 +349,7 @@ internal sealed partial class ConsultationGrain
         [
             .. from finding in found.Take(ResponseFindings.MaxPerText)
             let id = ResponseFindings.IdOf(finding)
-            where !Journal.DurableState.State.Response.Confirmed.Contains(id)
+            where !Committed.Response.Confirmed.Contains(id)
             let part = ResponseFindings.PositionOf(finding, section?.Title)
             select new FindingView(Number: 0, id, finding.Kind, section?.Number, party, part, IsConfirmed: false)
             {

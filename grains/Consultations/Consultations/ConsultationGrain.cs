@@ -1,17 +1,15 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Consultations;
 
 /// <summary>Holds a consultation and its joint response: the sections, discussion, verdicts and submission.</summary>
-/// <remarks>Reentrant, so that commands that arrive during a commit join the next one. Each decision is one synchronous step on immutable state.</remarks>
+/// <remarks>
+/// Reentrant, so that commands that arrive during a commit join the next one. Each decision is one synchronous step on
+/// immutable state.
+/// </remarks>
 [GrainType("consultation"), Reentrant]
 internal sealed partial class ConsultationGrain(
     IJournal<Consultation, ConsultationEvent> journal,
@@ -28,7 +26,7 @@ internal sealed partial class ConsultationGrain(
 {
     private ConsultationId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.NextDueAt;
+    protected override DateTimeOffset? NextDeadline => Committed.NextDueAt;
 
     public async Task<Outcome<ConsultationView>> Discover(
         Command command,
@@ -125,7 +123,7 @@ internal sealed partial class ConsultationGrain(
             written.Add(await PrepareSection(i + 1, section, command.By, cancellation));
         }
 
-        var accessRefusal = CheckCanRead(command.By) ?? Journal.DurableState.State.CheckOwner(command.By, coordinates);
+        var accessRefusal = CheckCanRead(command.By) ?? Committed.CheckOwner(command.By, coordinates);
         var refusal = written.FirstOrDefault(it => it.Refusal is not null).Refusal ?? accessRefusal;
         if (refusal is not null)
         {
@@ -151,13 +149,25 @@ internal sealed partial class ConsultationGrain(
     }
 
     public async Task<Outcome<ResponseView>> Response(Caller by, CancellationToken cancellation) =>
-        CheckCanReadResponse(by) is { } hidden ? hidden : await views.BuildView(Id, Journal.DurableState, by, cancellation);
+        CheckCanReadResponse(by) is { } hidden
+            ? hidden
+            : await views.BuildView(Id, Journal.LastCommit, by, cancellation);
 
     public Task<Outcome<ResponseView>> Freeze(Command command, CancellationToken cancellation) =>
-        RecordAndViewResponse(command, it => it.Response.Freeze(WorkContextFor(it, command)), AppendExtras.None, cancellation);
+        RecordAndViewResponse(
+            command,
+            it => it.Response.Freeze(WorkContextFor(it, command)),
+            AppendExtras.None,
+            cancellation
+        );
 
     public Task<Outcome<ResponseView>> BeginSigning(Command command, CancellationToken cancellation) =>
-        RecordAndViewResponse(command, it => it.BeginSigning(WorkContextFor(it, command)), AppendExtras.None, cancellation);
+        RecordAndViewResponse(
+            command,
+            it => it.BeginSigning(WorkContextFor(it, command)),
+            AppendExtras.None,
+            cancellation
+        );
 
     public async Task<Outcome<ResponseView>> Advance(
         Command command,
@@ -175,10 +185,15 @@ internal sealed partial class ConsultationGrain(
     }
 
     public Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation) =>
-        RecordAndViewResponse(command, it => it.Response.EndSigning(WorkContextFor(it, command)), AppendExtras.None, cancellation);
+        RecordAndViewResponse(
+            command,
+            it => it.Response.EndSigning(WorkContextFor(it, command)),
+            AppendExtras.None,
+            cancellation
+        );
 
     public Task<Outcome<ResponseView>> Reopen(Command command, string reason, CancellationToken cancellation) =>
-        Journal.DurableState.State.Response.FixedFile is null
+        Committed.Response.FixedFile is null
             ? RecordWithReason(
                 command,
                 reason,
@@ -200,14 +215,14 @@ internal sealed partial class ConsultationGrain(
         var (words, stored, invalid) = ResponseTexts.PrepareText(verdict.Text);
         var refusal = invalid
             ?? CheckCanRead(command.By)
-            ?? Journal.DurableState.State.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow());
+            ?? Committed.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow());
         if (refusal is not null)
         {
             return refusal;
         }
 
         // Stored texts are salted. An unchanged statement keeps its hash, so that a repeated verdict changes nothing.
-        var before = Journal.DurableState.State.Response.Verdicts.FirstOrDefault(it => it.Centre == centre)?.TextHash;
+        var before = Committed.Response.Verdicts.FirstOrDefault(it => it.Centre == centre)?.TextHash;
         if (words is not null && before is not null && await texts.ReadText(before, cancellation) == words)
         {
             stored = [];
@@ -236,7 +251,16 @@ internal sealed partial class ConsultationGrain(
         );
         return await RecordAndViewResponse(
             command,
-            it => it.GiveVerdictAndConfirmFindings(WorkContextFor(it, command) with { ClosedCentres = closed }, verdict, given, words),
+            it =>
+                it.GiveVerdictAndConfirmFindings(
+                    WorkContextFor(it, command) with
+                    {
+                        ClosedCentres = closed,
+                    },
+                    verdict,
+                    given,
+                    words
+                ),
             ExtrasWithTexts(stored),
             cancellation
         );
@@ -245,7 +269,7 @@ internal sealed partial class ConsultationGrain(
     protected override Task RecordDueEvents(CancellationToken cancellation)
     {
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
-        Command command = new(Caller.System, $"{Id}:due@{Journal.DurableState.Version}", "");
+        Command command = new(Caller.System, $"{Id}:due@{Journal.LastCommit.Version}", "");
         return Record(command, it => it.ApplyDueSteps(Clock.Now()), AppendExtras.SkipIfNoEvents, cancellation);
     }
 
@@ -283,7 +307,12 @@ internal sealed partial class ConsultationGrain(
             return Task.FromResult<Outcome<ResponseView>>(refusal);
         }
 
-        return RecordAndViewResponse(command, it => decide(it, stored.FirstOrDefault()?.Hash), ExtrasWithTexts(stored), cancellation);
+        return RecordAndViewResponse(
+            command,
+            it => decide(it, stored.FirstOrDefault()?.Hash),
+            ExtrasWithTexts(stored),
+            cancellation
+        );
     }
 
     private async Task<Outcome<ConsultationView>> RecordAndViewConsultation(
@@ -292,7 +321,7 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(command, decide, AppendExtras.None, cancellation);
+        var outcome = await Record(command, decide, cancellation);
         return await outcome.Then(it => BuildView(it, command.By, cancellation));
     }
 
@@ -313,25 +342,33 @@ internal sealed partial class ConsultationGrain(
         return await outcome.Then(it => views.BuildView(Id, it, command.By, cancellation));
     }
 
-    private ResponseWorkContext WorkContextFor(Consultation state, Command command) => state.WorkContextFor(command.By, Clock.Now());
+    private ResponseWorkContext WorkContextFor(Consultation state, Command command) =>
+        state.WorkContextFor(command.By, Clock.Now());
 
-    private static AppendExtras ExtrasWithTexts(ImmutableArray<StoredText> stored) => AppendExtras.None with { Texts = stored };
+    private static AppendExtras ExtrasWithTexts(ImmutableArray<StoredText> stored) =>
+        AppendExtras.None with
+        {
+            Texts = stored,
+        };
 
-    /// <summary>True if the caller edits for a centre that coordinates the national network. The owner needs no such right, so it is not looked up.</summary>
+    /// <summary>
+    /// True if the caller edits for a centre that coordinates the national network. The owner needs no such right, so
+    /// it is not looked up.
+    /// </summary>
     private async Task<bool> IsNationalCoordinator(Caller by, CancellationToken cancellation) =>
-        Journal.DurableState.State is { Response.IsBegun: false } consultation
+        Committed is { Response.IsBegun: false } consultation
         && consultation.CheckOwner(by) is not null
         && await GrainFactory.MayEditForAll(by, cancellation);
 
     /// <summary>True for a new network in which the caller cannot publish.</summary>
     private async Task<bool> IsForeignNetwork(NetworkId? network, Caller by, CancellationToken cancellation)
     {
-        if (network is not { } named || named == Journal.DurableState.State.Profile.Network)
+        if (network is not { } named || named == Committed.Profile.Network)
         {
             return false;
         }
 
-        var poster = by.Organisation ?? Journal.DurableState.State.Owner;
+        var poster = by.Organisation ?? Committed.Owner;
         return !await GrainFactory.MayAddNetworks(by, poster, [named], cancellation);
     }
 
@@ -346,13 +383,13 @@ internal sealed partial class ConsultationGrain(
         return [.. notLeading.Union(unknown)];
     }
 
-    private Refusal? CheckCanReadResponse(Caller by) => CheckCanRead(by) ?? Journal.DurableState.State.Response.CheckCanRead(by);
+    private Refusal? CheckCanReadResponse(Caller by) => CheckCanRead(by) ?? Committed.Response.CheckCanRead(by);
 
     private Refusal? CheckCanRead(Caller by)
     {
         DeactivateSoonIfUnknown();
-        return !Exists || Journal.DurableState.State.IsHiddenFrom(by) ? ConsultationRefusals.NotFound : null;
+        return !Exists || Committed.IsHiddenFrom(by) ? ConsultationRefusals.NotFound : null;
     }
 
-    private Refusal? CheckSectionExists(int number) => Journal.DurableState.State.Response.CheckSectionExists(number);
+    private Refusal? CheckSectionExists(int number) => Committed.Response.CheckSectionExists(number);
 }

@@ -1,5 +1,4 @@
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
@@ -33,13 +32,19 @@ internal static class ConsultationLabels
         where.Add(
             selection.Kinds.IsEmpty
                 ? $"c.kind <> {where.AddParameter(JointTextKind.OpEd.LowerCaseName())}"
-                : new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.LowerCaseName())]).ColumnInValuesSql("c.kind", where)
+                : new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.LowerCaseName())]).ColumnInValuesSql(
+                    "c.kind",
+                    where
+                )
         );
         foreach (
-            var criterion in Criterion.ExplicitIn(selection).Where(it => it.LabelKind is Criterion.Network or Criterion.Topic)
+            var criterion in Criterion
+                .ExplicitIn(selection)
+                .Where(it => it.LabelKind is Criterion.Network or Criterion.Topic)
         )
         {
-            var matches = $"l.kind = {where.AddParameter(criterion.LabelKind)} AND {criterion.ColumnInValuesSql("l.value", where)}";
+            var matches =
+                $"l.kind = {where.AddParameter(criterion.LabelKind)} AND {criterion.ColumnInValuesSql("l.value", where)}";
             where.Add($"EXISTS (SELECT 1 FROM consultation_label l WHERE l.consultation = c.id AND {matches})");
         }
     }

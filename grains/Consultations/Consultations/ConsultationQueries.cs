@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Consultations;
@@ -30,7 +25,7 @@ internal sealed class ConsultationQueries(
         ConsultationCursor? before,
         int limit,
         CancellationToken cancellation
-    ) => Select(by, state, new Selection() { Centres = centre is { } one ? [one] : [] }, before, limit, cancellation);
+    ) => Select(by, state, new Selection { Centres = centre is { } one ? [one] : [] }, before, limit, cancellation);
 
     public Task<ImmutableArray<ConsultationView>> Select(
         Caller by,
@@ -98,7 +93,9 @@ internal sealed class ConsultationQueries(
         );
         return
         [
-            .. current.Where(it => it.Profile.Kind != JointTextKind.OpEd && HearingMatcher.IsSameHearing(it.Profile, url, reference)),
+            .. current.Where(it =>
+                it.Profile.Kind != JointTextKind.OpEd && HearingMatcher.IsSameHearing(it.Profile, url, reference)
+            ),
         ];
     }
 

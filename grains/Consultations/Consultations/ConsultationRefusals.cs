@@ -1,6 +1,3 @@
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>The refusals for consultations and their responses. Their codes are public and never change.</summary>

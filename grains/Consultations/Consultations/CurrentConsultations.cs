@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Consultations;
@@ -18,7 +16,11 @@ internal sealed class CurrentConsultations(IReadModel readModel, ISearchIndex se
     {
         var found = await readModel.Query(
             BuildQuery(selection, after),
-            row => new CurrentConsultation(ConsultationQueries.ReadConsultation(row), row.Time("registered"), row.Time("changed")),
+            row => new CurrentConsultation(
+                ConsultationQueries.ReadConsultation(row),
+                row.Time("registered"),
+                row.Time("changed")
+            ),
             cancellation
         );
         if (selection.Words is not { } words)

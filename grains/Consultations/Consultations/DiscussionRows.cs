@@ -1,9 +1,9 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Consultations;
 
-/// <summary>The read-model rows of sections, amendments and comments. They have no texts, not even titles: those are read where they can be erased.</summary>
+/// <summary>
+/// The read-model rows of sections, amendments and comments. They have no texts, not even titles: those are read where
+/// they can be erased.
+/// </summary>
 internal static class DiscussionRows
 {
     /// <summary>The refusal code if a thread does not exist or is already resolved.</summary>
@@ -41,7 +41,8 @@ internal static class DiscussionRows
             ],
             Commented commented =>
             [
-                // This update changes nothing. It is a check that fails if the thread does not exist in this section or is resolved.
+                // This update changes nothing. It is a check that fails if the thread does not exist in this section or
+                // is resolved.
                 Statement.Of(
                     $"""
                     UPDATE response_comment SET resolved = NULL WHERE consultation = {happened.Id} AND section = {commented.Section} AND id = {commented.Thread} AND thread IS NULL AND resolved IS NULL

@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>Recognises a hearing that is registered already, by the URL of one of its documents or by its issuer's reference.</summary>
+/// <summary>
+/// Recognises a hearing that is registered already, by the URL of one of its documents or by its issuer's reference.
+/// </summary>
 internal static partial class HearingMatcher
 {
     public static bool IsSameHearing(ConsultationProfile known, string? url, string? reference) =>
@@ -10,8 +12,8 @@ internal static partial class HearingMatcher
         || (CaseNumberOf(reference) is { Length: > 0 } number && CaseNumberOf(known.Reference) == number);
 
     /// <summary>
-    /// The page without what differs between copies of its URL: the scheme, "www.", a final slash, the fragment and tracking parameters. Pages of the
-    /// government lose all parameters, which only select their parts.
+    /// The page without what differs between copies of its URL: the scheme, "www.", a final slash, the fragment and
+    /// tracking parameters. Pages of the government lose all parameters, which only select their parts.
     /// </summary>
     private static string? NormalisePageUrl(string? url)
     {

@@ -1,24 +1,27 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>The order of the sections. Their numbers are permanent: comments, amendments and signatures refer to them.</summary>
+/// <summary>
+/// The order of the sections. Their numbers are permanent: comments, amendments and signatures refer to them.
+/// </summary>
 internal sealed partial record JointResponse
 {
     /// <summary>The numbers of the sections that the text consists of, in order; null for all, by number.</summary>
     public ImmutableArray<int>? Order { get; init; }
 
-    /// <summary>The sections that the text consists of, in order. A deleted section is none of them, and keeps its versions.</summary>
+    /// <summary>
+    /// The sections that the text consists of, in order. A deleted section is none of them, and keeps its versions.
+    /// </summary>
     [JsonIgnore]
-    public ImmutableArray<Section> CurrentSections => Order is { } order ? [.. order.Select(it => Sections[it - 1])] : Sections;
+    public ImmutableArray<Section> CurrentSections =>
+        Order is { } order ? [.. order.Select(it => Sections[it - 1])] : Sections;
 
     [JsonIgnore]
     public IEnumerable<Section> DeletedSections => Sections.Where(it => !IsCurrentSection(it.Number));
 
-    public bool IsCurrentSection(int section) => section >= 1 && section <= Sections.Length && Order?.Contains(section) != false;
+    public bool IsCurrentSection(int section) =>
+        section >= 1 && section <= Sections.Length && Order?.Contains(section) != false;
 
     /// <summary>A deleted section still exists.</summary>
     public Refusal? CheckSectionExists(int section) =>
@@ -51,16 +54,23 @@ internal sealed partial record JointResponse
             : SetSectionOrder([.. CurrentSections.Select(it => it.Number).Where(it => it != section)]);
 
     public Refusal? CheckCanArrange(ResponseWorkContext work) =>
-        CheckLead(work.By) ?? work.ClosedRefusal ?? (State == ResponseState.Drafting ? null : ConsultationRefusals.NotDrafting);
+        CheckLead(work.By)
+        ?? work.ClosedRefusal
+        ?? (State == ResponseState.Drafting ? null : ConsultationRefusals.NotDrafting);
 
-    /// <summary>The sections on which a signature is no longer valid: they have changed, or were deleted after the centre had read them.</summary>
+    /// <summary>
+    /// The sections on which a signature is no longer valid: they have changed, or were deleted after the centre had
+    /// read them.
+    /// </summary>
     /// <remarks>A headline stands over all sections, and a new one asks also those again who did not sign.</remarks>
     public ImmutableArray<int> LapsedSectionsOf(CentreVerdict given) =>
         given switch
         {
             { IsForEarlierHeadline: true } =>
             [
-                .. CurrentSections.Select(it => it.Number).Union(LapsedSectionsOf(given with { IsForEarlierHeadline = false })),
+                .. CurrentSections
+                    .Select(it => it.Number)
+                    .Union(LapsedSectionsOf(given with { IsForEarlierHeadline = false })),
             ],
             { IsSignature: false } when !Rules.CorrectionLapsesEveryAnswer => [],
             _ =>
@@ -74,7 +84,10 @@ internal sealed partial record JointResponse
         };
 
     private Decision<ConsultationEvent> SetSectionOrder(ImmutableArray<int> numbers) =>
-        numbers.SequenceEqual(CurrentSections.Select(it => it.Number)) ? Decision.AlreadySo : new SectionsArranged(numbers);
+        numbers.SequenceEqual(CurrentSections.Select(it => it.Number))
+            ? Decision.AlreadySo
+            : new SectionsArranged(numbers);
 
-    private Refusal? CheckCanArrange(ResponseWorkContext work, int section) => CheckCanArrange(work) ?? CheckSectionExists(section);
+    private Refusal? CheckCanArrange(ResponseWorkContext work, int section) =>
+        CheckCanArrange(work) ?? CheckSectionExists(section);
 }

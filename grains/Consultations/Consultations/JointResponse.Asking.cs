@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
@@ -50,7 +46,8 @@ internal sealed partial record JointResponse
     public bool IsLockedForSigning => State is ResponseState.Signing or ResponseState.Ready && !IsSigningWhileEditable;
 
     [JsonIgnore]
-    public bool IsOpenForDiscussion => State is ResponseState.Drafting or ResponseState.Frozen || IsSigningWhileEditable;
+    public bool IsOpenForDiscussion =>
+        State is ResponseState.Drafting or ResponseState.Frozen || IsSigningWhileEditable;
 
     [JsonIgnore]
     public bool HasText => CurrentSections.Any(it => it.Bytes > 0);
@@ -114,7 +111,10 @@ internal sealed partial record JointResponse
         return correction.Then(it => With(it).ConfirmFindings(by, confirmed));
     }
 
-    /// <summary>A program need not name the sections that it declined to sign. That verdict still has to lapse with a correction.</summary>
+    /// <summary>
+    /// A program need not name the sections that it declined to sign. That verdict still has to lapse with a
+    /// correction.
+    /// </summary>
     private ImmutableArray<SignedSection> SectionsCoveredBy(CentreVerdict given)
     {
         if (Rules.CorrectionLapsesEveryAnswer && !given.IsSignature)

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
@@ -20,7 +17,9 @@ internal sealed record OpenAmendment(int Id, int Section, int BasedOn, int From,
     public int? Renews { get; init; }
 }
 
-/// <summary>The replacement by which an accepted amendment created a version. Only releases before 0.6.0 recorded it.</summary>
+/// <summary>
+/// The replacement by which an accepted amendment created a version. Only releases before 0.6.0 recorded it.
+/// </summary>
 /// <param name="Id">The amendment's number.</param>
 /// <param name="From">The start of the replaced range, in the previous version.</param>
 /// <param name="To">The end of the replaced range.</param>
@@ -33,7 +32,9 @@ internal sealed partial record JointResponse
     /// <summary>The amendments that were proposed again.</summary>
     public ImmutableArray<int> Renewed { get; init; } = [];
 
-    /// <summary>How many decisions their authors were told of. Unlike <see cref="PartyChanges"/>, it is in no ETag.</summary>
+    /// <summary>
+    /// How many decisions their authors were notified of. Unlike <see cref="PartyChanges"/>, it is in no ETag.
+    /// </summary>
     public int DecisionNotices { get; init; }
 
     public Decision<ConsultationEvent> Propose(ResponseWorkContext work, OpenAmendment amendment) =>
@@ -46,10 +47,16 @@ internal sealed partial record JointResponse
             _ => new AmendmentProposed(amendment with { Id = Amendments + 1 }),
         };
 
-    /// <summary>Proposes an amendment again. An open one came in time, so the comment stop does not apply to it.</summary>
+    /// <summary>
+    /// Proposes an amendment again. An open one came in time, so the comment stop does not apply to it.
+    /// </summary>
     /// <param name="old">The amendment that collides.</param>
     /// <param name="renewed">The same changes on a later version; null if it does not collide with that.</param>
-    public Decision<ConsultationEvent> RenewAmendment(ResponseWorkContext work, AmendmentView old, OpenAmendment? renewed)
+    public Decision<ConsultationEvent> RenewAmendment(
+        ResponseWorkContext work,
+        AmendmentView old,
+        OpenAmendment? renewed
+    )
     {
         var isOpen = OpenAmendments.Any(it => it.Id == old.Id);
         var isClosedMeanwhile = old.State == AmendmentState.Open && !isOpen;
@@ -107,7 +114,12 @@ internal sealed partial record JointResponse
             };
     }
 
-    public Decision<ConsultationEvent> RejectAmendment(ResponseWorkContext work, int id, string reason, string reasonHash) =>
+    public Decision<ConsultationEvent> RejectAmendment(
+        ResponseWorkContext work,
+        int id,
+        string reason,
+        string reasonHash
+    ) =>
         CheckCanDecideAmendment(work, id) switch
         {
             { } refusal => refusal,
@@ -142,7 +154,8 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>
-    /// Why the caller cannot accept or reject an amendment; null if they can. Open to the section's contributors, also after the comment stop.
+    /// Why the caller cannot accept or reject an amendment; null if they can. Open to the section's contributors, also
+    /// after the comment stop.
     /// </summary>
     public Refusal? CheckCanDecideAmendment(ResponseWorkContext work, int id)
     {
@@ -164,7 +177,8 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>
-    /// Why the caller cannot comment or propose amendments. All participants can, until the comment stop and while the text can still change.
+    /// Why the caller cannot comment or propose amendments. All participants can, until the comment stop and while the
+    /// text can still change.
     /// </summary>
     public Refusal? CheckCanDiscuss(ResponseWorkContext work) =>
         (CheckStaff(work.By) ?? work.ClosedRefusal) switch
@@ -177,7 +191,10 @@ internal sealed partial record JointResponse
 
     private DecisionNotice? DecisionNoticeFor(ResponseWorkContext work)
     {
-        var others = work.DiscussionAuthors.Intersect(Centres).Where(it => it != work.By.Organisation).ToImmutableArray();
+        var others = work
+            .DiscussionAuthors.Intersect(Centres)
+            .Where(it => it != work.By.Organisation)
+            .ToImmutableArray();
         return others.IsEmpty ? null : new(work.By.Organisation ?? Lead, others);
     }
 

@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
@@ -20,7 +15,7 @@ internal sealed partial record JointResponse
 {
     private const int MostBesideLead = 200;
 
-    /// <summary>How many changes the parties have been told of.</summary>
+    /// <summary>How many changes the parties have been notified of.</summary>
     public int PartyChanges { get; init; }
 
     public ImmutableArray<UnseenChange> Unseen { get; init; } = [];
@@ -75,7 +70,10 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
-    /// <summary>Removes a party that was added by mistake. One that has contributed stays, so that the lead cannot remove a dissent.</summary>
+    /// <summary>
+    /// Removes a party that was added by mistake. One that has contributed stays, so that the lead cannot remove a
+    /// dissent.
+    /// </summary>
     public Decision<ConsultationEvent> RemoveParty(Caller by, OrganisationId party, ResponseAuthors authors)
     {
         if (CheckCanRemoveParty(by, party, authors) is { } refusal)
@@ -83,7 +81,9 @@ internal sealed partial record JointResponse
             return refusal;
         }
 
-        return Centres.Contains(party) ? AppendReadinessChange([new PartyLeft(party) { IsTakenOff = true }]) : Decision.AlreadySo;
+        return Centres.Contains(party)
+            ? AppendReadinessChange([new PartyLeft(party) { IsTakenOff = true }])
+            : Decision.AlreadySo;
     }
 
     public Refusal? CheckCanRemoveParty(Caller by, OrganisationId party, ResponseAuthors authors) =>
@@ -111,7 +111,9 @@ internal sealed partial record JointResponse
             .RefuseIfCentreClosed(work.ClosedCentres, _ => [lead]);
     }
 
-    /// <summary>A successor that does not take part inherits nothing: the parties have not shown it their text.</summary>
+    /// <summary>
+    /// A successor that does not take part inherits nothing: the parties have not shown it their text.
+    /// </summary>
     public Decision<ConsultationEvent> InheritLead(OrganisationId closed, OrganisationId successor) =>
         Lead == closed && Centres.Contains(successor) && State != ResponseState.Submitted
             ? new LeadChanged(successor, By: null)
@@ -151,7 +153,8 @@ internal sealed partial record JointResponse
     public ImmutableArray<PartyChange> ChangesUnseenBy(OrganisationId party) =>
         [.. Unseen.Where(it => it.Recipient == party).Select(it => it.Change)];
 
-    public JointResponse WithHearingMoved() => WithPartiesNotified(new PartyChange(PartyChangeKind.HearingMoved, Lead), actor: null);
+    public JointResponse WithHearingMoved() =>
+        WithPartiesNotified(new PartyChange(PartyChangeKind.HearingMoved, Lead), actor: null);
 
     /// <summary>A party that has not seen the opposite change yet is notified only of the latest one.</summary>
     public JointResponse WithHearingCancelled(bool isCancelled)
@@ -174,7 +177,9 @@ internal sealed partial record JointResponse
             SignOff = SignOffOutcome.None,
             Verdicts = Verdicts.RemoveAll(DependsOnErasedText),
         };
-        return State == ResponseState.Abandoned ? after.WithPartiesNotified(new PartyChange(PartyChangeKind.Resumed, Lead), Lead) : after;
+        return State == ResponseState.Abandoned
+            ? after.WithPartiesNotified(new PartyChange(PartyChangeKind.Resumed, Lead), Lead)
+            : after;
     }
 
     /// <summary>Its party would sign what it opposed, or a shorter text than it has read.</summary>
@@ -256,7 +261,8 @@ internal sealed partial record JointResponse
             ],
         };
 
-    private JointResponse WithPartiesNotifiedOfEnd(PartyChangeKind kind, OrganisationId? actor) => WithPartiesNotified(new PartyChange(kind, Lead), actor);
+    private JointResponse WithPartiesNotifiedOfEnd(PartyChangeKind kind, OrganisationId? actor) =>
+        WithPartiesNotified(new PartyChange(kind, Lead), actor);
 
     private JointResponse WithoutAbandonmentNotices() =>
         this with

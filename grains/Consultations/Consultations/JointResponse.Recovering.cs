@@ -1,6 +1,3 @@
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>The changes of the parties that a restore repeats.</summary>
@@ -19,7 +16,10 @@ internal sealed partial record JointResponse
 
         if (party == Lead)
         {
-            return AppendReadinessChange([new LeadChanged(Centres.First(it => it != party), By: null), new PartyLeft(party)]);
+            return AppendReadinessChange([
+                new LeadChanged(Centres.First(it => it != party), By: null),
+                new PartyLeft(party),
+            ]);
         }
 
         return AppendReadinessChange([new PartyLeft(party) { IsTakenOff = isTakenOff }]);

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>The erasure of texts.</summary>
@@ -14,7 +9,9 @@ internal sealed partial record JointResponse
     /// <summary>Why the caller cannot erase texts; null if they can.</summary>
     public Refusal? CheckCanRedact(Caller by) => CheckLead(by);
 
-    /// <summary>True for a verdict on the text that is being worked on. Only its party can change its statement.</summary>
+    /// <summary>
+    /// True for a verdict on the text that is being worked on. Only its party can change its statement.
+    /// </summary>
     public bool IsVerdictInForce(CentreVerdict verdict) => IsUnderWay && LapsedSectionsOf(verdict).IsEmpty;
 
     /// <param name="redaction">The requested redaction.</param>
@@ -94,7 +91,8 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>
-    /// The texts that others read or sign now. Once the work has ended, nobody can correct them, so the named one can be erased.
+    /// The texts that others read or sign now. Once the work has ended, nobody can correct them, so the named one can
+    /// be erased.
     /// </summary>
     private IEnumerable<string> TextsInUse(ResponseRedaction redaction)
     {

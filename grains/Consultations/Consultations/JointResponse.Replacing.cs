@@ -1,14 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>Texts that gave way to another organisation's, until their authors know it.</summary>
 internal sealed partial record JointResponse
 {
-    /// <summary>The replaced texts that their authors do not know of yet, the first one of each section and organisation.</summary>
+    /// <summary>
+    /// The replaced texts that their authors do not know of yet, the first one of each section and organisation.
+    /// </summary>
     public ImmutableArray<TextReplaced> Replaced { get; init; } = [];
 
     /// <summary>Notes that an organisation knows that its text was replaced.</summary>

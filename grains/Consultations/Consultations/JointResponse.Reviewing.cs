@@ -1,17 +1,18 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Consultations;
 
-/// <summary>The review for personal data before centres sign, because afterwards a correction takes new signatures.</summary>
+/// <summary>
+/// The review for personal data before centres sign, because afterwards a correction takes new signatures.
+/// </summary>
 internal sealed partial record JointResponse
 {
-    /// <summary>True if no party is asked to read the draft, or to sign it while it has an unconfirmed finding.</summary>
+    /// <summary>
+    /// True if no party is asked to read the draft, or to sign it while it has an unconfirmed finding.
+    /// </summary>
     public bool WaitsForReview { get; init; }
 
-    /// <summary>Findings in verdicts do not count: only their centres can confirm them, and nobody signs them.</summary>
+    /// <summary>
+    /// Findings in verdicts do not count: only their centres can confirm them, and nobody signs them.
+    /// </summary>
     private bool IsTextReviewed => CurrentSections.SelectMany(it => it.Findings).All(it => Confirmed.Contains(it.Id));
 
     /// <summary>A named person answers for each confirmation, so a key without a person cannot give one.</summary>
@@ -54,7 +55,9 @@ internal sealed partial record JointResponse
             review.Step == LockingStep.Freeze ? state.Freeze(work) : state.BeginSigning(work);
     }
 
-    /// <summary>Refuses a step that <see cref="ConfirmFindingsAndAdvance"/> left out. Its confirmations stay recorded.</summary>
+    /// <summary>
+    /// Refuses a step that <see cref="ConfirmFindingsAndAdvance"/> left out. Its confirmations stay recorded.
+    /// </summary>
     public static Refusal? CheckStepWasTaken(LockingStep step, ResponseState? after) =>
         after switch
         {

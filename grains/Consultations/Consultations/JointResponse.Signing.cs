@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
@@ -21,7 +16,9 @@ internal sealed partial record JointResponse
     [JsonIgnore]
     public bool IsStoppedByClock => StoppedIn is not null && SignOff != SignOffOutcome.None && FinalFile is null;
 
-    /// <summary>An op-ed has no last day on which the rule for a missed quorum applies, so its lead says when.</summary>
+    /// <summary>
+    /// An op-ed has no last day on which the rule for a missed quorum applies, so its lead says when.
+    /// </summary>
     [JsonIgnore]
     public bool CanEndSigning =>
         HasQuorum || (Kind == JointTextKind.OpEd && QuorumOutcome == SignOffOutcome.SignersOnly);
@@ -35,7 +32,10 @@ internal sealed partial record JointResponse
             _ => SignOffOutcome.NotSubmitted,
         };
 
-    /// <summary>Records a centre's verdict on the text that it read. A later verdict replaces it. Verdicts are still collected after a dissent.</summary>
+    /// <summary>
+    /// Records a centre's verdict on the text that it read. A later verdict replaces it. Verdicts are still collected
+    /// after a dissent.
+    /// </summary>
     /// <remarks>The first step of <see cref="Consultation.GiveVerdictAndConfirmFindings"/>.</remarks>
     public Decision<ConsultationEvent> Judge(ResponseWorkContext work, CentreVerdict given, string? text)
     {
@@ -64,7 +64,9 @@ internal sealed partial record JointResponse
 
     /// <summary>A party's verdict; null if it has given none, or if it is hidden from the caller.</summary>
     public CentreVerdict? VerdictShownTo(Caller by, OrganisationId party) =>
-        ShowsVerdictsToAllParties || by.Organisation == party ? Verdicts.FirstOrDefault(it => it.Centre == party) : null;
+        ShowsVerdictsToAllParties || by.Organisation == party
+            ? Verdicts.FirstOrDefault(it => it.Centre == party)
+            : null;
 
     /// <summary>Ends the sign-off as soon as enough have signed, without waiting for the others.</summary>
     public Decision<ConsultationEvent> EndSigning(ResponseWorkContext work) =>
@@ -102,7 +104,9 @@ internal sealed partial record JointResponse
     /// <summary>The automatic changes to come, each with its time.</summary>
     /// <param name="plan">The planned times.</param>
     /// <param name="reminders">The times of the reminders to those without a verdict.</param>
-    /// <param name="now">The current time: of several missed reminders, only the last is sent. Null to get the next change only.</param>
+    /// <param name="now">
+    /// The current time: of several missed reminders, only the last is sent. Null to get the next change only.
+    /// </param>
     public IEnumerable<DueStep> ScheduledSteps(
         ConsultationPlan plan,
         ImmutableArray<DateTimeOffset> reminders,
@@ -183,7 +187,9 @@ internal sealed partial record JointResponse
     private JointResponse With(SignOffResumed resumed)
     {
         var after = this with { State = resumed.State, SignOff = SignOffOutcome.None, StoppedIn = null };
-        return State == ResponseState.Abandoned ? after.WithPartiesNotified(new PartyChange(PartyChangeKind.Resumed, Lead), Lead) : after;
+        return State == ResponseState.Abandoned
+            ? after.WithPartiesNotified(new PartyChange(PartyChangeKind.Resumed, Lead), Lead)
+            : after;
     }
 
     /// <summary>Adds the change to or from the ready state, if the events cause one.</summary>
@@ -201,7 +207,9 @@ internal sealed partial record JointResponse
     /// <summary>True if the response can be submitted.</summary>
     private bool IsReadyToSubmit => HasCompletedSigning && !UnconfirmedFindingsToPublish.Any();
 
-    /// <summary>True if the quorum is reached and no verdict is pending, or the sign-off ended with enough signatures.</summary>
+    /// <summary>
+    /// True if the quorum is reached and no verdict is pending, or the sign-off ended with enough signatures.
+    /// </summary>
     private bool HasCompletedSigning =>
         SignOff is SignOffOutcome.Met or SignOffOutcome.SignersOnly || (HasQuorum && !PartiesWithPendingVerdict.Any());
 
@@ -212,7 +220,8 @@ internal sealed partial record JointResponse
             Verdict.SignExcept when given.Except.IsEmpty && string.IsNullOrWhiteSpace(text) =>
                 ConsultationRefusals.NoException,
             Verdict.SignExcept when given.Except.Any(it => !IsCurrentSection(it)) => ConsultationRefusals.NoSection,
-            Verdict.SignExcept when given.Except.Distinct().Count() == CurrentSections.Length => ConsultationRefusals.AllExcepted,
+            Verdict.SignExcept when given.Except.Distinct().Count() == CurrentSections.Length =>
+                ConsultationRefusals.AllExcepted,
             not Verdict.SignExcept when !given.Except.IsEmpty => ConsultationRefusals.ExceptionsOfNothing,
             Verdict.Dissent when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoDissentText,
             Verdict.Sign or Verdict.Abstain or Verdict.NoComment when text is not null =>
@@ -220,7 +229,10 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
-    /// <summary>A signature must name the current hash of each section that it covers. Hashes given with other verdicts must be current too.</summary>
+    /// <summary>
+    /// A signature must name the current hash of each section that it covers. Hashes given with other verdicts must be
+    /// current too.
+    /// </summary>
     private Refusal? CheckReadHashes(CentreVerdict given)
     {
         if (given.IsSignature)

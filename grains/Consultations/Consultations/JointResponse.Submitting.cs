@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -18,7 +13,9 @@ internal sealed partial record JointResponse
     /// <summary>The submission; null until the response is submitted.</summary>
     public Submission? Submission { get; init; }
 
-    /// <summary>The finished file while it waits to be sent. Only the parties see it, and the letter cannot change.</summary>
+    /// <summary>
+    /// The finished file while it waits to be sent. Only the parties see it, and the letter cannot change.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Submission? FixedFile { get; init; }
 
@@ -34,7 +31,9 @@ internal sealed partial record JointResponse
     [JsonIgnore]
     public IEnumerable<PlacedFinding> PersonalDataFindings =>
         [
-            .. CurrentSections.SelectMany(section => section.Findings.Select(it => new PlacedFinding(it, section.Number, null))),
+            .. CurrentSections.SelectMany(section =>
+                section.Findings.Select(it => new PlacedFinding(it, section.Number, null))
+            ),
             .. Verdicts.SelectMany(verdict =>
                 verdict.Findings.Select(it => new PlacedFinding(it, null, verdict.Centre))
             ),
@@ -42,7 +41,7 @@ internal sealed partial record JointResponse
 
     /// <summary>
     /// The verdicts named in the final text: the current signatures, and unless <see cref="NamesSignersOnly"/>, each
-    /// no. A no to an earlier draft is named as that.
+    /// answer other than a signature. Such an answer to an earlier draft is named as an answer to that draft.
     /// </summary>
     [JsonIgnore]
     public IEnumerable<CentreVerdict> Named =>
@@ -62,7 +61,8 @@ internal sealed partial record JointResponse
 
     /// <summary>True if the letter has the lead's name and address at its head.</summary>
     [JsonIgnore]
-    public bool IsLeadSender => (!NamesSignersOnly && !Rules.SenderMustSign) || ValidSignatures.Any(it => it.Centre == Lead);
+    public bool IsLeadSender =>
+        (!NamesSignersOnly && !Rules.SenderMustSign) || ValidSignatures.Any(it => it.Centre == Lead);
 
     [JsonIgnore]
     public bool CanBeFinished => FixedFile is null && NotReadyRefusal is null;
@@ -120,9 +120,11 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CheckCanSubmit(ResponseWorkContext work) => CheckLead(work.By) ?? FinishedRefusal ?? work.ClosedRefusal ?? NotReadyRefusal;
+    public Refusal? CheckCanSubmit(ResponseWorkContext work) =>
+        CheckLead(work.By) ?? FinishedRefusal ?? work.ClosedRefusal ?? NotReadyRefusal;
 
-    public Refusal? CheckCanSubmit(ResponseWorkContext work, NewSubmission request) => CheckCanSubmit(work) ?? CheckInput(request);
+    public Refusal? CheckCanSubmit(ResponseWorkContext work, NewSubmission request) =>
+        CheckCanSubmit(work) ?? CheckInput(request);
 
     /// <summary>The work goes on where it was, with all its answers.</summary>
     public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) =>
@@ -193,7 +195,8 @@ internal sealed partial record JointResponse
             ResponseState.Ready => null,
             not ResponseState.Signing => ConsultationRefusals.NotReady,
             _ when HasCompletedSigning => ConsultationRefusals.FindingsOpen,
-            _ when !IsSigningWhileEditable || QuorumOutcome == SignOffOutcome.NotSubmitted => ConsultationRefusals.NotReady,
+            _ when !IsSigningWhileEditable || QuorumOutcome == SignOffOutcome.NotSubmitted =>
+                ConsultationRefusals.NotReady,
             _ when UnconfirmedFindingsToPublish.Any() => ConsultationRefusals.FindingsOpen,
             _ => null,
         };
@@ -213,14 +216,17 @@ internal sealed partial record JointResponse
     /// <summary>The organisations that must review findings, if the response waits only for that.</summary>
     [JsonIgnore]
     public ImmutableArray<OrganisationId> PendingReviewers =>
-        State == ResponseState.Signing && HasCompletedSigning ? [.. UnconfirmedFindingsToPublish.SelectMany(ReviewersOf).Distinct()] : [];
+        State == ResponseState.Signing && HasCompletedSigning
+            ? [.. UnconfirmedFindingsToPublish.SelectMany(ReviewersOf).Distinct()]
+            : [];
 
     private IEnumerable<OrganisationId> ReviewersOf(PlacedFinding finding) =>
         finding.Centre is { } centre ? [centre] : Sections[finding.Section!.Value - 1].Contributors.Prepend(Lead);
 
     /// <summary>
-    /// Only a person may confirm a finding. A centre reviews the text of its own verdict. After the sign-off the lead may do so too, so that an inactive centre
-    /// cannot block the submission. A lead that finishes the text has no such end to wait for.
+    /// Only a person may confirm a finding. A centre reviews the text of its own verdict. After the sign-off the lead
+    /// may do so too, so that an inactive centre cannot block the submission. A lead that finishes the text has no such
+    /// end to wait for.
     /// </summary>
     private Refusal? CheckReviewer(Caller by, PlacedFinding finding)
     {

@@ -1,4 +1,3 @@
-using NetworkBackend.Members;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Consultations;
@@ -19,7 +18,10 @@ internal sealed partial record JointResponse
     )
     {
         OrganisationId? asker = organisation == Lead ? null : Lead;
-        if (State == ResponseState.Drafting && CurrentSections.Any(it => it.Bytes == 0 && it.Contributors.Contains(organisation)))
+        if (
+            State == ResponseState.Drafting
+            && CurrentSections.Any(it => it.Bytes == 0 && it.Contributors.Contains(organisation))
+        )
         {
             yield return new(WaitingTypes.Section, plan.DraftFreeze, By: asker);
         }
@@ -76,7 +78,10 @@ internal sealed partial record JointResponse
         }
     }
 
-    /// <summary>True for those who answer comments on a section first: the lead, and the section's contributors unless all participants are.</summary>
+    /// <summary>
+    /// True for those who answer comments on a section first: the lead, and the section's contributors unless all
+    /// participants are.
+    /// </summary>
     public bool IsResponsibleForSection(OrganisationId organisation, int section)
     {
         if (organisation == Lead)

@@ -1,17 +1,13 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
 
 /// <summary>
-/// The joint response of several organisations to a consultation. Holds the hashes of texts, not the texts. A signature names the hashes of the sections that
-/// were read. Whether it is still valid is derived from the current text, so no edit or crash can leave a signature on a different text.
+/// The joint response of several organisations to a consultation. Holds the hashes of texts, not the texts. A signature
+/// names the hashes of the sections that were read. Whether it is still valid is derived from the current text, so no
+/// edit or crash can leave a signature on a different text.
 /// </summary>
 internal sealed partial record JointResponse
 {
@@ -73,21 +69,28 @@ internal sealed partial record JointResponse
 
     /// <summary>The signatures that are valid for the current text.</summary>
     [JsonIgnore]
-    public IEnumerable<CentreVerdict> ValidSignatures => Verdicts.Where(it => it.IsSignature && LapsedSectionsOf(it).IsEmpty);
+    public IEnumerable<CentreVerdict> ValidSignatures =>
+        Verdicts.Where(it => it.IsSignature && LapsedSectionsOf(it).IsEmpty);
 
-    /// <summary>The participants whose verdict is pending: they gave none, or the text that they signed has changed.</summary>
+    /// <summary>
+    /// The participants whose verdict is pending: they gave none, or the text that they signed has changed.
+    /// </summary>
     [JsonIgnore]
     public IEnumerable<OrganisationId> PartiesWithPendingVerdict =>
         Centres.Where(centre => Verdicts.All(it => it.Centre != centre || !LapsedSectionsOf(it).IsEmpty));
 
     [JsonIgnore]
     public bool HasQuorum =>
-        ValidSignatures.Count() >= Quorum.AtLeast && Quorum.MustSign.All(it => ValidSignatures.Any(one => one.Centre == it));
+        ValidSignatures.Count() >= Quorum.AtLeast
+        && Quorum.MustSign.All(it => ValidSignatures.Any(one => one.Centre == it));
 
     /// <summary>True if all participants may see each other's verdicts.</summary>
     [JsonIgnore]
     public bool ShowsVerdictsToAllParties =>
-        !HidesVerdicts || SignOff != SignOffOutcome.None || !PartiesWithPendingVerdict.Any() || State == ResponseState.Submitted;
+        !HidesVerdicts
+        || SignOff != SignOffOutcome.None
+        || !PartiesWithPendingVerdict.Any()
+        || State == ResponseState.Submitted;
 
     [JsonIgnore]
     public bool IsForSignersOnly =>
@@ -100,8 +103,8 @@ internal sealed partial record JointResponse
     public Refusal? CheckCanRead(Caller by) => IsVisibleTo(by) ? null : ConsultationRefusals.NoResponse;
 
     /// <summary>
-    /// Starts the response. The consultation's owner can, and every centre that coordinates the national network, which then becomes the owner. Any centre can
-    /// lead it.
+    /// Starts the response. The consultation's owner can, and every centre that coordinates the national network, which
+    /// then becomes the owner. Any centre can lead it.
     /// </summary>
     public Decision<ConsultationEvent> Begin(
         Caller by,
@@ -171,7 +174,9 @@ internal sealed partial record JointResponse
             return ConsultationRefusals.ContributorsAreTheLeads;
         }
 
-        var conflict = current is null ? CheckNewSection(next.Number, basedOn) : CheckBasedOnCurrentVersion(current, basedOn);
+        var conflict = current is null
+            ? CheckNewSection(next.Number, basedOn)
+            : CheckBasedOnCurrentVersion(current, basedOn);
         var invalid = CheckInput(next, Centres) ?? conflict;
         if (invalid is not null)
         {
@@ -212,7 +217,9 @@ internal sealed partial record JointResponse
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Signing or ResponseState.Ready) => Decision.AlreadySo,
-            _ when Rules.CanCorrectWhileSigning && IsUnderWay && HasText => AppendReadinessChange([new SigningBegun(work.Now)]),
+            _ when Rules.CanCorrectWhileSigning && IsUnderWay && HasText => AppendReadinessChange([
+                new SigningBegun(work.Now),
+            ]),
             (_, ResponseState.Drafting) when Rules.CanCorrectWhileSigning => ConsultationRefusals.NothingWritten,
             (_, not ResponseState.Frozen) => ConsultationRefusals.NotFrozen,
             _ when CurrentSections.IsEmpty => ConsultationRefusals.NothingWritten,

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
 using NetworkBackend.Html;
 using NetworkBackend.Shared.Exports;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
@@ -35,7 +32,11 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
     }
 
     /// <inheritdoc cref="IConsultationGrain.Parts"/>
-    public async Task<ImmutableArray<TextPart>> FindPartsWithWords(Caller by, string words, CancellationToken cancellation)
+    public async Task<ImmutableArray<TextPart>> FindPartsWithWords(
+        Caller by,
+        string words,
+        CancellationToken cancellation
+    )
     {
         var parts = await ReadParts(by, cancellation);
         var found = parts.Where(it => ContainsAllWords(it.Texts, words)).Select(it => it.Part);
@@ -50,7 +51,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
 
     private async Task<List<SearchablePart>> ReadParts(Caller by, CancellationToken cancellation)
     {
-        var state = journal.DurableState.State;
+        var state = journal.LastCommit.State;
         List<SearchablePart> read = [DescriptionPart(state.Profile)];
         if (!state.Response.IsVisibleTo(by))
         {

@@ -57,7 +57,9 @@ internal sealed record JointTextRules
     /// <summary>True if an abstention is printed as a dissent without a statement.</summary>
     public required bool PrintsAbstentionAsDissent { get; init; }
 
-    /// <summary>True if neither the letter nor its announcement goes out in the name of a lead that has not signed.</summary>
+    /// <summary>
+    /// True if neither the letter nor its announcement goes out in the name of a lead that has not signed.
+    /// </summary>
     public required bool SenderMustSign { get; init; }
 
     /// <summary>True if the signers stand at the head of a letter that must not name its lead.</summary>
@@ -89,6 +91,8 @@ internal enum NonSignerNaming
     /// <summary>Not if the quorum is missed, and the text goes out for its signers only.</summary>
     WithQuorum,
 
-    /// <summary>A lead that finishes the text must not be able to hide a no by choosing a high quorum.</summary>
+    /// <summary>
+    /// A lead that finishes the text must not be able to hide a party's refusal to sign by choosing a high quorum.
+    /// </summary>
     Always,
 }

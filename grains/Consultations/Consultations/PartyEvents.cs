@@ -1,12 +1,12 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Consultations;
 
 /// <param name="Party">The new party.</param>
 /// <param name="By">The organisation that added it; null for the operator.</param>
-/// <param name="ResumesSignOff">True if the lead had ended the sign-off, and there is still time for the new party to sign.</param>
+/// <param name="ResumesSignOff">
+/// True if the lead had ended the sign-off, and there is still time for the new party to sign.
+/// </param>
 internal sealed record PartyAdded(OrganisationId Party, OrganisationId? By, bool ResumesSignOff) : ConsultationEvent;
 
 internal sealed record PartyLeft(OrganisationId Party) : ConsultationEvent
@@ -17,7 +17,9 @@ internal sealed record PartyLeft(OrganisationId Party) : ConsultationEvent
 }
 
 /// <param name="Lead">The new lead.</param>
-/// <param name="By">The organisation that handed over; null for the operator, and if a successor inherited the lead.</param>
+/// <param name="By">
+/// The organisation that handed over; null for the operator, and if a successor inherited the lead.
+/// </param>
 internal sealed record LeadChanged(OrganisationId Lead, OrganisationId? By) : ConsultationEvent;
 
 /// <summary>A party has seen the oldest <c>Count</c> changes that were new to it.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Consultations;
@@ -26,8 +25,9 @@ internal static class Planning
         );
 
     /// <summary>
-    /// The rule for work that begins now. If the usual time for writing is over or ends within a day, the steps share the days that are left: more than half of
-    /// them for writing, the next for amendments, and the last but one for signing. Below two days, the lead takes each step by hand.
+    /// The rule for work that begins now. If the usual time for writing is over or ends within a day, the steps share
+    /// the days that are left: more than half of them for writing, the next for amendments, and the last but one for
+    /// signing. Below two days, the lead takes each step by hand.
     /// </summary>
     public static PlanRule FitRuleToTimeLeft(DateTimeOffset deadline, PlanRule rule, DateTimeOffset now)
     {
@@ -62,7 +62,12 @@ internal static class Planning
 
     /// <summary>The times of the reminders to those without a verdict, earliest first.</summary>
     public static ImmutableArray<DateTimeOffset> ReminderTimes(DateTimeOffset deadline, PlanRule rule) =>
-        [.. rule.ReminderDays.Order().Reverse().Select(days => Oslo.SameLocalTimeDaysBefore(deadline, rule.SignOffStopDays + days))];
+        [
+            .. rule
+                .ReminderDays.Order()
+                .Reverse()
+                .Select(days => Oslo.SameLocalTimeDaysBefore(deadline, rule.SignOffStopDays + days)),
+        ];
 
     /// <summary>True if the steps are in their order: draft freeze, comment stop, sign-off stop.</summary>
     public static bool IsInOrder(PlanRule rule) =>

@@ -1,8 +1,8 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Consultations;
 
-/// <summary>A stored text that an event refers to. Search, erasure and restores all take their texts from <see cref="AllIn"/>.</summary>
+/// <summary>
+/// A stored text that an event refers to. Search, erasure and restores all take their texts from <see cref="AllIn"/>.
+/// </summary>
 /// <param name="Role">What the text is.</param>
 /// <param name="Hash">The hash under which it is stored.</param>
 internal sealed record RecordedText(TextRole Role, string Hash)
@@ -79,7 +79,10 @@ internal sealed record RecordedText(TextRole Role, string Hash)
     }
 
     private static IEnumerable<RecordedText> OfSubmissionDetails(SubmissionDetailHashes facts) =>
-        [.. OfHashes(TextRole.Contact, facts.Sender), .. OfHashes(TextRole.Receipt, facts.Channel, facts.Receipt, facts.Reference)];
+        [
+            .. OfHashes(TextRole.Contact, facts.Sender),
+            .. OfHashes(TextRole.Receipt, facts.Channel, facts.Receipt, facts.Reference),
+        ];
 
     private static IEnumerable<RecordedText> OfHashes(TextRole role, params string?[] hashes) =>
         hashes.OfType<string>().Select(hash => new RecordedText(role, hash));

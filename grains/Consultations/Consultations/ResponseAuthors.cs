@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Consultations;
 
-/// <summary>The organisations that have written a section, an amendment or a comment. Only the event log knows them.</summary>
+/// <summary>
+/// The organisations that have written a section, an amendment or a comment. Only the event log knows them.
+/// </summary>
 /// <param name="Organisations">The authors.</param>
 /// <param name="ResponseWhenRead">The stored response, as it was before they were read.</param>
 internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisations, JointResponse ResponseWhenRead)
@@ -31,7 +29,8 @@ internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisati
     }
 
     /// <summary>False if anything was written since they were read.</summary>
-    public bool AreCurrentFor(JointResponse response) => CountContributions(response) == CountContributions(ResponseWhenRead);
+    public bool AreCurrentFor(JointResponse response) =>
+        CountContributions(response) == CountContributions(ResponseWhenRead);
 
     private static int CountContributions(JointResponse response) =>
         response.Comments + response.Amendments + response.Sections.Sum(it => it.Version);

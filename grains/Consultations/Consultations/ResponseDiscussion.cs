@@ -1,14 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
 
 /// <summary>The result of merging an amendment with the current section.</summary>
 /// <param name="MergedSectionVersion">The section's version with which it was merged.</param>
-/// <param name="MergedSection">The resulting section; null if the text already contains the amendment, or on a conflict.</param>
+/// <param name="MergedSection">
+/// The resulting section; null if the text already contains the amendment, or on a conflict.
+/// </param>
 /// <param name="MergedText">The resulting text, to be stored.</param>
 /// <param name="Collision">The conflicting edit; null if there is none.</param>
 /// <param name="Refusal">Why the resulting text is invalid; null if it is valid.</param>
@@ -27,7 +25,9 @@ internal sealed record RebasedAmendment(
         {
             { } invalid => invalid,
             _ when Collision is not null => ConsultationRefusals.AmendmentConflict,
-            _ when previewed is not null && previewed != MergedSectionVersion => ConsultationRefusals.ChangedSinceRead($"{section}"),
+            _ when previewed is not null && previewed != MergedSectionVersion => ConsultationRefusals.ChangedSinceRead(
+                $"{section}"
+            ),
             _ => null,
         };
 }
@@ -35,7 +35,9 @@ internal sealed record RebasedAmendment(
 /// <summary>Reads and merges amendments and comments. One instance per activation.</summary>
 internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts texts) : IScoped
 {
-    /// <summary>Validates an amendment against the version that it is based on, and returns its text to store.</summary>
+    /// <summary>
+    /// Validates an amendment against the version that it is based on, and returns its text to store.
+    /// </summary>
     public async Task<(StoredText? Stored, Refusal? Refusal)> ValidateAmendment(
         ConsultationId id,
         int section,
@@ -43,7 +45,9 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         CancellationToken cancellation
     )
     {
-        if (await SectionHistory.ReadVersion(readModel, id, section, amendment.BasedOn, cancellation) is not { } basedOn)
+        if (
+            await SectionHistory.ReadVersion(readModel, id, section, amendment.BasedOn, cancellation) is not { } basedOn
+        )
         {
             return (null, ConsultationRefusals.NoSectionVersion);
         }
@@ -62,7 +66,13 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         CancellationToken cancellation
     )
     {
-        RebasedAmendment unchanged = new(latest.Version, MergedSection: null, MergedText: null, Collision: null, Refusal: null);
+        RebasedAmendment unchanged = new(
+            latest.Version,
+            MergedSection: null,
+            MergedText: null,
+            Collision: null,
+            Refusal: null
+        );
         var current = await texts.ReadText(latest.Stored, cancellation);
         var merged = await MergeAmendment(id, amendment, current, cancellation);
         if (merged is not { Conflict: null })
@@ -70,7 +80,10 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             return unchanged with { Collision = CollisionOf(merged) };
         }
 
-        var (section, stored, refusal) = ResponseTexts.PrepareSection(latest.Number, new(latest.Title, merged.Text, null));
+        var (section, stored, refusal) = ResponseTexts.PrepareSection(
+            latest.Number,
+            new(latest.Title, merged.Text, null)
+        );
         if (stored?.Body == current)
         {
             return unchanged;
@@ -84,7 +97,9 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         };
     }
 
-    /// <summary>An amendment's changes as a replacement in a version that it collides with; null if there is none to propose.</summary>
+    /// <summary>
+    /// An amendment's changes as a replacement in a version that it collides with; null if there is none to propose.
+    /// </summary>
     public async Task<Replacement?> RenewedReplacement(
         ConsultationId id,
         JointResponse response,
@@ -101,7 +116,9 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     public async Task<AmendmentView?> FindAmendment(ConsultationId id, int amendment, CancellationToken cancellation) =>
         (await ListAmendments(id, null, amendment - 1, 1, cancellation)).FirstOrDefault(it => it.Id == amendment);
 
-    /// <summary>An amendment with its differences to the text, and the conflicting edit if it is open and has one.</summary>
+    /// <summary>
+    /// An amendment with its differences to the text, and the conflicting edit if it is open and has one.
+    /// </summary>
     public async Task<AmendmentShown?> ShowAmendment(
         ConsultationId id,
         JointResponse response,
@@ -123,7 +140,9 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         Replacement range = new(found.Amendment.From, found.Amendment.To, found.Amendment.Text);
 
         // Without the text that it replaces, which was redacted, nothing can be compared.
-        var runs = range.CheckAppliesTo(body) is null ? Difference.RunsBetween(body, Replacements.Apply(body, range)) : [];
+        var runs = range.CheckAppliesTo(body) is null
+            ? Difference.RunsBetween(body, Replacements.Apply(body, range))
+            : [];
         var current = await texts.ReadText(response.Sections[found.Section - 1].Stored, cancellation);
         var merged = await MergeIfPending(id, response, found, current, cancellation);
         var result = merged is null ? [] : Difference.RunsBetween(current, merged.Text);
@@ -142,7 +161,11 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         CancellationToken cancellation
     )
     {
-        Conditions where = new(("a.consultation =", id.Value), ("a.id >", (long)after), ("a.state =", state?.LowerCaseName()));
+        Conditions where = new(
+            ("a.consultation =", id.Value),
+            ("a.id >", (long)after),
+            ("a.state =", state?.LowerCaseName())
+        );
         var limitParameter = where.AddParameter((long)limit);
         var rows = await readModel.Query(
             where.ToStatement(
@@ -226,8 +249,9 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     }
 
     /// <summary>
-    /// The sections with comments or amendments that wait for an organisation's answer. New threads first wait for those who answer for the section. Everybody
-    /// who wrote in a thread is notified again when somebody else replies. An amendment that collides also waits for its author.
+    /// The sections with comments or amendments that wait for an organisation's answer. New threads first wait for
+    /// those who answer for the section. Everybody who wrote in a thread is notified again when somebody else replies.
+    /// An amendment that collides also waits for its author.
     /// </summary>
     public async Task<ImmutableArray<int>> SectionsAwaitingAnswer(
         ConsultationId id,
@@ -274,9 +298,13 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             where !first.IsSettled && thread.Last().By != organisation
             where
                 thread.Any(it => it.By == organisation)
-                || (thread.All(it => it.By == first.By) && response.IsResponsibleForSection(organisation, first.Section))
+                || (
+                    thread.All(it => it.By == first.By) && response.IsResponsibleForSection(organisation, first.Section)
+                )
             select first.Section;
-        var toDecide = suggested.Where(it => it.By != organisation && response.IsResponsibleForSection(organisation, it.Section));
+        var toDecide = suggested.Where(it =>
+            it.By != organisation && response.IsResponsibleForSection(organisation, it.Section)
+        );
         var own = response.OpenAmendments.IntersectBy(
             suggested.Where(it => it.By == organisation).Select(it => it.Id),
             it => it.Id
@@ -380,7 +408,9 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             row => JournalJson.Read<OpenAmendment>(row.Text("amendment")),
             cancellation
         );
-        return response.Redacted.Contains(rows[0].Stored) ? null : await MergeAmendment(id, rows[0], current, cancellation);
+        return response.Redacted.Contains(rows[0].Stored)
+            ? null
+            : await MergeAmendment(id, rows[0], current, cancellation);
     }
 
     /// <summary>Null if the version that the amendment is based on was erased.</summary>
@@ -391,7 +421,13 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         CancellationToken cancellation
     )
     {
-        var version = await SectionHistory.ReadVersion(readModel, id, amendment.Section, amendment.BasedOn, cancellation)
+        var version = await SectionHistory.ReadVersion(
+            readModel,
+            id,
+            amendment.Section,
+            amendment.BasedOn,
+            cancellation
+        )
             ?? throw new InvalidDataException(
                 $"Version {amendment.BasedOn} of section {amendment.Section} of {id} is missing."
             );

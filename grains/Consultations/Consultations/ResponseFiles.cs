@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Exports;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -28,7 +25,10 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
 {
     private readonly Dictionary<ResponseFormat, CachedFile> _made = [];
 
-    /// <summary>The current response, for participants. Uses the organisations' current names, or for a submission those of its time.</summary>
+    /// <summary>
+    /// The current response, for participants. Uses the organisations' current names, or for a submission those of its
+    /// time.
+    /// </summary>
     public async Task<ResponseFile> RenderCurrent(
         Consultation consultation,
         ResponseFormat format,
@@ -57,7 +57,14 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
 
         var sender = await ReadSender(submission, cancellation);
         var finishedAt = submission.FixedAt ?? submission.At;
-        return await RenderFile(consultation, format, new ResponseDay(true, finishedAt), submission.Names, sender, cancellation);
+        return await RenderFile(
+            consultation,
+            format,
+            new ResponseDay(true, finishedAt),
+            submission.Names,
+            sender,
+            cancellation
+        );
     }
 
     /// <summary>The submitted or fixed file, byte for byte; null if it was redacted.</summary>
@@ -125,13 +132,17 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             _ => ResponseDocumentModel.Of(text),
         };
 
-    /// <summary>The contact details in a submission; none if they were erased, or are from an earlier release.</summary>
+    /// <summary>
+    /// The contact details in a submission; none if they were erased, or are from an earlier release.
+    /// </summary>
     private async Task<ResponseSender> ReadSender(Submission submission, CancellationToken cancellation) =>
         submission.Facts.Sender is { } stored && await texts.ReadText(stored, cancellation) is { Length: > 0 } body
             ? JournalJson.Read<ResponseSender>(body)
             : ResponseSender.Unknown;
 
-    /// <summary>The contact person, and what the lead's profile says. A lead that must not be named has no address.</summary>
+    /// <summary>
+    /// The contact person, and what the lead's profile says. A lead that must not be named has no address.
+    /// </summary>
     private async Task<ResponseSender> ReadSender(
         JointResponse response,
         ResponseContact? contact,
@@ -145,7 +156,10 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         return new(centre?.Address ?? "", contact?.Name ?? "", telephone, email);
     }
 
-    private async Task<ImmutableArray<NamedCentre>> ReadOrganisationNames(JointResponse response, CancellationToken cancellation)
+    private async Task<ImmutableArray<NamedCentre>> ReadOrganisationNames(
+        JointResponse response,
+        CancellationToken cancellation
+    )
     {
         OrganisationId[] centres =
         [
@@ -155,7 +169,9 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         return [.. centres.Select(id => new NamedCentre(id, names[id]))];
     }
 
-    /// <summary>Renders the file once for concurrent requests, and caches it while memory allows. A long response takes seconds.</summary>
+    /// <summary>
+    /// Renders the file once for concurrent requests, and caches it while memory allows. A long response takes seconds.
+    /// </summary>
     private Task<ResponseFile> RenderFile(
         Consultation consultation,
         ResponseFormat format,
@@ -234,7 +250,9 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         };
 
         // On the thread pool, because a long response takes a while and the grain serves others meanwhile.
-        var content = await Task.Run(() => ExportFile.Render(DocumentOf(consultation, response, name), ToExportValue(format)));
+        var content = await Task.Run(() =>
+            ExportFile.Render(DocumentOf(consultation, response, name), ToExportValue(format))
+        );
         return new(
             format,
             ImmutableCollectionsMarshal.AsImmutableArray(content),
@@ -285,6 +303,10 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             ResponseDay day,
             ImmutableArray<NamedCentre> names,
             ResponseSender sender
-        ) => ReferenceEquals(RenderedFrom, consultation) && Day == day && OrganisationNames.SequenceEqual(names) && Sender == sender;
+        ) =>
+            ReferenceEquals(RenderedFrom, consultation)
+            && Day == day
+            && OrganisationNames.SequenceEqual(names)
+            && Sender == sender;
     }
 }

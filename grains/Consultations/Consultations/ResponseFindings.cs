@@ -1,20 +1,23 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Members;
 using NetworkBackend.PersonalData;
 using NetworkBackend.Shared.PersonalData;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>The secret key from which the ids of findings are derived. Without it, an eleven-digit number could be guessed from its id.</summary>
+/// <summary>
+/// The secret key from which the ids of findings are derived. Without it, an eleven-digit number could be guessed from
+/// its id.
+/// </summary>
 internal interface IFindingsKey
 {
     /// <summary>At least 256 bits. The same on every silo, and after every restart.</summary>
     byte[] Bytes { get; }
 }
 
-/// <summary>A passage that may be personal data, and that a person must review before publication. Holds no part of the text.</summary>
+/// <summary>
+/// A passage that may be personal data, and that a person must review before publication. Holds no part of the text.
+/// </summary>
 /// <param name="Id">Stable while the same passage is in the same place of the response.</param>
 /// <param name="Kind">The kind of personal data.</param>
 internal sealed record KnownFinding(FindingId Id, FindingKind Kind);
@@ -30,10 +33,14 @@ internal sealed record PlacedFinding(KnownFinding Finding, int? Section, Organis
 /// </remarks>
 internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
 {
-    /// <summary>The maximum number of findings in a text. A text with more is a list of people and is refused.</summary>
+    /// <summary>
+    /// The maximum number of findings in a text. A text with more is a list of people and is refused.
+    /// </summary>
     public const int MaxPerText = 500;
 
-    /// <summary>Returns the section with its findings. Runs on the thread pool, because a long text takes a while.</summary>
+    /// <summary>
+    /// Returns the section with its findings. Runs on the thread pool, because a long text takes a while.
+    /// </summary>
     public Task<Section> ScanForSaving(ConsultationId id, Section section, string text) =>
         Task.Run(() => section with { Findings = ToKnownFindings(Scan(id, section.Number, section.Title, text)) });
 
@@ -41,7 +48,9 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
     public Task<ImmutableArray<KnownFinding>> ScanForSaving(ConsultationId id, OrganisationId centre, string words) =>
         Task.Run(() => ToKnownFindings(Scan(id, centre, words)));
 
-    /// <summary>The findings in a section. Positions count from the start of its title, which is followed by an empty line.</summary>
+    /// <summary>
+    /// The findings in a section. Positions count from the start of its title, which is followed by an empty line.
+    /// </summary>
     public ImmutableArray<Finding> Scan(ConsultationId id, int number, string title, string text) =>
         ScanWithPlaceKey($"{title}\n\n{text}", $"{id}/section/{number}");
 
@@ -77,7 +86,9 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
 
     public static FindingId IdOf(Finding finding) => new($"fnd-{finding.Id}");
 
-    /// <summary>Derives a separate key for each place, so that the same number in another place has another id.</summary>
+    /// <summary>
+    /// Derives a separate key for each place, so that the same number in another place has another id.
+    /// </summary>
     private ImmutableArray<Finding> ScanWithPlaceKey(string text, string place) =>
         PersonalDataCheck.Scan(text, HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes(place)));
 

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Consultations;
 
 /// <summary>The notifications that an organisation receives about a response, in the journal's order.</summary>
@@ -50,7 +46,9 @@ internal static class ResponseNotices
             SectionsArranged arranged => Notify(
                 "response.signature_lapsed",
                 PartiesWithLapsedSignature(applied),
-                JournalJson.Write(applied.Before.Response.CurrentSections.Select(part => part.Number).Except(arranged.Numbers))
+                JournalJson.Write(
+                    applied.Before.Response.CurrentSections.Select(part => part.Number).Except(arranged.Numbers)
+                )
             ),
             _ => [],
         };
@@ -70,10 +68,15 @@ internal static class ResponseNotices
     }
 
     /// <summary>The organisations whose signature on a section became invalid by the change.</summary>
-    private static IEnumerable<OrganisationId> PartiesWithLapsedSignature(AppliedEvent<Consultation, ConsultationEvent> applied) =>
+    private static IEnumerable<OrganisationId> PartiesWithLapsedSignature(
+        AppliedEvent<Consultation, ConsultationEvent> applied
+    ) =>
         applied
             .After.Response.Verdicts.Where(verdict =>
-                applied.After.Response.LapsedSectionsOf(verdict).Except(applied.Before.Response.LapsedSectionsOf(verdict)).Any()
+                applied
+                    .After.Response.LapsedSectionsOf(verdict)
+                    .Except(applied.Before.Response.LapsedSectionsOf(verdict))
+                    .Any()
             )
             .Select(verdict => verdict.Centre);
 }

@@ -1,7 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Consultations;
@@ -30,7 +28,10 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
             .. change
                 .Events.OfType<LeadChanged>()
                 .SelectMany(it =>
-                    Removal.DifferenceBetween([new(LeadHandedOver, before.Lead.Value)], [new(LeadHandedOver, it.Lead.Value)])
+                    Removal.DifferenceBetween(
+                        [new(LeadHandedOver, before.Lead.Value)],
+                        [new(LeadHandedOver, it.Lead.Value)]
+                    )
                 ),
             .. change
                 .Events.OfType<PartyLeft>()
@@ -54,11 +55,15 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
         var response = state.Response;
         return removal.Kind switch
         {
-            // The parties were told the first time.
+            // The parties were notified the first time.
             Abandoned when response.IsUnderWay => new ResponseAbandoned(RemovalContext.PlaceholderReason.Hash),
             LeadHandedOver => response.RepeatHandOver(new OrganisationId(removal.Subject)),
             TitleErased => state.EraseTitle([], RemovalContext.PlaceholderReason.Body),
-            PartyGone or PartyTakenOff => RepeatLeave(state, new OrganisationId(removal.Subject), isTakenOff: removal.Kind == PartyTakenOff),
+            PartyGone or PartyTakenOff => RepeatLeave(
+                state,
+                new OrganisationId(removal.Subject),
+                isTakenOff: removal.Kind == PartyTakenOff
+            ),
             SignatureWithdrawn when SignatureKeys(response).Contains(removal.Subject) => response.LapseSignature(
                 new OrganisationId(removal.SubjectParts[0]),
                 int.Parse(removal.SubjectParts[1], CultureInfo.InvariantCulture)

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Consultations;
@@ -17,7 +15,9 @@ internal static class ResponseTasks
         DateTimeOffset now
     )
     {
-        var steps = text.Response.PendingStepsFor(party, text.DisplayedMilestones, text.ResponseReadyBy, isAsked).ToImmutableArray();
+        var steps = text
+            .Response.PendingStepsFor(party, text.DisplayedMilestones, text.ResponseReadyBy, isAsked)
+            .ToImmutableArray();
         var endings = steps.Where(IsEndNotice);
         if (text.Response.State == ResponseState.Abandoned)
         {
@@ -42,7 +42,11 @@ internal static class ResponseTasks
         if (text.Response.FixedFile is not null && party == text.Response.Lead)
         {
             var news = steps.Where(it => it.Type is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled);
-            return [AdjustToCurrentRound(new ResponseStep(WaitingTypes.Sending, text.ResponseReadyBy), text, party, now), .. news];
+            return
+            [
+                AdjustToCurrentRound(new ResponseStep(WaitingTypes.Sending, text.ResponseReadyBy), text, party, now),
+                .. news,
+            ];
         }
 
         if (text.State == ConsultationState.Closed)
@@ -99,13 +103,19 @@ internal static class ResponseTasks
         if (party != response.Lead)
         {
             var isShared = isDraft && !response.WaitsForReview;
-            var isWanted = isShared && now <= text.EnforcedTimeLimits.CommentStop && response.PartiesWithPendingVerdict.Contains(party);
+            var isWanted =
+                isShared
+                && now <= text.EnforcedTimeLimits.CommentStop
+                && response.PartiesWithPendingVerdict.Contains(party);
             return isWanted ? new(WaitingTypes.Reading, text.DisplayedMilestones.CommentStop, By: response.Lead) : null;
         }
 
         return response switch
         {
-            { IsSigningWhileEditable: true } => new(WaitingTypes.Finishing, text.ResponseReadyBy) { Change = response.Reminders },
+            { IsSigningWhileEditable: true } => new(WaitingTypes.Finishing, text.ResponseReadyBy)
+            {
+                Change = response.Reminders,
+            },
             { Rules.CanCorrectWhileSigning: true } when isDraft => new(WaitingTypes.Signing, text.ResponseReadyBy),
             _ => null,
         };

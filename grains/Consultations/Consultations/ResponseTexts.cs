@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using System.Text;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -61,7 +58,9 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     }
 
     /// <summary>The same for a text that is compared with the recorded one by its hash.</summary>
-    public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) PrepareComparableText(string? written)
+    public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) PrepareComparableText(
+        string? written
+    )
     {
         var (text, stored, refusal) = PrepareText(written);
         return (text, [.. stored.Select(it => WrittenText.FromBody(it.Body))], refusal);
@@ -92,9 +91,11 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     }
 
     /// <summary>The same for the outcome of a response.</summary>
-    public static (ImmutableArray<StoredOutcomePoint> Points, ImmutableArray<StoredText> Stored, Refusal? Refusal) PrepareOutcomePoints(
-        ImmutableArray<OutcomePoint> points
-    )
+    public static (
+        ImmutableArray<StoredOutcomePoint> Points,
+        ImmutableArray<StoredText> Stored,
+        Refusal? Refusal
+    ) PrepareOutcomePoints(ImmutableArray<OutcomePoint> points)
     {
         var words = points
             .Select(it => (it.Outcome, Asked: PrepareComparableText(it.Asked), Note: PrepareComparableText(it.Note)))
@@ -130,7 +131,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     )
     {
         // Gateways render pages again before the command that redacts has returned.
-        _texts.MarkErased(journal.DurableState.State.Response.Redacted);
+        _texts.MarkErased(journal.LastCommit.State.Response.Redacted);
         var texts = await _texts.Read(journal.Stream, stored, cancellation);
         return stored.ToImmutableDictionary(it => it, it => texts.GetValueOrDefault(it)?.Body ?? "");
     }

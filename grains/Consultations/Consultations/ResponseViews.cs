@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Exports;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
@@ -69,7 +65,9 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             HidesVerdicts: response.HidesVerdicts,
             Sections: [.. response.CurrentSections.Select(section => section.Summary)],
             Verdicts: verdicts.ToImmutable(),
-            OpenFindings: response.FindingsShownTo(by).Count(finding => !response.Confirmed.Contains(finding.Finding.Id)),
+            OpenFindings: response
+                .FindingsShownTo(by)
+                .Count(finding => !response.Confirmed.Contains(finding.Finding.Id)),
             ForSignersOnly: response.IsForSignersOnly,
             Reason: response.ReasonHash is { } reason ? await texts.ReadText(reason, cancellation) : null
         )
@@ -87,8 +85,12 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             CorrectsWhileAsking = response.Rules.CanCorrectWhileSigning,
             IsAsking = response.IsSigningWhileEditable,
             IsStoppedByClock = response.IsStoppedByClock,
-            IfFinished = response.CanBeFinished && response.ShowsVerdictsToAllParties ? BuildFinishPreview(response) : null,
-            TakesComments = isOpen && response.IsOpenForDiscussion && clock.GetUtcNow() <= current.State.EnforcedTimeLimits.CommentStop,
+            IfFinished =
+                response.CanBeFinished && response.ShowsVerdictsToAllParties ? BuildFinishPreview(response) : null,
+            TakesComments =
+                isOpen
+                && response.IsOpenForDiscussion
+                && clock.GetUtcNow() <= current.State.EnforcedTimeLimits.CommentStop,
             TakesVerdicts = isOpen && response.AcceptsVerdicts,
             FixedFile = response.FixedFile?.Hash,
             Actions = allowed.ForResponse(),
@@ -193,7 +195,9 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             response.IsLeadSender
         );
 
-    /// <summary>An op-ed prints reservations, but no reasons for excepting a section. Erased statements are left out.</summary>
+    /// <summary>
+    /// An op-ed prints reservations, but no reasons for excepting a section. Erased statements are left out.
+    /// </summary>
     private async Task<Dictionary<OrganisationId, string>> PrintedStatements(
         Consultation consultation,
         CancellationToken cancellation
@@ -222,7 +226,9 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         return new(
             response.ShowsVerdictsToAllParties ? response.ValidSignatures.Count() : null,
             response.Quorum.AtLeast,
-            response.ShowsVerdictsToAllParties ? response.Centres.Length - response.PartiesWithPendingVerdict.Count() : response.Verdicts.Length,
+            response.ShowsVerdictsToAllParties
+                ? response.Centres.Length - response.PartiesWithPendingVerdict.Count()
+                : response.Verdicts.Length,
             response.Centres.Length,
             Oslo.DaysBetween(clock.GetUtcNow(), consultation.DisplayedMilestones.SignOffStop)
         );

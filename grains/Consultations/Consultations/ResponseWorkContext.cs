@@ -1,13 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Consultations;
 
-/// <summary>Who works on a joint response, when, and within which limits. See <see cref="Consultation.WorkContextFor"/>.</summary>
+/// <summary>
+/// Who works on a joint response, when, and within which limits. See <see cref="Consultation.WorkContextFor"/>.
+/// </summary>
 /// <param name="Plan">The time limits that apply.</param>
-/// <param name="ClosedRefusal">The result of <see cref="Consultation.CheckOpenForWork"/>; null if the consultation accepts work.</param>
+/// <param name="ClosedRefusal">
+/// The result of <see cref="Consultation.CheckOpenForWork"/>; null if the consultation accepts work.
+/// </param>
 internal sealed record ResponseWorkContext(Caller By, DateTimeOffset Now, ConsultationPlan Plan, Refusal? ClosedRefusal)
 {
     /// <summary>The centres that have closed down, among those that would sign, join or lead.</summary>

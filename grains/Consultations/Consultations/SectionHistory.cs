@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -25,7 +22,13 @@ internal static class SectionHistory
         int version,
         CancellationToken cancellation
     ) =>
-        (await readModel.Query(new Statement(one, [id.Value, (long)number, (long)version]), ReadSectionWritten, cancellation))
+        (
+            await readModel.Query(
+                new Statement(one, [id.Value, (long)number, (long)version]),
+                ReadSectionWritten,
+                cancellation
+            )
+        )
             .SingleOrDefault()
             ?.Section;
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Consultations;
 

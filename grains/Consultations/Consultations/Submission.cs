@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Consultations;
 
@@ -30,7 +28,8 @@ internal sealed record Submission(
     public DateTimeOffset? FixedAt { get; init; }
 
     /// <summary>The hashes of the file and of all that was stored with it.</summary>
-    public IEnumerable<string> FileAndTextHashes() => ChangeableTextHashes().Concat([Stored, Facts.Sender]).OfType<string>();
+    public IEnumerable<string> FileAndTextHashes() =>
+        ChangeableTextHashes().Concat([Stored, Facts.Sender]).OfType<string>();
 
     /// <summary>The hashes of the texts that can change after the submission.</summary>
     public IEnumerable<string> ChangeableTextHashes() =>

@@ -17,7 +17,9 @@ internal static class SubmissionAnnouncement
         var signatures = consultation.Response.Named.Where(it => it.IsSignature).ToArray();
         Wording wording = new(consultation.Response.Language);
         var signed = wording.JoinNames([
-            .. signatures.Select(it => it.HasReservation ? wording.NameWithReservation(names[it.Centre]) : names[it.Centre]),
+            .. signatures.Select(it =>
+                it.HasReservation ? wording.NameWithReservation(names[it.Centre]) : names[it.Centre]
+            ),
         ]);
         var issuer = MarkdownEscapes.Escape(consultation.Profile.Issuer);
         var title = MarkdownEscapes.Escape(consultation.Profile.Title);

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Consultations;
@@ -43,14 +40,25 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         return isSame && !erases ? null : JournalJson.Write(message);
     }
 
-    /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>
+    /// <summary>
+    /// Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.
+    /// </summary>
     public Task DispatchSoon(
         ConsultationId id,
         IJournal<Consultation, ConsultationEvent> journal,
         CancellationToken cancellation
-    ) => _dispatcher.DispatchAndWaitBriefly(journal, DeliveryCallbackFor(id, journal), e => DeliveryFailed(e, id), cancellation);
+    ) =>
+        _dispatcher.DispatchAndWaitBriefly(
+            journal,
+            DeliveryCallbackFor(id, journal),
+            e => DeliveryFailed(e, id),
+            cancellation
+        );
 
-    /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
+    /// <summary>
+    /// Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is
+    /// left.
+    /// </summary>
     public Task<bool> DispatchAll(
         ConsultationId id,
         IJournal<Consultation, ConsultationEvent> journal,
@@ -62,7 +70,7 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         IJournal<Consultation, ConsultationEvent> journal
     ) =>
         (version, message) =>
-            SyncAnnouncement(id, journal.DurableState.State, version, JournalJson.Read<AnnounceSubmission>(message));
+            SyncAnnouncement(id, journal.LastCommit.State, version, JournalJson.Read<AnnounceSubmission>(message));
 
     private static SourceLabels LabelsOf(Consultation text) =>
         new(text.Profile.Topics, Tags: [], text.Profile.Network is { } network ? [network] : []);

@@ -1,26 +1,35 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using NetworkBackend.Members;
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>The one answer to which submitted responses a selection means. A network submits some tens a year.</summary>
+/// <summary>
+/// The one answer to which submitted responses a selection means. A network submits some tens a year.
+/// </summary>
 internal sealed class SubmittedResponses(IReadModel readModel, Selector selector, ISearchIndex search) : ISingleton
 {
     private const long AtOnce = 128;
 
-    /// <summary>The responses after a cursor, latest first, as far as the caller reads. Their centres are those that signed.</summary>
+    /// <summary>
+    /// The responses after a cursor, latest first, as far as the caller reads. Their centres are those that signed.
+    /// </summary>
     public async IAsyncEnumerable<SubmittedResponse> ListSelected(
         Selection selection,
         ResponseCursor? before,
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
-        var criteria = await selector.CriteriaFor(selection with { Networks = [], Topics = [], Kinds = [] }, cancellation);
+        var criteria = await selector.CriteriaFor(
+            selection with
+            {
+                Networks = [],
+                Topics = [],
+                Kinds = [],
+            },
+            cancellation
+        );
         var withWords = selection.Words is { } words
             ? await new WordFilter(search, ThingKind.Consultation, words).AllMatchingIds(cancellation)
             : null;

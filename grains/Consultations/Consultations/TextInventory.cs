@@ -1,9 +1,8 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-
 namespace NetworkBackend.Consultations;
 
-/// <summary>All texts that a joint response has ever had: the parts that they form, and what an erasure takes.</summary>
+/// <summary>
+/// All texts that a joint response has ever had: the parts that they form, and what an erasure takes.
+/// </summary>
 /// <remarks>
 /// When staff search their organisation's joint texts, such as consultation responses, the server reads the history of
 /// every one. It uses no search index, because an index would be one more copy to erase. The search therefore gets
@@ -57,7 +56,9 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
     }
 
     private bool IsNamedVersion(RecordedText text, ResponseRedaction redaction) =>
-        redaction.Version is { } version ? text.SectionVersion == version : !IsLastVersion(text.PartNumber, text.SectionVersion);
+        redaction.Version is { } version
+            ? text.SectionVersion == version
+            : !IsLastVersion(text.PartNumber, text.SectionVersion);
 
     private bool IsKeptStatement(RecordedText text, ResponseRedaction redaction) =>
         LastVerdictWith(text) is { } verdict && (redaction.KeepsLastStatement || response.IsVerdictInForce(verdict));
@@ -92,7 +93,9 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
         return hashes.Except(texts.Where(it => it.Role != TextRole.Amendment).Select(it => it.Hash));
     }
 
-    /// <summary>The last version takes every amendment. The earlier ones leave those that the lead must still decide.</summary>
+    /// <summary>
+    /// The last version takes every amendment. The earlier ones leave those that the lead must still decide.
+    /// </summary>
     private bool IsErasedWithSection(OpenAmendment amendment, ResponseRedaction redaction)
     {
         if (redaction.Version is not null)
@@ -104,7 +107,9 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
         return !isOpen && !IsLastVersion(amendment.Section, amendment.BasedOn);
     }
 
-    /// <summary>No page shows a replaced statement, so only its author and the lead, which can erase it, find it.</summary>
+    /// <summary>
+    /// No page shows a replaced statement, so only its author and the lead, which can erase it, find it.
+    /// </summary>
     private bool MaySearch(Caller by, RecordedText text)
     {
         if (text.Role != TextRole.Statement || text.StatementAuthor == by.Organisation)

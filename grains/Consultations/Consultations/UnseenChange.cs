@@ -1,9 +1,10 @@
-using NetworkBackend.Members;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>A change that one of the parties has not seen yet. Decisions and other changes are each numbered from 1.</summary>
+/// <summary>
+/// A change that one of the parties has not seen yet. Decisions and other changes are each numbered from 1.
+/// </summary>
 internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change, int Number)
 {
     public bool OutlastsSubmission() =>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
@@ -17,8 +16,8 @@ internal sealed record HearingLists(ImmutableArray<Uri> Addresses)
     private const int September = 9;
 
     /// <summary>
-    /// The URLs to read now. Stortinget lists the hearings of the current session, which ends on 30 September. The next one has deadlines from its first days
-    /// on, so it is read during September, too.
+    /// The URLs to read now. Stortinget lists the hearings of the current session, which ends on 30 September. The next
+    /// one has deadlines from its first days on, so it is read during September, too.
     /// </summary>
     public IEnumerable<Uri> AddressesToRead(DateTimeOffset now)
     {
@@ -82,10 +81,15 @@ internal static partial class HearingReader
     /// <summary>The page of a hearing, up to its id.</summary>
     public const string Stortinget = "https://www.stortinget.no/no/Hva-skjer-pa-Stortinget/Horing/horing/?h=";
 
-    /// <summary>The hearings in the JSON of Stortinget's open data, or in a feed. Null for anything else, such as a robot check.</summary>
+    /// <summary>
+    /// The hearings in the JSON of Stortinget's open data, or in a feed. Null for anything else, such as a robot check.
+    /// </summary>
     public static ImmutableArray<FoundHearing>? TryParseList(FetchResult.Content content, DateTimeOffset now)
     {
-        var text = FeedText.Decode(content.Body.Span, content.ContentType, new FlawList()).TrimStart('\uFEFF').TrimStart();
+        var text = FeedText
+            .Decode(content.Body.Span, content.ContentType, new FlawList())
+            .TrimStart('\uFEFF')
+            .TrimStart();
         if (text.StartsWith('{'))
         {
             return ParseStortingetJson(text);
@@ -119,7 +123,8 @@ internal static partial class HearingReader
     }
 
     /// <summary>
-    /// The ministry or directorate that a hearing's page names most often; null if there is none. Menus name all of them, but each only once.
+    /// The ministry or directorate that a hearing's page names most often; null if there is none. Menus name all of
+    /// them, but each only once.
     /// </summary>
     public static string? IssuerOf(string html)
     {
@@ -158,7 +163,8 @@ internal static partial class HearingReader
 
     /// <summary>The case number on a hearing's page; null if there is none.</summary>
     public static string? CaseNumberOf(string html) =>
-        ReferencePattern().Match(WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " ")) is { Success: true } found
+        ReferencePattern().Match(WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " "))
+            is { Success: true } found
             ? found.Groups[1].Value
             : null;
 
@@ -208,7 +214,9 @@ internal static partial class HearingReader
                 : [];
         string[] titles =
         [
-            .. cases.SelectMany(it => new[] { ReadString(it, "sak_korttittel"), ReadString(it, "sak_tittel") }).OfType<string>(),
+            .. cases
+                .SelectMany(it => new[] { ReadString(it, "sak_korttittel"), ReadString(it, "sak_tittel") })
+                .OfType<string>(),
         ];
         var committee =
             hearing.TryGetProperty("komite", out var listed) && listed.ValueKind == JsonValueKind.Object
@@ -248,7 +256,8 @@ internal static partial class HearingReader
         var hasSittings =
             hearing.TryGetProperty("horingstidspunkt_liste", out var list) && list.ValueKind == JsonValueKind.Array;
         var sittings = hasSittings ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object) : [];
-        return sittings.Min(it => ParseDotNetDate(ReadString(it, "tidspunkt"))) ?? ParseDotNetDate(ReadString(hearing, "start_dato"));
+        return sittings.Min(it => ParseDotNetDate(ReadString(it, "tidspunkt")))
+            ?? ParseDotNetDate(ReadString(hearing, "start_dato"));
     }
 
     private static string? ReadString(JsonElement element, string name)
@@ -267,7 +276,9 @@ internal static partial class HearingReader
         return string.IsNullOrWhiteSpace(text) ? null : text.Trim();
     }
 
-    /// <summary>Parses a date in .NET's old JSON format, <c>/Date(1760565600000+0200)/</c>. The year 1 means that there is none.</summary>
+    /// <summary>
+    /// Parses a date in .NET's old JSON format, <c>/Date(1760565600000+0200)/</c>. The year 1 means that there is none.
+    /// </summary>
     private static DateTimeOffset? ParseDotNetDate(string? text)
     {
         const long StartOf2100 = 4_102_444_800_000;

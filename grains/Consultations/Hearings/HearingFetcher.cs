@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Logging;
@@ -51,7 +50,8 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
             return null;
         }
 
-        // A robot check can have a successful status. Taken for a hearing without a deadline, it would never be read again.
+        // A robot check can have a successful status. Taken for a hearing without a deadline, it would never be read
+        // again.
         var page = Encoding.UTF8.GetString(content.Body.Span);
         var isHtml = content.ContentType?.Contains("html", StringComparison.OrdinalIgnoreCase) == true;
         if (isHtml && !HearingOrDeadlinePattern().IsMatch(page))
@@ -70,9 +70,16 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
         _ofThisPass = [];
     }
 
-    private async Task<FetchResult.Content?> FetchAndTrackFailure(Uri address, string accept, CancellationToken cancellation)
+    private async Task<FetchResult.Content?> FetchAndTrackFailure(
+        Uri address,
+        string accept,
+        CancellationToken cancellation
+    )
     {
-        var result = await fetcher.Fetch(new FetchRequest(address, ETag: null, LastModified: null, accept), cancellation);
+        var result = await fetcher.Fetch(
+            new FetchRequest(address, ETag: null, LastModified: null, accept),
+            cancellation
+        );
         _earlier.Remove(address);
         _ofThisPass.Remove(address);
         if (result is FetchResult.Content content)

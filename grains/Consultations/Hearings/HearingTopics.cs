@@ -3,16 +3,19 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Hearings;
 
 /// <summary>
-/// Selects hearings about recovery in mental health and substance use. Prefers false positives, because a centre can dismiss one with a single click.
+/// Selects hearings about recovery in mental health and substance use. Prefers false positives, because a centre can
+/// dismiss one with a single click.
 /// </summary>
 internal static partial class HearingTopics
 {
     /// <summary>
-    /// True if the text, in Bokmål or Nynorsk, mentions one of the topics, or the part of the state budget that the centres' grants are in.
+    /// True if the text, in Bokmål or Nynorsk, mentions one of the topics, or the part of the state budget that the
+    /// centres' grants are in.
     /// </summary>
     /// <param name="subject">What the list says about the hearing.</param>
     public static bool IsRelevant(string subject) =>
-        TopicWordsPattern().IsMatch(subject) || (BudgetPattern().IsMatch(subject) && HealthCommitteePattern().IsMatch(subject));
+        TopicWordsPattern().IsMatch(subject)
+        || (BudgetPattern().IsMatch(subject) && HealthCommitteePattern().IsMatch(subject));
 
     [GeneratedRegex(
         """

@@ -1,20 +1,16 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Hearings;
 
 /// <summary>
-/// Reads the lists of hearings every hour. Relevant ones are registered as consultations of a centre that coordinates the national network, and all
-/// coordinating centres are asked whether to respond. A consultation then follows its issuer's dates.
+/// Reads the lists of hearings every hour. Relevant ones are registered as consultations of a centre that coordinates
+/// the national network, and all coordinating centres are asked whether to respond. A consultation then follows its
+/// issuer's dates.
 /// </summary>
 /// <remarks>
 /// <para>Each hearing at Stortinget, Norway's parliament, becomes a separate consultation, even when one parliamentary
@@ -176,7 +172,10 @@ internal sealed partial class HearingWatch(
         }
 
         ConsultationDocument page = new("Høringen", hearing.Address.AbsoluteUri);
-        ConsultationProfile profile = new(hearing.Title, hearing.Issuer, hearing.CaseNumber, [page], []) { Kind = kind };
+        ConsultationProfile profile = new(hearing.Title, hearing.Issuer, hearing.CaseNumber, [page], [])
+        {
+            Kind = kind,
+        };
         profile = ConsultationProfileFields.All.Aggregate(profile, (it, field) => field.Map(it, field.Truncate));
         NewConsultation found = new(owner, profile, dates.Deadline, PlanRule.Usual)
         {
@@ -214,7 +213,9 @@ internal sealed partial class HearingWatch(
         }
     }
 
-    /// <summary>Checks the pages of hearings with a future deadline once a day, and in each pass while they cannot be read.</summary>
+    /// <summary>
+    /// Checks the pages of hearings with a future deadline once a day, and in each pass while they cannot be read.
+    /// </summary>
     private async Task RecheckDeadlinesOnPages(CancellationToken cancellation)
     {
         foreach (var seen in await seenHearings.ListDueForRecheck(cancellation))
@@ -234,7 +235,12 @@ internal sealed partial class HearingWatch(
     }
 
     /// <summary>The dates are stored last, so that a change that failed is tried again.</summary>
-    private async Task ApplyMovedDates(SeenHearing seen, ConsultationView view, HearingDates dates, CancellationToken cancellation)
+    private async Task ApplyMovedDates(
+        SeenHearing seen,
+        ConsultationView view,
+        HearingDates dates,
+        CancellationToken cancellation
+    )
     {
         if (dates == seen.Dates)
         {

@@ -6,7 +6,12 @@ namespace NetworkBackend.Hearings;
 /// <param name="Profile">Its description.</param>
 /// <param name="HasTimePassed">True if its time has passed.</param>
 /// <param name="FollowsListedHearing">True if it follows a hearing in a list already.</param>
-internal sealed record RegisteredHearing(ConsultationId Id, ConsultationProfile Profile, bool HasTimePassed, bool FollowsListedHearing)
+internal sealed record RegisteredHearing(
+    ConsultationId Id,
+    ConsultationProfile Profile,
+    bool HasTimePassed,
+    bool FollowsListedHearing
+)
 {
     /// <summary>The consultation for a hearing; null if there is none. A link counts before a reference.</summary>
     public static RegisteredHearing? FindMatch(FoundHearing hearing, IReadOnlyList<RegisteredHearing> among)

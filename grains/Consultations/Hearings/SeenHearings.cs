@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Hearings;
 

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Attention;
 
 /// <summary>The refusals for e-mail settings. Their codes are public and never change.</summary>

@@ -1,4 +1,3 @@
-using NetworkBackend.Members;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Attention;
@@ -20,7 +19,9 @@ internal sealed record CentreMailbox(OrganisationId Centre, string EmailAddress,
         return this with { MailedRequests = NameColumn.Join(names) };
     }
 
-    /// <summary>A reminder is the same request. A correction that sets the centre's answer aside is a new one.</summary>
+    /// <summary>
+    /// A reminder is the same request. A correction that sets the centre's answer aside is a new one.
+    /// </summary>
     private static string RequestKeyOf(WaitingTask request)
     {
         var name = (request with { Change = null }).Name;

@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention;
 
-/// <summary>Reads which organisations get requests by e-mail, and which centres get them at their public address.</summary>
+/// <summary>
+/// Reads which organisations get requests by e-mail, and which centres get them at their public address.
+/// </summary>
 internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : ISingleton
 {
     public static Statement SaveStatement(CentreMailbox mailbox) =>
@@ -60,6 +59,11 @@ internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : I
     {
         var profile = JournalJson.Read<CentreProfile>(row.Text("profile"));
         var address = EmailAddress.Clean(profile.Contact?.Email ?? "");
-        return new(new OrganisationId(row.Text("id")), address, row.TextOrNull("language") ?? "", row.TextOrNull("told") ?? "");
+        return new(
+            new OrganisationId(row.Text("id")),
+            address,
+            row.TextOrNull("language") ?? "",
+            row.TextOrNull("told") ?? ""
+        );
     }
 }

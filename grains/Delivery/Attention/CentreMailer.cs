@@ -1,10 +1,10 @@
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention;
 
-/// <summary>Mails each request for a yes or no once to the public address of a centre whose staff get no notifications.</summary>
+/// <summary>
+/// Mails each request to accept or decline once to the public address of a centre whose staff get no notifications.
+/// </summary>
 internal sealed partial class CentreMailer(
     CentreMailboxes mailboxes,
     TaskMailer tasks,
@@ -48,7 +48,12 @@ internal sealed partial class CentreMailer(
             return WrittenMail.Unneeded;
         }
 
-        TaskMailRecipient recipient = new(mailbox.Centre, mailbox.EmailAddress, mailbox.Language, IsPublicAddress: true);
+        TaskMailRecipient recipient = new(
+            mailbox.Centre,
+            mailbox.EmailAddress,
+            mailbox.Language,
+            IsPublicAddress: true
+        );
         var message = await tasks.ComposeTaskMail(mail, recipient, news, cancellation);
         return new(message, [CentreMailboxes.SaveStatement(mailbox.WithRequestsMailed(waiting))]);
     }

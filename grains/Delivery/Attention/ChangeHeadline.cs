@@ -26,8 +26,11 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
 
     private static ChangeHeadline ForCancelledOrPostponed(MailedSchedule schedule, Phrases say)
     {
-        // A move that the recipient has not heard of may have hidden an earlier date.
-        var days = DescribeAllDaysFrom(schedule.UnmailedChanges.Days.Dates.Append(schedule.DaysNotOver[0].Day).Min(), say);
+        // A move that the recipient has not been notified of may have hidden an earlier date.
+        var days = DescribeAllDaysFrom(
+            schedule.UnmailedChanges.Days.Dates.Append(schedule.DaysNotOver[0].Day).Min(),
+            say
+        );
         if (schedule.Activity.State == ActivityState.Cancelled)
         {
             var cancelled = $"{say["Avlyst", "Cancelled"]}: {days}";
@@ -93,8 +96,8 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
     }
 
     /// <summary>
-    /// A weekly course that begins a week later has lost its first date and got a last one. So no date is called the new
-    /// time of another.
+    /// A weekly course that begins a week later has lost its first date and got a last one. So no date is called the
+    /// new time of another.
     /// </summary>
     private static IEnumerable<string> OtherDaysSentences(MailedSchedule schedule, Occurrence[] moved, Phrases say)
     {

@@ -13,7 +13,9 @@ internal interface IMailSender
     IMailConnection Connect();
 }
 
-/// <summary>A connection to the mail server, for several messages after each other. Disposing it ends the connection.</summary>
+/// <summary>
+/// A connection to the mail server, for several messages after each other. Disposing it ends the connection.
+/// </summary>
 internal interface IMailConnection : IAsyncDisposable
 {
     /// <summary>Connects and signs in, without sending a message.</summary>
@@ -26,7 +28,9 @@ internal interface IMailConnection : IAsyncDisposable
 }
 
 /// <summary>An e-mail.</summary>
-/// <param name="Id">Says which message this is: the same in each attempt to send it, so that mailboxes can drop copies.</param>
+/// <param name="Id">
+/// Says which message this is: the same in each attempt to send it, so that mailboxes can drop copies.
+/// </param>
 /// <param name="RecipientAddress">The recipient's address.</param>
 internal sealed record MailMessage(string Id, string RecipientAddress, string Subject, string Text)
 {

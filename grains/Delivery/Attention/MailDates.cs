@@ -5,7 +5,9 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Attention;
 
-/// <summary>Dates in e-mails, in Norwegian local time. English names the month, because its readers disagree on what 3/4 is.</summary>
+/// <summary>
+/// Dates in e-mails, in Norwegian local time. English names the month, because its readers disagree on what 3/4 is.
+/// </summary>
 internal static class MailDates
 {
     public static string FormatDay(DateTimeOffset at, Phrases say) => FormatDay(Oslo.DayOf(at), say);

@@ -1,12 +1,12 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention;
 
 /// <summary>
-/// Sends the messages that are due, several at a time: while the mail server thinks about one, the others go on. The <see cref="Mailer"/> runs it on one silo.
+/// Sends the messages that are due, several at a time: while the mail server thinks about one, the others go on. The
+/// <see cref="Mailer"/> runs it on one silo.
 /// </summary>
 internal sealed partial class MailDelivery(
     MailQueue queue,
@@ -21,11 +21,16 @@ internal sealed partial class MailDelivery(
     /// <summary>Large providers refuse more than three connections of one account.</summary>
     private const int Connections = 3;
 
-    /// <summary>After so many refusals in a row the mail server may want fewer messages. The others wait a moment, instead of being refused, too.</summary>
+    /// <summary>
+    /// After so many refusals in a row the mail server may want fewer messages. The others wait a moment, instead of
+    /// being refused, too.
+    /// </summary>
     private const int TooMany = 5;
     private static readonly TimeSpan moment = TimeSpan.FromMinutes(1);
 
-    /// <summary>If new messages to so many people fail, and none arrives between them, the cause is hardly their addresses.</summary>
+    /// <summary>
+    /// If new messages to so many people fail, and none arrives between them, the cause is hardly their addresses.
+    /// </summary>
     private const int ManyRecipients = 3;
 
     private readonly ConcurrentDictionary<string, bool> _failedSinceLastArrival = [];
@@ -40,13 +45,18 @@ internal sealed partial class MailDelivery(
     private int _refusals;
     private volatile bool _isEnding;
 
-    /// <summary>Why the mail server refuses messages; null if it accepted the last one. The probe knows of failed connections.</summary>
+    /// <summary>
+    /// Why the mail server refuses messages; null if it accepted the last one. The probe knows of failed connections.
+    /// </summary>
     public MailServerTrouble? ServerTrouble { get; private set; }
 
     /// <summary>A pause that ends too far ahead was set by a wrong clock.</summary>
     private bool IsPaused => _resumes > clock.GetUtcNow() && _resumes < clock.GetUtcNow() + ClockWatch.Tolerance;
 
-    /// <summary>Starts to send. The task completes when nothing more is due. That can take long, and this can be called again meanwhile.</summary>
+    /// <summary>
+    /// Starts to send. The task completes when nothing more is due. That can take long, and this can be called again
+    /// meanwhile.
+    /// </summary>
     public Task StartSending()
     {
         _isEnding = false;
@@ -61,7 +71,9 @@ internal sealed partial class MailDelivery(
         return Task.WhenAll(_senders);
     }
 
-    /// <summary>Takes no further messages. The task completes when the mail server has answered for those that it has.</summary>
+    /// <summary>
+    /// Takes no further messages. The task completes when the mail server has answered for those that it has.
+    /// </summary>
     public Task FinishSending()
     {
         _isEnding = true;
@@ -129,7 +141,11 @@ internal sealed partial class MailDelivery(
 
             if (await TryWriteMail(mail) is not { } composed)
             {
-                await OnSendFailed(mail, WrittenMail.Unneeded, new MailException(MailFault.Message, "it could not be written"));
+                await OnSendFailed(
+                    mail,
+                    WrittenMail.Unneeded,
+                    new MailException(MailFault.Message, "it could not be written")
+                );
                 return;
             }
 
@@ -169,11 +185,17 @@ internal sealed partial class MailDelivery(
             await report(CancellationToken.None);
         }
 
-        await queue.MarkArrived(mail, [.. written.StatementsWhenSettled, .. written.StatementsWhenArrived], CancellationToken.None);
+        await queue.MarkArrived(
+            mail,
+            [.. written.StatementsWhenSettled, .. written.StatementsWhenArrived],
+            CancellationToken.None
+        );
         _arrived.TryRemove(key, out _);
     }
 
-    /// <summary>Returns null if it could not be written. It then waits like one that was refused, so that it holds up no others.</summary>
+    /// <summary>
+    /// Returns null if it could not be written. It then waits like one that was refused, so that it holds up no others.
+    /// </summary>
     private async Task<WrittenMail?> TryWriteMail(QueuedMail mail)
     {
         try

@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention;
 

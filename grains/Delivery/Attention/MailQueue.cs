@@ -1,21 +1,27 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention;
 
 /// <summary>An e-mail that has not arrived yet.</summary>
-/// <param name="RecipientKey">A registration, a sign-in address, a centre's public address, or an organisation and one of its people.</param>
+/// <param name="RecipientKey">
+/// A registration, a sign-in address, a centre's public address, or an organisation and one of its people.
+/// </param>
 /// <param name="Type">What it is about.</param>
 /// <param name="CausedAt">When the reason for it occurred. A later reason replaces the message.</param>
 /// <param name="Attempts">The number of attempts so far.</param>
 /// <param name="DueAt">When it is due.</param>
-internal sealed record QueuedMail(string RecipientKey, string Type, DateTimeOffset CausedAt, int Attempts, DateTimeOffset DueAt);
+internal sealed record QueuedMail(
+    string RecipientKey,
+    string Type,
+    DateTimeOffset CausedAt,
+    int Attempts,
+    DateTimeOffset DueAt
+);
 
 /// <summary>
-/// The e-mails that have not arrived yet. Each has its own attempts, so that one that is not accepted never delays the others. A message is removed after the
-/// mail server has accepted it: after a crash in between it is sent again, as the same message.
+/// The e-mails that have not arrived yet. Each has its own attempts, so that one that is not accepted never delays the
+/// others. A message is removed after the mail server has accepted it: after a crash in between it is sent again, as
+/// the same message.
 /// </summary>
 internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSender post, TimeProvider clock)
     : ISingleton
@@ -23,7 +29,9 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     private const string Taken = "mail.taken";
     private const int AtOnce = 500;
 
-    /// <summary>At least the number of messages that one recipient can have at once, even after days without a mail server.</summary>
+    /// <summary>
+    /// At least the number of messages that one recipient can have at once, even after days without a mail server.
+    /// </summary>
     private const int Types = 24;
 
     /// <summary>Long enough for the first attempts. Most delays are over by then, and worry nobody.</summary>
@@ -63,11 +71,18 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         );
         foreach (var some in erased.Distinct().Chunk(AtOnce))
         {
-            await store.Write([Statements.WithInList("DELETE FROM mail WHERE recipient IN", some)], clock.Now(), cancellation);
+            await store.Write(
+                [Statements.WithInList("DELETE FROM mail WHERE recipient IN", some)],
+                clock.Now(),
+                cancellation
+            );
         }
     }
 
-    /// <summary>The next message that is due; null if there is none. New ones come first, so that they never wait for those that fail.</summary>
+    /// <summary>
+    /// The next message that is due; null if there is none. New ones come first, so that they never wait for those that
+    /// fail.
+    /// </summary>
     /// <param name="except">The recipients to whom something is being sent: they get their messages in order.</param>
     public async Task<QueuedMail?> NextDue(IReadOnlyCollection<string> except, CancellationToken cancellation)
     {
@@ -92,7 +107,8 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     public Task<bool> TryBeginAttempt(QueuedMail mail, CancellationToken cancellation)
     {
         long attempts = mail.Attempts;
-        var next = clock.Now() + (MailRetrySchedule.DelayAfterAttempts(mail.Attempts + 1) ?? MailRetrySchedule.LongestDelay);
+        var next =
+            clock.Now() + (MailRetrySchedule.DelayAfterAttempts(mail.Attempts + 1) ?? MailRetrySchedule.LongestDelay);
         return store.TryWrite(
             [
                 Statement.Of(
@@ -150,7 +166,10 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             cancellation
         );
 
-    /// <summary>Removes a message that has arrived. It says how things are now, so that earlier ones that were given up do not matter any more.</summary>
+    /// <summary>
+    /// Removes a message that has arrived. It says how things are now, so that earlier ones that were given up do not
+    /// matter any more.
+    /// </summary>
     public Task MarkArrived(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
         store.Write(
             [
@@ -201,8 +220,14 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         }
     }
 
-    /// <summary>The coming activities of an organiser for which somebody may not have received the latest e-mail. A change never waits, because the date that people know may be much sooner than the new one.</summary>
-    public async Task<ImmutableArray<ActivityId>> ActivitiesWithUndeliveredMail(OrganisationId organiser, CancellationToken cancellation)
+    /// <summary>
+    /// The coming activities of an organiser for which somebody may not have received the latest e-mail. A change never
+    /// waits, because the date that people know may be much sooner than the new one.
+    /// </summary>
+    public async Task<ImmutableArray<ActivityId>> ActivitiesWithUndeliveredMail(
+        OrganisationId organiser,
+        CancellationToken cancellation
+    )
     {
         if (!post.IsConfigured)
         {
@@ -236,7 +261,9 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         return oldest.Single();
     }
 
-    /// <summary>True if a message of this type is queued already, so that the recipient will be notified of a change anyway.</summary>
+    /// <summary>
+    /// True if a message of this type is queued already, so that the recipient will be notified of a change anyway.
+    /// </summary>
     public async Task<bool> HasPendingMail(string recipient, string type, CancellationToken cancellation)
     {
         var queued = await readModel.Query(
@@ -248,5 +275,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     }
 
     private static Statement DeleteMailStatement(QueuedMail mail) =>
-        Statement.Of($"DELETE FROM mail WHERE recipient = {mail.RecipientKey} AND type = {mail.Type} AND at = {mail.CausedAt}");
+        Statement.Of(
+            $"DELETE FROM mail WHERE recipient = {mail.RecipientKey} AND type = {mail.Type} AND at = {mail.CausedAt}"
+        );
 }

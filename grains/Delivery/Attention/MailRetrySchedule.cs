@@ -5,8 +5,8 @@ internal static class MailRetrySchedule
 {
     // csharpier-ignore
     /// <summary>
-    /// The waits between the attempts for one message, five days together. The first ones are short, because servers that see a sender for the first time often
-    /// refuse for five minutes.
+    /// The waits between the attempts for one message, five days together. The first ones are short, because servers
+    /// that see a sender for the first time often refuse for five minutes.
     /// </summary>
     private static readonly TimeSpan[] messageWaits =
     [
@@ -15,7 +15,9 @@ internal static class MailRetrySchedule
         TimeSpan.FromHours(24), TimeSpan.FromHours(24),
     ];
 
-    /// <summary>The waits while the mail server accepts nothing. A wrong password that is tried more often can lock the account.</summary>
+    /// <summary>
+    /// The waits while the mail server accepts nothing. A wrong password that is tried more often can lock the account.
+    /// </summary>
     private static readonly TimeSpan[] serverWaits =
     [
         TimeSpan.FromMinutes(1),
@@ -31,6 +33,9 @@ internal static class MailRetrySchedule
     public static TimeSpan? DelayAfterAttempts(int attempts) =>
         attempts > messageWaits.Length ? null : messageWaits[attempts - 1];
 
-    /// <summary>How long to send nothing after a number of failures of the mail server, without a success between them.</summary>
-    public static TimeSpan PauseAfterServerFailures(int failures) => serverWaits[Math.Min(failures, serverWaits.Length) - 1];
+    /// <summary>
+    /// How long to send nothing after a number of failures of the mail server, without a success between them.
+    /// </summary>
+    public static TimeSpan PauseAfterServerFailures(int failures) =>
+        serverWaits[Math.Min(failures, serverWaits.Length) - 1];
 }

@@ -1,11 +1,12 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention;
 
 /// <summary>Connects to the mail server after a start or a failed connection, and again until that succeeds.</summary>
-/// <remarks>Messages never wait for it. Only the <see cref="Mailer"/> and its deliveries call it, so it needs no lock.</remarks>
+/// <remarks>
+/// Messages never wait for it. Only the <see cref="Mailer"/> and its deliveries call it, so it needs no lock.
+/// </remarks>
 internal sealed partial class MailServerProbe(IMailSender post, TimeProvider clock, ILogger<MailServerProbe> log)
     : ISingleton
 {

@@ -1,12 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Attention;
 
 /// <summary>Who gets an e-mail about an organisation's tasks.</summary>
-/// <param name="IsPublicAddress">True for a centre's public address. It gets no titles, because people without a role may read it.</param>
+/// <param name="IsPublicAddress">
+/// True for a centre's public address. It gets no titles, because people without a role may read it.
+/// </param>
 internal sealed record TaskMailRecipient(
     OrganisationId Organisation,
     string Address,

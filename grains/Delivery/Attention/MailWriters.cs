@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Attention.SignInByMail;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention;
 
@@ -15,7 +13,10 @@ internal sealed record WrittenMail(MailMessage? Message, ImmutableArray<Statemen
     /// <summary>What to record only when it has arrived.</summary>
     public ImmutableArray<Statement> StatementsWhenArrived { get; init; } = [];
 
-    /// <summary>Notifies a grain that it has arrived. The message stays queued until that has succeeded, so it must be safe to repeat.</summary>
+    /// <summary>
+    /// Notifies a grain that it has arrived. The message stays queued until that has succeeded, so it must be safe to
+    /// repeat.
+    /// </summary>
     public Func<CancellationToken, Task>? ReportArrival { get; init; }
 }
 
@@ -30,10 +31,21 @@ internal sealed partial class MailWriters(
     ILogger<MailWriters> log
 ) : ISingleton
 {
-    /// <summary>Queues a message for each new reason, and removes those to people who were erased. Never throws, because the next round tries again.</summary>
+    /// <summary>
+    /// Queues a message for each new reason, and removes those to people who were erased. Never throws, because the
+    /// next round tries again.
+    /// </summary>
     public async Task QueueMails(CancellationToken cancellation)
     {
-        var steps = new[] { signIns.QueueMails, mails.DeleteMailsToErasedPeople, signUps.QueueMails, signUps.QueueReminders, tasks.QueueMails, centres.QueueMails };
+        var steps = new[]
+        {
+            signIns.QueueMails,
+            mails.DeleteMailsToErasedPeople,
+            signUps.QueueMails,
+            signUps.QueueReminders,
+            tasks.QueueMails,
+            centres.QueueMails,
+        };
         foreach (var step in steps)
         {
             try

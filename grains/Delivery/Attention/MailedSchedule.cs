@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Shared.Calendars;
@@ -20,7 +19,11 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
 
     /// <summary>The days that are not over. People can still be waiting for postponed days that have passed.</summary>
     public ImmutableArray<Occurrence> DaysNotOver =>
-        [.. Occurrences.Where(it => it.Ends > Now || (it.IsCancelled && Occurrences[^1].Ends <= Now)).DefaultIfEmpty(Occurrences[^1])];
+        [
+            .. Occurrences
+                .Where(it => it.Ends > Now || (it.IsCancelled && Occurrences[^1].Ends <= Now))
+                .DefaultIfEmpty(Occurrences[^1]),
+        ];
 
     /// <summary>The next day that has not begun, or else the last one.</summary>
     public Occurrence NextDay => Occurrences.FirstOrDefault(it => it.Starts > Now) ?? Occurrences[^1];

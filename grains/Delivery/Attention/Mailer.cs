@@ -36,7 +36,9 @@ internal sealed class Mailer(
 
     public Task<bool> HasConnected(CancellationToken cancellation) => Task.FromResult(probe.HasConnected);
 
-    /// <summary>Lets the mail server answer for what it has, so that nobody gets a message again after a restart.</summary>
+    /// <summary>
+    /// Lets the mail server answer for what it has, so that nobody gets a message again after a restart.
+    /// </summary>
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
         metrics.Reset();

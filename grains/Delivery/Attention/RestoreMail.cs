@@ -1,7 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Attention.SignInByMail;
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 
@@ -16,7 +15,9 @@ internal sealed class RestoreMail(
     TimeProvider clock
 ) : ISingleton
 {
-    /// <summary>Drops the messages that repeated steps have caused. An offered seat stays: unanswered, it would be lost.</summary>
+    /// <summary>
+    /// Drops the messages that repeated steps have caused. An offered seat stays: unanswered, it would be lost.
+    /// </summary>
     public async Task DropMailsFromRepeatedSteps(DateTimeOffset restored, CancellationToken cancellation)
     {
         await mailer.QueueMails(cancellation);
@@ -25,7 +26,11 @@ internal sealed class RestoreMail(
     }
 
     /// <summary>Adds "Ring først" to a reminder until the activity's owner has checked what the restore lost.</summary>
-    public async Task<WrittenMail> AddRingFirstWarning(QueuedMail mail, WrittenMail written, CancellationToken cancellation)
+    public async Task<WrittenMail> AddRingFirstWarning(
+        QueuedMail mail,
+        WrittenMail written,
+        CancellationToken cancellation
+    )
     {
         var isRecent = clock.Now() - restore.PeriodLost?.Until < LastRestore.LongestDoubt;
         if (

@@ -6,8 +6,9 @@ using static NetworkBackend.Activities.ParticipantMail;
 namespace NetworkBackend.Attention;
 
 /// <summary>
-/// Creates the e-mails to people who registered for an activity without an API key. Each contains their private link. A family may read the subject and the
-/// first lines on a locked telephone, so the e-mail never says what the activity is.
+/// Creates the e-mails to people who registered for an activity without an API key. Each contains their private link. A
+/// family may read the subject and the first lines on a locked telephone, so the e-mail never says what the activity
+/// is.
 /// </summary>
 internal static class SignUpMail
 {
@@ -18,7 +19,8 @@ internal static class SignUpMail
     public const string Cancelled = "registration.cancelled";
 
     /// <summary>
-    /// Replaces <see cref="Cancelled"/> if the same person has another sign-up with the same mailbox, and is about that sign-up.
+    /// Replaces <see cref="Cancelled"/> if the same person has another sign-up with the same mailbox, and is about that
+    /// sign-up.
     /// </summary>
     public const string DuplicateEnded = "registration.duplicate_ended";
 
@@ -86,11 +88,14 @@ internal static class SignUpMail
         Phrases say = new(language ?? activity.Profile.Language);
         var online = say["på nett", "online"];
         var place =
-            registration.Mode == AttendanceMode.Digital ? online : schedule.NextDay.Place.Line ?? schedule.NextDay.Place.Town;
+            registration.Mode == AttendanceMode.Digital
+                ? online
+                : schedule.NextDay.Place.Line ?? schedule.NextDay.Place.Town;
         var time = activity.Starts is null ? null : MailDates.FormatTime(schedule.NextDay.Starts, say);
         var (news, lead) = SubjectWordAndFirstSentence(type, schedule, registration, say);
 
-        // Many read nothing but the line in their list of e-mails. The place is not in it, because that often names the centre.
+        // Many read nothing but the line in their list of e-mails. The place is not in it, because that often names the
+        // centre.
         var what = $"{say["avtale", "appointment"]} {time}".TrimEnd();
         var appointment = registration.Mode == AttendanceMode.Digital ? $"{what}, {online}" : what;
         var subject = news is null

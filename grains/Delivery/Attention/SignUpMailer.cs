@@ -1,12 +1,13 @@
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Attention;
 
-/// <summary>E-mail about registrations, to people who signed up without an API key or were entered by organisers.</summary>
+/// <summary>
+/// E-mail about registrations, to people who signed up without an API key or were entered by organisers.
+/// </summary>
 /// <remarks>
 /// <para>Offers of a seat. When a seat at an activity becomes free, the server offers it by e-mail to a person on the
 /// waiting list, who has a limited time to accept. The seat stays reserved for that person while the server is still
@@ -40,7 +41,10 @@ internal sealed class SignUpMailer(
     /// <summary>Sorts after all registrations.</summary>
     private const string AfterAll = "~";
 
-    /// <summary>Queues the reminders of the next day's activities and course days, once a day. Whoever has no seat then gets none.</summary>
+    /// <summary>
+    /// Queues the reminders of the next day's activities and course days, once a day. Whoever has no seat then gets
+    /// none.
+    /// </summary>
     public async Task QueueReminders(CancellationToken cancellation)
     {
         var now = clock.Now();
@@ -112,8 +116,8 @@ internal sealed class SignUpMailer(
             length = next.Length;
             if (next is [.., var last])
             {
-                // Of several notifications of one type, the last one counts: the message says how things are when it is sent.
-                // A renewed offer keeps its attempts, or a full mailbox would hold the seat for ever.
+                // Of several notifications of one type, the last one counts: the message says how things are when it is
+                // sent. A renewed offer keeps its attempts, or a full mailbox would hold the seat for ever.
                 await store.Write(
                     [
                         Statement.Of(
@@ -249,7 +253,11 @@ internal sealed class SignUpMailer(
         {
             var remaining = (await OtherSignUpsOfMailbox(activity.Id, who, cancellation))
                 .Where(it => it.Registration is { State: not RegistrationState.Cancelled, IsMuted: false })
-                .FirstOrDefault(it => ContactComparison.WordsOfName(it.SignedUpPerson.Details!.Name).SetEquals(ContactComparison.WordsOfName(who.Details!.Name)));
+                .FirstOrDefault(it =>
+                    ContactComparison
+                        .WordsOfName(it.SignedUpPerson.Details!.Name)
+                        .SetEquals(ContactComparison.WordsOfName(who.Details!.Name))
+                );
             if (remaining is not null)
             {
                 type = SignUpMail.DuplicateEnded;
@@ -266,12 +274,19 @@ internal sealed class SignUpMailer(
             message,
             who.SignUpLanguage
         );
-        var further = type == ParticipantMail.LostLink ? await OtherSignUpsOfMailbox(activity.Id, who, cancellation) : [];
+        var further =
+            type == ParticipantMail.LostLink ? await OtherSignUpsOfMailbox(activity.Id, who, cancellation) : [];
         var links =
             from other in further
             where !other.Registration.IsMuted
             let language = other.SignedUpPerson.SignUpLanguage ?? activity.Profile.Language
-            select SignUpMail.OtherSignUpParagraph(post.SiteUrl, activity.Id, other.LinkCode, other.Registration.State, new Phrases(language));
+            select SignUpMail.OtherSignUpParagraph(
+                post.SiteUrl,
+                activity.Id,
+                other.LinkCode,
+                other.Registration.State,
+                new Phrases(language)
+            );
         return (subject, text + string.Concat(links));
     }
 
@@ -284,7 +299,10 @@ internal sealed class SignUpMailer(
         List<MailedSignUp> others = [];
         foreach (var other in await registrants.FindByContact(activity, who.Details!, cancellation))
         {
-            if (other.Registration != who.Registration && await ReadSignUpAndActivateLink(activity, other, cancellation) is { } signUp)
+            if (
+                other.Registration != who.Registration
+                && await ReadSignUpAndActivateLink(activity, other, cancellation) is { } signUp
+            )
             {
                 others.Add(signUp);
             }
@@ -294,7 +312,11 @@ internal sealed class SignUpMailer(
     }
 
     /// <summary>Reads a registration with the link that its e-mails have, and makes that link work.</summary>
-    private async Task<MailedSignUp?> ReadSignUpAndActivateLink(ActivityId activity, Registrant who, CancellationToken cancellation)
+    private async Task<MailedSignUp?> ReadSignUpAndActivateLink(
+        ActivityId activity,
+        Registrant who,
+        CancellationToken cancellation
+    )
     {
         var code = registrants.LinkCodes.CurrentCode(who, who.Links.MailedKind);
         if (registrants.LinkCodes.StatementsToActivateCode(who, who.Links.MailedKind) is { Length: > 0 } activation)
@@ -306,7 +328,10 @@ internal sealed class SignUpMailer(
         return own is { Succeeded: true, Value: [var registration, ..] } ? new(who, registration, code) : null;
     }
 
-    /// <summary>All changes that a message stands for, because a later one replaces it in the queue, and the statements that mark them as mailed.</summary>
+    /// <summary>
+    /// All changes that a message stands for, because a later one replaces it in the queue, and the statements that
+    /// mark them as mailed.
+    /// </summary>
     private async Task<(ScheduleDifference Untold, Statement[] Told)> ReadUnmailedChanges(
         QueuedMail mail,
         CancellationToken cancellation

@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Attention;
@@ -24,7 +20,9 @@ internal sealed partial class TaskMailer(
     /// <summary>The type in the queue.</summary>
     public const string Type = "tasks";
 
-    /// <summary>The maximum number of tasks to read for one organisation. Further ones follow when some of these are done.</summary>
+    /// <summary>
+    /// The maximum number of tasks to read for one organisation. Further ones follow when some of these are done.
+    /// </summary>
     public const int MaxTasks = 1_000;
 
     private const int AtOnce = 200;
@@ -69,7 +67,9 @@ internal sealed partial class TaskMailer(
     /// <summary>Writes the message about the tasks that are new now.</summary>
     public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation)
     {
-        var (organisation, person) = mail.RecipientKey.Split('/') is [var first, var second] ? (first, second) : ("", "");
+        var (organisation, person) = mail.RecipientKey.Split('/') is [var first, var second]
+            ? (first, second)
+            : ("", "");
         var found = await readModel.Query(
             $"SELECT person, organisation, pace, address, language, seen, told, mailed FROM attention WHERE person = {person} AND organisation = {organisation}",
             ReadSubscriber,
@@ -91,7 +91,10 @@ internal sealed partial class TaskMailer(
         }
 
         TaskMailRecipient recipient = new(reader.Organisation, reader.Address, reader.Language);
-        return new(await ComposeTaskMail(mail, recipient, news, cancellation), [MarkMailedStatement(reader, waiting, clock.Now())]);
+        return new(
+            await ComposeTaskMail(mail, recipient, news, cancellation),
+            [MarkMailedStatement(reader, waiting, clock.Now())]
+        );
     }
 
     public async Task<MailMessage> ComposeTaskMail(
@@ -117,7 +120,10 @@ internal sealed partial class TaskMailer(
         return new(id, recipient.Address, subject, text);
     }
 
-    public async Task<ImmutableArray<WaitingTask>> ListWaitingTasks(OrganisationId organisation, CancellationToken cancellation)
+    public async Task<ImmutableArray<WaitingTask>> ListWaitingTasks(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         var reader = ReaderCallerFor(organisation);
         var tasks = await grains.WaitingQueries.List(reader, organisation, null, MaxTasks, cancellation);
@@ -148,7 +154,11 @@ internal sealed partial class TaskMailer(
                 }
                 else if (news is [] && NameColumn.Join(waiting.Select(it => it.Name)) != reader.MailedTasks)
                 {
-                    await store.Write([MarkMailedStatement(reader, waiting, reader.LastMailedAt)], clock.Now(), cancellation);
+                    await store.Write(
+                        [MarkMailedStatement(reader, waiting, reader.LastMailedAt)],
+                        clock.Now(),
+                        cancellation
+                    );
                 }
             }
         }
@@ -158,20 +168,28 @@ internal sealed partial class TaskMailer(
         }
     }
 
-    /// <summary>Tasks that the reader has seen at the desk are not new. A moved comma is worth no e-mail to twenty centres.</summary>
+    /// <summary>
+    /// Tasks that the reader has seen at the desk are not new. A moved comma is worth no e-mail to twenty centres.
+    /// </summary>
     private static WaitingTask[] TasksNewTo(TaskSubscriber reader, ImmutableArray<WaitingTask> waiting)
     {
         string[] known = [.. NameColumn.Split(reader.MailedTasks), .. NameColumn.Split(reader.SeenTasks)];
 
-        // Staff have caused an activity's "ring first" themselves, or have another task that tells of its cause.
+        // Staff have caused an activity's "ring first" themselves, or have another task that reports its cause.
         var mailed = waiting.Where(it =>
             it is not ({ Type: WaitingTypes.Corrected } or { Type: WaitingTypes.RingFirst, Activity: not null })
         );
         return [.. mailed.Where(it => !known.Contains(it.Name))];
     }
 
-    /// <summary>Completed tasks are dropped from the record, so that they cause a new notification if they return.</summary>
-    private static Statement MarkMailedStatement(TaskSubscriber reader, ImmutableArray<WaitingTask> waiting, DateTimeOffset? mailed) =>
+    /// <summary>
+    /// Completed tasks are dropped from the record, so that they cause a new notification if they return.
+    /// </summary>
+    private static Statement MarkMailedStatement(
+        TaskSubscriber reader,
+        ImmutableArray<WaitingTask> waiting,
+        DateTimeOffset? mailed
+    ) =>
         Statement.Of(
             $"""
             UPDATE attention SET told = {NameColumn.Join(waiting.Select(it => it.Name))}, mailed = {mailed}

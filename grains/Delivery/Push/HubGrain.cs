@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Calendars;
@@ -6,7 +5,10 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Push;
 
-/// <summary>The WebSub hub: every few seconds it verifies new requests, ends expired leases, and lists the documents to distribute.</summary>
+/// <summary>
+/// The WebSub hub: every few seconds it verifies new requests, ends expired leases, and lists the documents to
+/// distribute.
+/// </summary>
 /// <remarks>Reentrant, so that no pass blocks another.</remarks>
 [GrainType("hub"), Reentrant]
 internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider clock, ILogger<HubGrain> log)
@@ -15,7 +17,9 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
 {
     private const int MostTopics = 200;
 
-    /// <summary>How long one gateway has the task to distribute. After that time without a call, another takes over.</summary>
+    /// <summary>
+    /// How long one gateway has the task to distribute. After that time without a call, another takes over.
+    /// </summary>
     private static readonly TimeSpan turn = TimeSpan.FromSeconds(5);
 
     private string? _gateway;

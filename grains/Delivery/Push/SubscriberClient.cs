@@ -26,9 +26,10 @@ internal enum IntentVerification
 internal readonly record struct PushDeliveryResult(bool IsAccepted, bool IsGone = false, TimeSpan? RetryAfter = null);
 
 /// <summary>
-/// Calls WebSub subscribers. Anybody can name a callback URL, so it connects only to public addresses, follows no redirects and uses short timeouts. Failing
-/// subscribers and unverified requests have queues of their own, with at most two verifications per server at a time, so that they do not delay deliveries to
-/// others. One instance per process.
+/// Calls WebSub subscribers. Anybody can name a callback URL, so it connects only to public addresses, follows no
+/// redirects and uses short timeouts. Failing subscribers and unverified requests have queues of their own, with at
+/// most two verifications per server at a time, so that they do not delay deliveries to others. One instance per
+/// process.
 /// </summary>
 internal sealed class SubscriberClient(OutboundOptions options, CheckedConnections connections, TimeProvider clock)
     : IDisposable,
@@ -78,7 +79,8 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
                         return IntentVerification.Unknown;
                     }
 
-                    var isConfirmed = response.IsSuccessStatusCode && await EchoesChallenge(response, challenge, within);
+                    var isConfirmed =
+                        response.IsSuccessStatusCode && await EchoesChallenge(response, challenge, within);
                     return isConfirmed ? IntentVerification.Confirmed : IntentVerification.Denied;
                 },
                 turn.Token
@@ -86,11 +88,15 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
         }
         catch (Exception e) when (HttpStatusMeaning.IsRemoteFailure(e, cancellation))
         {
-            return e.GetBaseException() is AddressRefusedException ? IntentVerification.Denied : IntentVerification.Unknown;
+            return e.GetBaseException() is AddressRefusedException
+                ? IntentVerification.Denied
+                : IntentVerification.Unknown;
         }
     }
 
-    /// <summary>Delivers a document (WebSub, section 7), signed if the subscriber gave a secret (section 7.1).</summary>
+    /// <summary>
+    /// Delivers a document (WebSub, section 7), signed if the subscriber gave a secret (section 7.1).
+    /// </summary>
     public async Task<PushDeliveryResult> Deliver(
         string topic,
         string callback,
@@ -141,7 +147,9 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
         }
     }
 
-    /// <summary>Notifies a subscriber that the subscription has ended (WebSub, section 5.2). Failures are ignored.</summary>
+    /// <summary>
+    /// Notifies a subscriber that the subscription has ended (WebSub, section 5.2). Failures are ignored.
+    /// </summary>
     public async Task SendDenial(string topic, string callback, string reason, CancellationToken cancellation)
     {
         try

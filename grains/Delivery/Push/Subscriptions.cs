@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Security.Cryptography;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Outbound;
 
 namespace NetworkBackend.Push;
@@ -31,11 +29,17 @@ internal sealed record PendingRequest(
 /// <param name="EncryptedSecret">The subscriber's secret, encrypted.</param>
 /// <param name="DeliveredTag">The tag of the last version delivered; null if there was none.</param>
 /// <param name="RecentFailedDeliveries">The number of recent failed deliveries.</param>
-internal sealed record DueSubscriber(string Id, string CallbackUrl, string? EncryptedSecret, string? DeliveredTag, int RecentFailedDeliveries);
+internal sealed record DueSubscriber(
+    string Id,
+    string CallbackUrl,
+    string? EncryptedSecret,
+    string? DeliveredTag,
+    int RecentFailedDeliveries
+);
 
 /// <summary>
-/// Stores WebSub subscriptions, and the version that each subscriber has received. Unlike the read model, it cannot be rebuilt from the journal. If it is lost,
-/// subscribers have to subscribe again.
+/// Stores WebSub subscriptions, and the version that each subscriber has received. Unlike the read model, it cannot be
+/// rebuilt from the journal. If it is lost, subscribers have to subscribe again.
 /// </summary>
 internal sealed class Subscriptions(IEventStore store, IReadModel readModel, SealedSecrets secrets, TimeProvider clock)
     : ISingleton
@@ -53,8 +57,9 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     private const long Never = -1;
 
     /// <summary>
-    /// False if the callback's server has reached its limit and this would be a new subscription. Unconfirmed requests do not count, because anybody can name
-    /// another's server. Concurrent confirmations can therefore exceed the limit slightly.
+    /// False if the callback's server has reached its limit and this would be a new subscription. Unconfirmed requests
+    /// do not count, because anybody can name another's server. Concurrent confirmations can therefore exceed the limit
+    /// slightly.
     /// </summary>
     public async Task<bool> IsWithinServerLimit(string topic, string callback, CancellationToken cancellation)
     {
@@ -71,7 +76,9 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         var id = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
         var wanted = request.Lease ?? UsualLease;
         var leaseSeconds = (long)Math.Clamp(wanted.TotalSeconds, ShortestLease.TotalSeconds, LongestLease.TotalSeconds);
-        var secret = request.Secret is null ? null : secrets.Encrypt(request.Secret, EncryptionPurposeOf(request.Callback));
+        var secret = request.Secret is null
+            ? null
+            : secrets.Encrypt(request.Secret, EncryptionPurposeOf(request.Callback));
         return ExecuteInTransaction(
             cancellation,
             Statement.Of(
@@ -102,8 +109,8 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         );
 
     /// <summary>
-    /// Completes a verified request. A renewed subscription keeps its delivery state. If a later request has replaced this one, nothing happens (WebSub,
-    /// section 5.1).
+    /// Completes a verified request. A renewed subscription keeps its delivery state. If a later request has replaced
+    /// this one, nothing happens (WebSub, section 5.1).
     /// </summary>
     public Task ConfirmRequest(string topic, PendingRequest request, CancellationToken cancellation)
     {
@@ -154,8 +161,9 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         );
 
     /// <summary>
-    /// Records the current version of a document, and schedules deliveries to subscribers with another one. Failing subscribers keep their retry time. Returns
-    /// false if a later version is recorded already, or if there are no subscribers.
+    /// Records the current version of a document, and schedules deliveries to subscribers with another one. Failing
+    /// subscribers keep their retry time. Returns false if a later version is recorded already, or if there are no
+    /// subscribers.
     /// </summary>
     public async Task<bool> RecordTopicVersion(string topic, string tag, long version, CancellationToken cancellation)
     {
@@ -210,7 +218,9 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
             cancellation
         );
 
-    /// <summary>Records a delivery and halves the number of failures. If a later version exists by now, schedules its delivery.</summary>
+    /// <summary>
+    /// Records a delivery and halves the number of failures. If a later version exists by now, schedules its delivery.
+    /// </summary>
     public Task RecordDelivery(string topic, DueSubscriber to, string tag, CancellationToken cancellation) =>
         ExecuteInTransaction(
             cancellation,
@@ -265,7 +275,8 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         );
 
     /// <summary>
-    /// The documents to distribute: those that have changed, then those with deliveries that are due, the ones with the fewest failures first.
+    /// The documents to distribute: those that have changed, then those with deliveries that are due, the ones with the
+    /// fewest failures first.
     /// </summary>
     public async Task<ImmutableArray<DueTopic>> DueTopics(int limit, CancellationToken cancellation)
     {
@@ -324,7 +335,9 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     public string? DecryptSecret(DueSubscriber to) =>
         to.EncryptedSecret is null ? null : secrets.Decrypt(to.EncryptedSecret, EncryptionPurposeOf(to.CallbackUrl));
 
-    /// <summary>A number that grows with every public change, and every quarter of an hour, because dates of the agenda pass.</summary>
+    /// <summary>
+    /// A number that grows with every public change, and every quarter of an hour, because dates of the agenda pass.
+    /// </summary>
     private async Task<long> VersionOfEverything(CancellationToken cancellation)
     {
         var last = await readModel.Query(
@@ -335,7 +348,9 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         return last.FirstOrDefault() + (clock.Now().UtcTicks / (15 * TimeSpan.TicksPerMinute));
     }
 
-    /// <summary>A number that grows when a name may have changed. Feeds show names, and have no event for them.</summary>
+    /// <summary>
+    /// A number that grows when a name may have changed. Feeds show names, and have no event for them.
+    /// </summary>
     private async Task<long> VersionOfNames(CancellationToken cancellation)
     {
         var last = await readModel.Query(
@@ -350,7 +365,8 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         return last.Max() ?? 0;
     }
 
-    private static DueTopic ReadDueTopic(IRow row, bool isChanged) => new(row.Text("topic"), row.Long("version"), isChanged);
+    private static DueTopic ReadDueTopic(IRow row, bool isChanged) =>
+        new(row.Text("topic"), row.Long("version"), isChanged);
 
     private static Statement DeleteUnsubscribedTopicStatement(string topic) =>
         Statement.Of(
@@ -359,7 +375,8 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
 
     private static string HostOfCallback(string callback) => new Uri(callback).IdnHost;
 
-    private static string EncryptionPurposeOf(string callback) => string.Create(CultureInfo.InvariantCulture, $"push {callback}");
+    private static string EncryptionPurposeOf(string callback) =>
+        string.Create(CultureInfo.InvariantCulture, $"push {callback}");
 
     /// <summary>Executes the statements in one transaction, which is durable on return.</summary>
     private Task ExecuteInTransaction(CancellationToken cancellation, params ImmutableArray<Statement> statements) =>

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Push;
@@ -39,7 +38,10 @@ internal sealed partial class TopicGrain(
 
     public async Task<bool> Ask(SubscriptionRequest request, CancellationToken cancellation)
     {
-        if (request.Subscribes && !await subscriptions.IsWithinServerLimit(request.Topic, request.Callback, cancellation))
+        if (
+            request.Subscribes
+            && !await subscriptions.IsWithinServerLimit(request.Topic, request.Callback, cancellation)
+        )
         {
             return false;
         }
@@ -85,7 +87,9 @@ internal sealed partial class TopicGrain(
         var callbacks = await subscriptions.CallbackUrls(topic, cancellation);
         await subscriptions.DeleteTopic(topic, cancellation);
         _ = Task.WhenAll(
-            callbacks.Select(it => calls.SendDenial(topic, it, "There is no such feed any more.", CancellationToken.None))
+            callbacks.Select(it =>
+                calls.SendDenial(topic, it, "There is no such feed any more.", CancellationToken.None)
+            )
         ); // in the background
     }
 
@@ -121,12 +125,17 @@ internal sealed partial class TopicGrain(
             await (
                 intent switch
                 {
-                    IntentVerification.Confirmed => subscriptions.ConfirmRequest(topic, request, CancellationToken.None),
-                    IntentVerification.Unknown when request.FailedVerifications + 1 < MostAttemptsToVerify => subscriptions.PostponeVerification(
+                    IntentVerification.Confirmed => subscriptions.ConfirmRequest(
+                        topic,
                         request,
-                        RetryDelay(request.FailedVerifications),
                         CancellationToken.None
                     ),
+                    IntentVerification.Unknown when request.FailedVerifications + 1 < MostAttemptsToVerify =>
+                        subscriptions.PostponeVerification(
+                            request,
+                            RetryDelay(request.FailedVerifications),
+                            CancellationToken.None
+                        ),
                     _ => subscriptions.DropRequest(request, CancellationToken.None),
                 }
             );
@@ -172,7 +181,8 @@ internal sealed partial class TopicGrain(
         }
         finally
         {
-            // Each selection is a topic of its own, so kept documents would add up. A gateway renders it again when it is due.
+            // Each selection is a topic of its own, so kept documents would add up. A gateway renders it again when it
+            // is due.
             _latest = --_rounds == 0 ? null : _latest;
         }
     }
@@ -250,7 +260,9 @@ internal sealed partial class TopicGrain(
         }
     }
 
-    /// <summary>Exponential backoff with up to 20 % jitter, so that subscribers that failed together are not retried together.</summary>
+    /// <summary>
+    /// Exponential backoff with up to 20 % jitter, so that subscribers that failed together are not retried together.
+    /// </summary>
     private static TimeSpan RetryDelay(int failures)
     {
         var wait = failures > 8 ? longestWait : firstWait * Math.Pow(3, failures);

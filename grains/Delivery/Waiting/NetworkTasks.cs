@@ -1,10 +1,7 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Waiting;
@@ -19,7 +16,11 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
         Caller staff,
         OrganisationId organisation,
         CancellationToken cancellation
-    ) => [.. await MembershipTasks(organisation, cancellation), .. await RemovalTasks(staff, organisation, cancellation)];
+    ) =>
+        [
+            .. await MembershipTasks(organisation, cancellation),
+            .. await RemovalTasks(staff, organisation, cancellation),
+        ];
 
     private async Task<IEnumerable<WaitingTask>> MembershipTasks(
         OrganisationId organisation,

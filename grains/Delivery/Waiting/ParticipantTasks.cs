@@ -2,12 +2,10 @@ using NetworkBackend.Activities;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Waiting;
 
-/// <summary>The tasks that keep what participants and visitors are told true.</summary>
+/// <summary>The tasks that keep the information for participants and visitors correct.</summary>
 internal sealed class ParticipantTasks(
     IGrainFactory grains,
     FollowUpRows followUps,
@@ -15,7 +13,11 @@ internal sealed class ParticipantTasks(
     TimeProvider clock
 ) : ISingleton
 {
-    public async Task<IEnumerable<WaitingTask>> ListFor(Caller by, OrganisationId centre, CancellationToken cancellation)
+    public async Task<IEnumerable<WaitingTask>> ListFor(
+        Caller by,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         Caller editor = new(Person: null, centre, Role.Editor, Scopes: [], Key: null);
         List<WaitingTask> tasks = [];

@@ -1,5 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Restores;
 using NetworkBackend.Updates;
 

@@ -1,17 +1,12 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
@@ -19,8 +14,8 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Waiting;
 
 /// <summary>
-/// Collects an organisation's tasks from several lists. Their deadlines share no index, so each page reads all of them: an organisation has tens of tasks, not
-/// thousands.
+/// Collects an organisation's tasks from several lists. Their deadlines share no index, so each page reads all of them:
+/// an organisation has tens of tasks, not thousands.
 /// </summary>
 [GrainType("waiting-queries"), StatelessWorker, Reentrant]
 internal sealed class WaitingQueries(
@@ -33,7 +28,10 @@ internal sealed class WaitingQueries(
 {
     private const int AtOnce = 50;
 
-    /// <summary>The maximum number of tasks of each type. Only the first import of a long feed can exceed it; the rest follows as others are done.</summary>
+    /// <summary>
+    /// The maximum number of tasks of each type. Only the first import of a long feed can exceed it; the rest follows
+    /// as others are done.
+    /// </summary>
     private const int MaxRows = 1_000;
 
     /// <summary>An activity without a date is sorted by the start of its period, which can be this long ago.</summary>
@@ -42,7 +40,9 @@ internal sealed class WaitingQueries(
     /// <summary>How long a lead is asked to send a published text whose deadline has passed.</summary>
     private static readonly TimeSpan timeToSendLate = TimeSpan.FromDays(7);
 
-    /// <summary>How long parties are told that a text has ended, unless they note it. It outlasts a summer holiday.</summary>
+    /// <summary>
+    /// How long parties are shown a notice that a text has ended, unless they note it. It outlasts a summer holiday.
+    /// </summary>
     private static readonly TimeSpan timeToHearOfEnd = TimeSpan.FromDays(60);
 
     private const int MostSources = 200;
@@ -175,7 +175,8 @@ internal sealed class WaitingQueries(
     }
 
     /// <summary>
-    /// What a centre registered itself, and what the server found, if the centre coordinates the national network: each of those decides for itself.
+    /// What a centre registered itself, and what the server found, if the centre coordinates the national network: each
+    /// of those decides for itself.
     /// </summary>
     private async Task<IEnumerable<WaitingTask>> HearingTasks(OrganisationId centre, CancellationToken cancellation)
     {
@@ -351,7 +352,9 @@ internal sealed class WaitingQueries(
         ];
     }
 
-    /// <summary>What other organisers have moved, cancelled or given another format, until the last day has come.</summary>
+    /// <summary>
+    /// What other organisers have moved, cancelled or given another format, until the last day has come.
+    /// </summary>
     private async Task<IEnumerable<WaitingTask>> ChangedActivityTasks(
         OrganisationId centre,
         DateTimeOffset now,
@@ -400,7 +403,10 @@ internal sealed class WaitingQueries(
             };
     }
 
-    /// <summary>Seats that are offered to people whom no e-mail reaches. Without a call, they lose the seat and their place on the waiting list.</summary>
+    /// <summary>
+    /// Seats that are offered to people whom no e-mail reaches. Without a call, they lose the seat and their place on
+    /// the waiting list.
+    /// </summary>
     private async Task<IEnumerable<WaitingTask>> PhoneCallTasks(
         IEnumerable<ActivityView> ahead,
         OrganisationId centre,
@@ -442,10 +448,18 @@ internal sealed class WaitingQueries(
         return calls;
     }
 
-    private async Task<IEnumerable<WaitingTask>> OpeningHoursTasks(OrganisationId centre, CancellationToken cancellation) =>
-        (await GrainFactory.Hours(centre).Get(cancellation)).Value is { } hours ? HoursTasks.WaitingTasksFor(hours) : [];
+    private async Task<IEnumerable<WaitingTask>> OpeningHoursTasks(
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) =>
+        (await GrainFactory.Hours(centre).Get(cancellation)).Value is { } hours
+            ? HoursTasks.WaitingTasksFor(hours)
+            : [];
 
-    /// <summary>Offerings that nobody has checked for long, until the day on which they leave the lists, and offerings without a venue.</summary>
+    /// <summary>
+    /// Offerings that nobody has checked for long, until the day on which they leave the lists, and offerings without a
+    /// venue.
+    /// </summary>
     private async Task<IEnumerable<WaitingTask>> OfferingTasks(
         Caller staff,
         OrganisationId centre,
@@ -479,7 +493,10 @@ internal sealed class WaitingQueries(
                 : null;
     }
 
-    private async Task<IEnumerable<WaitingTask>> CentreProfileTasks(OrganisationId centre, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> CentreProfileTasks(
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         var found = await GrainFactory.Centre(centre).Get(cancellation);
         if (found.Value is not { Closing: null } view)
@@ -491,7 +508,9 @@ internal sealed class WaitingQueries(
         return PlaceTasks.MissingPostcodeTasks(view.Profile, hours.Value?.Hours);
     }
 
-    /// <summary>One task for each report: to answer as its service, and to look again as its service or its owner.</summary>
+    /// <summary>
+    /// One task for each report: to answer as its service, and to look again as its service or its owner.
+    /// </summary>
     private async Task<IEnumerable<WaitingTask>> RecommendationTasks(
         Caller staff,
         OrganisationId centre,

@@ -1,9 +1,11 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Webhooks;
 
-/// <summary>Holds webhooks back until every output shows their change. Its writer may still be waiting for that, or have crashed.</summary>
+/// <summary>
+/// Holds webhooks back until every output shows their change. Its writer may still be waiting for that, or have
+/// crashed.
+/// </summary>
 internal sealed class ChangeVisibility(IGrainFactory grains, IReadModel readModel, CommitAnnouncer announcer)
     : ISingleton
 {

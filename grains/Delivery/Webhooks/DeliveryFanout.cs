@@ -1,12 +1,10 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Webhooks;
 
 /// <summary>
-/// Creates a delivery for each change and matching webhook, finds webhooks with due deliveries, and deletes old ones. <see cref="DeliveryLog"/> records the
-/// results.
+/// Creates a delivery for each change and matching webhook, finds webhooks with due deliveries, and deletes old ones.
+/// <see cref="DeliveryLog"/> records the results.
 /// </summary>
 internal sealed class DeliveryFanout(
     IEventStore store,
@@ -47,7 +45,8 @@ internal sealed class DeliveryFanout(
         );
         if (positions is not [var from])
         {
-            // Changes from before the first webhook are not delivered. It may have been registered before this first run.
+            // Changes from before the first webhook are not delivered. It may have been registered before this first
+            // run.
             await ExecuteInTransaction(
                 cancellation,
                 Statement.Of(
@@ -97,11 +96,17 @@ internal sealed class DeliveryFanout(
             """
         );
         var position = Statement.Of($"UPDATE webhook_fanout SET seq = {to} WHERE name = {Changes} AND seq < {to}");
-        await ExecuteInTransaction(cancellation, [unselected, .. await selected.FanOutStatements(from, to, prefix, cancellation), position]);
+        await ExecuteInTransaction(
+            cancellation,
+            [unselected, .. await selected.FanOutStatements(from, to, prefix, cancellation), position]
+        );
         return next.Length == most;
     }
 
-    /// <summary>Creates the deliveries for changes of registrations, to webhooks of the activity's organisers. Returns true if there may be more.</summary>
+    /// <summary>
+    /// Creates the deliveries for changes of registrations, to webhooks of the activity's organisers. Returns true if
+    /// there may be more.
+    /// </summary>
     public async Task<bool> FanOutRegistrationChanges(long epoch, CancellationToken cancellation)
     {
         var positions = await readModel.Query(
@@ -141,7 +146,10 @@ internal sealed class DeliveryFanout(
         return next.Length == ChangesAtOnce;
     }
 
-    /// <summary>The webhooks with a delivery that is due, longest overdue first. The cost depends on the number of webhooks, not of deliveries.</summary>
+    /// <summary>
+    /// The webhooks with a delivery that is due, longest overdue first. The cost depends on the number of webhooks, not
+    /// of deliveries.
+    /// </summary>
     public Task<ImmutableArray<string>> WebhooksWithDueDeliveries(int most, CancellationToken cancellation)
     {
         var now = clock.Now();
@@ -159,8 +167,8 @@ internal sealed class DeliveryFanout(
     }
 
     /// <summary>
-    /// Deletes a batch of old deliveries that are finished or whose webhook is inactive. Returns false if none are left. Other writers can run between two
-    /// batches.
+    /// Deletes a batch of old deliveries that are finished or whose webhook is inactive. Returns false if none are
+    /// left. Other writers can run between two batches.
     /// </summary>
     public async Task<bool> PruneOldDeliveries(CancellationToken cancellation)
     {

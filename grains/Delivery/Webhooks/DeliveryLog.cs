@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Webhooks;
 
@@ -16,8 +14,9 @@ internal sealed record WebhookHealth(DateTimeOffset FailingSince, int Consecutiv
 internal sealed record DueDelivery(WebhookNotification Notification, int Attempts);
 
 /// <summary>
-/// Stores the deliveries of each webhook and their results. Unlike the read model, it cannot be rebuilt from the journal. Each decision is written in one
-/// transaction, so every notification is delivered at least once, also after a crash.
+/// Stores the deliveries of each webhook and their results. Unlike the read model, it cannot be rebuilt from the
+/// journal. Each decision is written in one transaction, so every notification is delivered at least once, also after a
+/// crash.
 /// </summary>
 internal sealed class DeliveryLog(
     IEventStore store,
@@ -42,13 +41,24 @@ internal sealed class DeliveryLog(
         """;
 
     /// <summary>
-    /// The deliveries that are due. Only the first of each resource is included, because they are delivered in order. A deletion is the exception: it does not
-    /// wait for the retries of earlier deliveries, so that receivers remove deleted content as soon as possible.
+    /// The deliveries that are due. Only the first of each resource is included, because they are delivered in order. A
+    /// deletion is the exception: it does not wait for the retries of earlier deliveries, so that receivers remove
+    /// deleted content as soon as possible.
     /// </summary>
-    /// <remarks>If only one is asked for, an untried one is preferred, so that a delivery that always times out does not delay all others.</remarks>
-    public async Task<ImmutableArray<DueDelivery>> DueDeliveries(WebhookId webhook, int most, CancellationToken cancellation)
+    /// <remarks>
+    /// If only one is asked for, an untried one is preferred, so that a delivery that always times out does not delay
+    /// all others.
+    /// </remarks>
+    public async Task<ImmutableArray<DueDelivery>> DueDeliveries(
+        WebhookId webhook,
+        int most,
+        CancellationToken cancellation
+    )
     {
-        if (most == 1 && await DueDeliveries(webhook, most, mayBeTried: false, cancellation) is { IsEmpty: false } untried)
+        if (
+            most == 1
+            && await DueDeliveries(webhook, most, mayBeTried: false, cancellation) is { IsEmpty: false } untried
+        )
         {
             return untried;
         }
@@ -79,7 +89,8 @@ internal sealed class DeliveryLog(
     }
 
     /// <summary>
-    /// Postpones deliveries that wait for an earlier one of the same resource until its next attempt, so that the dispatcher does not keep polling the webhook.
+    /// Postpones deliveries that wait for an earlier one of the same resource until its next attempt, so that the
+    /// dispatcher does not keep polling the webhook.
     /// </summary>
     public async Task PostponeBlockedDeliveries(WebhookId webhook, CancellationToken cancellation)
     {
@@ -156,7 +167,13 @@ internal sealed class DeliveryLog(
         long failures = health.ConsecutiveFailures;
         return ExecuteInTransaction(
             cancellation,
-            RecordAttemptStatement(webhook, delivery, next is null ? DeliveryState.Failed : DeliveryState.Pending, result, next),
+            RecordAttemptStatement(
+                webhook,
+                delivery,
+                next is null ? DeliveryState.Failed : DeliveryState.Pending,
+                result,
+                next
+            ),
             Statement.Of(
                 $"""
                 INSERT INTO webhook_health (webhook, failing, failures, rests) VALUES ({webhook.Value}, {health.FailingSince}, {failures}, {health.PausedUntil})
@@ -166,7 +183,9 @@ internal sealed class DeliveryLog(
         );
     }
 
-    /// <summary>Records a test delivery and its result. If it succeeded, everything that waits is due at once.</summary>
+    /// <summary>
+    /// Records a test delivery and its result. If it succeeded, everything that waits is due at once.
+    /// </summary>
     public async Task<DeliveryView> RecordTestDelivery(
         WebhookId webhook,
         WebhookNotification notification,
@@ -183,7 +202,10 @@ internal sealed class DeliveryLog(
               {(long?)result.HttpStatus}, {result.ErrorKind}, {(long)result.Duration.TotalMilliseconds})
             """
         );
-        await ExecuteInTransaction(cancellation, result.IsDelivered ? [log, .. ResumeAndRetryStatements(webhook, now)] : [log]);
+        await ExecuteInTransaction(
+            cancellation,
+            result.IsDelivered ? [log, .. ResumeAndRetryStatements(webhook, now)] : [log]
+        );
         return new(
             Id: notification.Id,
             Seq: 0,
@@ -201,7 +223,9 @@ internal sealed class DeliveryLog(
         );
     }
 
-    /// <summary>Schedules a logged delivery again, and those that wait for it. Returns null if the log does not contain it.</summary>
+    /// <summary>
+    /// Schedules a logged delivery again, and those that wait for it. Returns null if the log does not contain it.
+    /// </summary>
     public async Task<DeliveryView?> ScheduleRedelivery(WebhookId webhook, string id, CancellationToken cancellation)
     {
         var now = clock.Now();
@@ -331,7 +355,8 @@ internal sealed class DeliveryLog(
         );
 
     /// <summary>
-    /// The statements for the transaction that removes a webhook. Its log, which can be long, is deleted later by <see cref="DeliveryFanout.PruneOldDeliveries"/>.
+    /// The statements for the transaction that removes a webhook. Its log, which can be long, is deleted later by
+    /// <see cref="DeliveryFanout.PruneOldDeliveries"/>.
     /// </summary>
     public static ImmutableArray<Statement> RemoveWebhookStatements(WebhookId webhook) =>
         [
@@ -340,7 +365,10 @@ internal sealed class DeliveryLog(
             Statement.Of($"DELETE FROM webhook_replay WHERE webhook = {webhook.Value}"),
         ];
 
-    /// <summary>The statements that end a pause and make everything due that waits, for the transaction that enables the webhook or changes its URL.</summary>
+    /// <summary>
+    /// The statements that end a pause and make everything due that waits, for the transaction that enables the webhook
+    /// or changes its URL.
+    /// </summary>
     public static ImmutableArray<Statement> ResumeAndRetryStatements(WebhookId webhook, DateTimeOffset now) =>
         [
             ClearFailuresStatement(webhook),
@@ -350,13 +378,15 @@ internal sealed class DeliveryLog(
     private static Statement ClearFailuresStatement(WebhookId webhook) =>
         Statement.Of($"DELETE FROM webhook_health WHERE webhook = {webhook.Value}");
 
-    /// <summary>Ends a pause, but remembers that the last delivery failed, so that the next success makes due what waits.</summary>
+    /// <summary>
+    /// Ends a pause, but remembers that the last delivery failed, so that the next success makes due what waits.
+    /// </summary>
     private static Statement EndPauseStatement(WebhookId webhook) =>
         Statement.Of($"UPDATE webhook_health SET rests = NULL WHERE webhook = {webhook.Value}");
 
     /// <summary>
-    /// Makes due what failed while the server was unavailable. None gets more than one attempt ahead of its schedule, so that one that always times out is
-    /// still tried for days.
+    /// Makes due what failed while the server was unavailable. None gets more than one attempt ahead of its schedule,
+    /// so that one that always times out is still tried for days.
     /// </summary>
     private static Statement RetryAfterOutageStatement(WebhookId webhook, DateTimeOffset now)
     {
@@ -393,7 +423,8 @@ internal sealed class DeliveryLog(
         );
     }
 
-    private static TimeSpan TruncateToMilliseconds(TimeSpan time) => TimeSpan.FromMilliseconds((long)time.TotalMilliseconds);
+    private static TimeSpan TruncateToMilliseconds(TimeSpan time) =>
+        TimeSpan.FromMilliseconds((long)time.TotalMilliseconds);
 
     private static WebhookNotification ReadNotification(IRow row) =>
         new(

@@ -5,7 +5,9 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Webhooks;
 
-/// <summary>Every second, creates the deliveries for new changes, and calls the webhooks with deliveries that are due.</summary>
+/// <summary>
+/// Every second, creates the deliveries for new changes, and calls the webhooks with deliveries that are due.
+/// </summary>
 /// <remarks>
 /// <para>Reentrant, so that no pass waits for a server.</para>
 /// <para>The receiver of a webhook needs every change, in order, even if the server crashes or the receiver is down for
@@ -31,7 +33,9 @@ internal sealed partial class DispatcherGrain(
     ILogger<DispatcherGrain> log
 ) : PollingGrain(clock), IDispatcherGrain
 {
-    /// <summary>The maximum number of webhooks to call concurrently. Most of the time they wait for a server or in a queue.</summary>
+    /// <summary>
+    /// The maximum number of webhooks to call concurrently. Most of the time they wait for a server or in a queue.
+    /// </summary>
     private const int MaxConcurrentCalls = 2000;
 
     private static readonly TimeSpan betweenPrunings = TimeSpan.FromHours(1);
@@ -50,13 +54,18 @@ internal sealed partial class DispatcherGrain(
             do
             {
                 isMore =
-                    await deliveries.CreateNextDeliveries(epoch, cancellation) | await deliveries.FanOutRegistrationChanges(epoch, cancellation);
+                    await deliveries.CreateNextDeliveries(epoch, cancellation)
+                    | await deliveries.FanOutRegistrationChanges(epoch, cancellation);
                 await CallDueWebhooks(cancellation);
             } while (isMore);
 
             var now = Clock.GetUtcNow();
             var isTime = (now - _pruned).Duration() >= betweenPrunings;
-            if (isTime && await ClockWatch.VerifyClock(cancellation) && !await deliveries.PruneOldDeliveries(cancellation))
+            if (
+                isTime
+                && await ClockWatch.VerifyClock(cancellation)
+                && !await deliveries.PruneOldDeliveries(cancellation)
+            )
             {
                 _pruned = now;
             }

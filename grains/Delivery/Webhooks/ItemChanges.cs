@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 
 namespace NetworkBackend.Webhooks;
@@ -34,7 +33,9 @@ internal sealed record ItemChanges(ImmutableArray<ChangeEntry> Changes, bool? Wa
         };
     }
 
-    /// <summary>Whoever asks for new items wants those that enter, whichever change brings them; likewise for those that leave.</summary>
+    /// <summary>
+    /// Whoever asks for new items wants those that enter, whichever change brings them; likewise for those that leave.
+    /// </summary>
     private static (string Entering, string Leaving) EnteringAndLeavingTypes(string resource) =>
         resource switch
         {

@@ -2,7 +2,10 @@ using System.Security.Cryptography;
 
 namespace NetworkBackend.Webhooks;
 
-/// <summary>The retry schedule of failed deliveries: ten attempts within about three days (Standard Webhooks 1.0.0, section on deliverability).</summary>
+/// <summary>
+/// The retry schedule of failed deliveries: ten attempts within about three days (Standard Webhooks 1.0.0, section on
+/// deliverability).
+/// </summary>
 internal static class RetrySchedule
 {
     /// <summary>After this time without a successful delivery, the webhook is disabled.</summary>
@@ -24,7 +27,9 @@ internal static class RetrySchedule
         TimeSpan.FromHours(24),
     ];
 
-    /// <summary>Short, because a single request finds out whether the server is back, and everything that waited is sent then.</summary>
+    /// <summary>
+    /// Short, because a single request finds out whether the server is back, and everything that waited is sent then.
+    /// </summary>
     private static readonly TimeSpan[] pauses =
     [
         TimeSpan.FromSeconds(5),
@@ -37,13 +42,18 @@ internal static class RetrySchedule
     /// <summary>The maximum number of attempts for each delivery.</summary>
     public static int MaxAttempts => waits.Length + 1;
 
-    /// <summary>The delay before the next attempt, with jitter, so that deliveries that failed together are not retried together; null to give up.</summary>
+    /// <summary>
+    /// The delay before the next attempt, with jitter, so that deliveries that failed together are not retried
+    /// together; null to give up.
+    /// </summary>
     /// <param name="attempts">The number of attempts so far.</param>
     /// <param name="retryAfter">The server's <c>Retry-After</c>; null if it sent none.</param>
     public static TimeSpan? DelayAfterAttempts(int attempts, TimeSpan? retryAfter) =>
         attempts > waits.Length ? null : ApplyJitterAndRetryAfter(waits[attempts - 1], retryAfter);
 
-    /// <summary>How long deliveries to an unavailable server are paused, after a number of consecutive failures.</summary>
+    /// <summary>
+    /// How long deliveries to an unavailable server are paused, after a number of consecutive failures.
+    /// </summary>
     public static TimeSpan PauseAfterFailures(int failures, TimeSpan? retryAfter) =>
         ApplyJitterAndRetryAfter(pauses[Math.Min(failures, pauses.Length) - 1], retryAfter);
 

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.Selections;
 using NetworkBackend.Selections.News;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Webhooks;
@@ -34,7 +32,10 @@ internal sealed class SelectedDeliveries(
 {
     private const string Pending = nameof(DeliveryState.Pending);
 
-    /// <summary>Notes the items that a selection begins with, which its receiver can have read from the list. Null changes nothing.</summary>
+    /// <summary>
+    /// Notes the items that a selection begins with, which its receiver can have read from the list. Null changes
+    /// nothing.
+    /// </summary>
     public async Task<ImmutableArray<Statement>> InitialItemStatements(
         WebhookId webhook,
         string? address,
@@ -51,8 +52,15 @@ internal sealed class SelectedDeliveries(
     public static Statement DeleteItemsStatement(WebhookId webhook) =>
         Statement.Of($"DELETE FROM webhook_item WHERE webhook = {webhook.Value}");
 
-    /// <summary>The deliveries of the changes between two positions, for all active webhooks with a selection.</summary>
-    public async Task<List<Statement>> FanOutStatements(long after, long until, string prefix, CancellationToken cancellation)
+    /// <summary>
+    /// The deliveries of the changes between two positions, for all active webhooks with a selection.
+    /// </summary>
+    public async Task<List<Statement>> FanOutStatements(
+        long after,
+        long until,
+        string prefix,
+        CancellationToken cancellation
+    )
     {
         var webhooks = await readModel.Query(
             $"SELECT id, since, data FROM webhook_row WHERE selection IS NOT NULL AND active = {true}",
@@ -63,9 +71,17 @@ internal sealed class SelectedDeliveries(
         List<Statement> statements = [];
         foreach (var webhook in webhooks)
         {
-            foreach (var item in await ChangesOfSelectedItems(webhook, changes.Where(it => it.Seq > webhook.SincePosition), cancellation))
+            foreach (
+                var item in await ChangesOfSelectedItems(
+                    webhook,
+                    changes.Where(it => it.Seq > webhook.SincePosition),
+                    cancellation
+                )
+            )
             {
-                statements.Add(TrackItemStatement(webhook.Id, (item.Changes[0].Resource, item.Changes[0].Id), item.IsInSelection));
+                statements.Add(
+                    TrackItemStatement(webhook.Id, (item.Changes[0].Resource, item.Changes[0].Id), item.IsInSelection)
+                );
                 statements.AddRange(
                     item.ChangesToDeliver(webhook.State.Settings!.Types)
                         .Select(it => InsertDeliveryStatement(webhook.Id, prefix, it, isReplay: false))
@@ -100,7 +116,9 @@ internal sealed class SelectedDeliveries(
         return
         [
             .. items
-                .SelectMany(it => (it with { WasInSelection = !it.IsInSelection }).ChangesToDeliver(webhook.State.Settings!.Types))
+                .SelectMany(it =>
+                    (it with { WasInSelection = !it.IsInSelection }).ChangesToDeliver(webhook.State.Settings!.Types)
+                )
                 .Select(it => InsertDeliveryStatement(id, prefix, it, isReplay: true)),
         ];
     }
@@ -127,10 +145,9 @@ internal sealed class SelectedDeliveries(
         {
             // The index of news knows what the selection had before anything was noted.
             var updates = items.Where(it => it.Key.Resource == "update").Select(it => new UpdateId(it.Key.Id));
-            var (inside, left) = await (await news.PrepareQuery(feed, selected.Selection, cancellation)).SplitIntoSelectedAndLeft(
-                updates,
-                cancellation
-            );
+            var (inside, left) = await (
+                await news.PrepareQuery(feed, selected.Selection, cancellation)
+            ).SplitIntoSelectedAndLeft(updates, cancellation);
             current.UnionWith(inside.Select(it => ("update", it.Item.Id.Value)));
             var earlier = inside
                 .Where(it => it.At < webhook.State.Registered && selected.Selection.Words is null)

@@ -25,8 +25,13 @@ internal sealed class SelectedResources(
             _ => false,
         };
 
-    /// <summary>The items, and the centres whose changes can change the list. Updates are left out: they can be too many.</summary>
-    public async Task<HashSet<(string Resource, string Id)>> ListResources(SelectedList selected, CancellationToken cancellation)
+    /// <summary>
+    /// The items, and the centres whose changes can change the list. Updates are left out: they can be too many.
+    /// </summary>
+    public async Task<HashSet<(string Resource, string Id)>> ListResources(
+        SelectedList selected,
+        CancellationToken cancellation
+    )
     {
         var (list, selection) = selected;
         if (list == PublicList.Agenda)

@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Outbound;
 
 namespace NetworkBackend.Webhooks;
@@ -12,7 +7,10 @@ namespace NetworkBackend.Webhooks;
 /// <summary>The state of a webhook.</summary>
 internal sealed record Webhook
 {
-    /// <summary>The maximum for each organisation. Every webhook costs a row for each change, and faulty clients register a new one at every start.</summary>
+    /// <summary>
+    /// The maximum for each organisation. Every webhook costs a row for each change, and faulty clients register a new
+    /// one at every start.
+    /// </summary>
     public const int MostOfOne = 100;
 
     public static Webhook None { get; } = new();
@@ -52,7 +50,9 @@ internal sealed record Webhook
     /// <param name="draft">The requested webhook.</param>
     /// <param name="secretOf">The value from which its secret is derived.</param>
     /// <param name="organisationExists">False if there is no such centre or member.</param>
-    /// <param name="others">The number of the organisation's webhooks. Those registered concurrently may be missing.</param>
+    /// <param name="others">
+    /// The number of the organisation's webhooks. Those registered concurrently may be missing.
+    /// </param>
     public Decision<WebhookEvent> Register(
         Caller by,
         WebhookDraft draft,
@@ -118,7 +118,10 @@ internal sealed record Webhook
         return events.IsEmpty ? Decision.AlreadySo : events;
     }
 
-    /// <summary>Replaces the secret. At most two are valid at a time. Without an overlap, as after a leak, only the new one is valid.</summary>
+    /// <summary>
+    /// Replaces the secret. At most two are valid at a time. Without an overlap, as after a leak, only the new one is
+    /// valid.
+    /// </summary>
     public Decision<WebhookEvent> Rotate(Caller by, string secretOf, TimeSpan overlap, DateTimeOffset now) =>
         CheckEditor(by) switch
         {
@@ -129,7 +132,9 @@ internal sealed record Webhook
 
     public Decision<WebhookEvent> Remove(Caller by) => CheckEditor(by) is { } refusal ? refusal : new WebhookRemoved();
 
-    /// <summary>Disables the webhook automatically, because its server answered 410 Gone or has been unavailable for too long.</summary>
+    /// <summary>
+    /// Disables the webhook automatically, because its server answered 410 Gone or has been unavailable for too long.
+    /// </summary>
     public Decision<WebhookEvent> Disable(string code) => IsActive ? new WebhookDisabled(code) : Decision.AlreadySo;
 
     public Webhook With(WebhookEvent change) =>

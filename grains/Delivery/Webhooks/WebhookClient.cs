@@ -10,7 +10,10 @@ namespace NetworkBackend.Webhooks;
 /// <summary>Derives the signing secrets from the values in the journal and a secret of the installation.</summary>
 internal interface IWebhookSecrets
 {
-    /// <summary>The secret as given to the receiver: <c>whsec_</c> and 32 bytes in Base64 (Standard Webhooks 1.0.0, signature scheme).</summary>
+    /// <summary>
+    /// The secret as given to the receiver: <c>whsec_</c> and 32 bytes in Base64 (Standard Webhooks 1.0.0, signature
+    /// scheme).
+    /// </summary>
     string DeriveSecret(WebhookId id, string made);
 }
 
@@ -32,8 +35,9 @@ internal sealed record WebhookCallResult(int? HttpStatus, string? ErrorKind, Tim
 }
 
 /// <summary>
-/// Calls the servers of webhooks as defined by Standard Webhooks 1.0.0. Connects only to public addresses and follows no redirects. Servers that failed last
-/// time have a separate queue, and a slow server releases its place in the queue, so that neither delays deliveries to others. One instance per process.
+/// Calls the servers of webhooks as defined by Standard Webhooks 1.0.0. Connects only to public addresses and follows
+/// no redirects. Servers that failed last time have a separate queue, and a slow server releases its place in the
+/// queue, so that neither delays deliveries to others. One instance per process.
 /// </summary>
 internal sealed class WebhookClient(OutboundOptions options, CheckedConnections connections, TimeProvider clock)
     : IDisposable,
@@ -98,7 +102,12 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
                         >= 300 and < 400 => "redirect",
                         _ => "status",
                     };
-                    return new WebhookCallResult(status, error, response.RetryAfter(clock), clock.GetElapsedTime(began));
+                    return new WebhookCallResult(
+                        status,
+                        error,
+                        response.RetryAfter(clock),
+                        clock.GetElapsedTime(began)
+                    );
                 },
                 cancellation
             );
@@ -115,7 +124,9 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
         }
     }
 
-    /// <summary>A signature for the header: <c>v1,</c> and the Base64 of the HMAC-SHA256 of id, timestamp and body.</summary>
+    /// <summary>
+    /// A signature for the header: <c>v1,</c> and the Base64 of the HMAC-SHA256 of id, timestamp and body.
+    /// </summary>
     public static string ComputeSignature(string secret, string message, string timestamp, ReadOnlySpan<byte> body)
     {
         using var hash = IncrementalHash.CreateHMAC(
@@ -139,7 +150,8 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
         var handler = connections.CreateHandler();
         handler.MaxConnectionsPerServer = SideBySideAtAServer;
 
-        // Deliveries to one webhook follow each other closely. Idle connections to thousands of others would only use resources.
+        // Deliveries to one webhook follow each other closely. Idle connections to thousands of others would only use
+        // resources.
         handler.PooledConnectionIdleTimeout = TimeSpan.FromSeconds(1);
         return new(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }

@@ -1,10 +1,9 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Webhooks;
 
-/// <summary>Maps a webhook's events to read-model rows: the webhook, its subscribed types, and the notifications to the organisation's staff.</summary>
+/// <summary>
+/// Maps a webhook's events to read-model rows: the webhook, its subscribed types, and the notifications to the
+/// organisation's staff.
+/// </summary>
 internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookEvent>
 {
     /// <summary>Subscribes to all types, including future ones.</summary>

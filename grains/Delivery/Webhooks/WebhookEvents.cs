@@ -1,10 +1,10 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Webhooks;
 
-/// <summary>The events of a webhook. Their names are stored in the journal permanently. Single deliveries are not events.</summary>
+/// <summary>
+/// The events of a webhook. Their names are stored in the journal permanently. Single deliveries are not events.
+/// </summary>
 [JsonDerivedType(typeof(WebhookRegistered), "webhook.registered")]
 [JsonDerivedType(typeof(WebhookChanged), "webhook.changed")]
 [JsonDerivedType(typeof(WebhookRotated), "webhook.rotated")]
@@ -16,7 +16,9 @@ internal abstract record WebhookEvent;
 /// <param name="Organisation">The organisation that owns it; null for an operator's.</param>
 /// <param name="Settings">The URL and the subscribed types.</param>
 /// <param name="Source">The URL of this installation's changes, used as the source in messages.</param>
-/// <param name="SecretOf">The value from which its secret is derived, together with a secret of the installation that is not in the database.</param>
+/// <param name="SecretOf">
+/// The value from which its secret is derived, together with a secret of the installation that is not in the database.
+/// </param>
 /// <param name="At">The time of the registration.</param>
 internal sealed record WebhookRegistered(
     OrganisationId? Organisation,

@@ -1,16 +1,13 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Webhooks;
 
 /// <summary>Holds a webhook's settings, and sends its deliveries.</summary>
-/// <remarks>Reentrant, so that it answers calls during a slow delivery. Only one delivery run is active at a time.</remarks>
+/// <remarks>
+/// Reentrant, so that it answers calls during a slow delivery. Only one delivery run is active at a time.
+/// </remarks>
 [GrainType("webhook"), Reentrant]
 internal sealed partial class WebhookGrain(
     IJournal<Webhook, WebhookEvent> journal,
@@ -35,7 +32,7 @@ internal sealed partial class WebhookGrain(
     private WebhookId Id => new(IdText);
 
     /// <summary>A removed webhook is treated like one that never existed.</summary>
-    protected override bool Exists => Journal.DurableState.State.State != WebhookState.Unknown;
+    protected override bool Exists => Committed.State != WebhookState.Unknown;
 
     public async Task<Outcome<WebhookView>> Register(
         Command command,
@@ -71,7 +68,7 @@ internal sealed partial class WebhookGrain(
     public async Task<Outcome<WebhookView>> Get(Caller by, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        var state = Journal.DurableState.State;
+        var state = Committed;
         return state.CheckVisible(by) is { } hidden ? hidden : await BuildView(cancellation);
     }
 
@@ -81,27 +78,41 @@ internal sealed partial class WebhookGrain(
         CancellationToken cancellation
     )
     {
-        var state = Journal.DurableState.State;
+        var state = Committed;
         var selection = change.Selection ?? state.Settings?.Selection;
         var beginsAnew = selection != state.Settings?.Selection || (change.IsDisabled == false && !state.IsActive);
         ImmutableArray<Statement> alongside =
         [
-            .. change.Address is not null || change.IsDisabled == false ? DeliveryLog.ResumeAndRetryStatements(Id, clock.Now()) : [],
+            .. change.Address is not null || change.IsDisabled == false
+                ? DeliveryLog.ResumeAndRetryStatements(Id, clock.Now())
+                : [],
             .. beginsAnew ? await selected.InitialItemStatements(Id, selection, cancellation) : [],
         ];
         return await RecordAndView(command, it => it.Change(command.By, change), alongside, null, cancellation);
     }
 
     public Task<Outcome<WebhookView>> Rotate(Command command, TimeSpan overlap, CancellationToken cancellation) =>
-        RecordAndView(command, it => it.Rotate(command.By, command.Id, overlap, clock.Now()), [], command.Id, cancellation);
+        RecordAndView(
+            command,
+            it => it.Rotate(command.By, command.Id, overlap, clock.Now()),
+            [],
+            command.Id,
+            cancellation
+        );
 
     public Task<Outcome<WebhookView>> Remove(Command command, CancellationToken cancellation) =>
-        RecordAndView(command, it => it.Remove(command.By), DeliveryLog.RemoveWebhookStatements(Id), null, cancellation);
+        RecordAndView(
+            command,
+            it => it.Remove(command.By),
+            DeliveryLog.RemoveWebhookStatements(Id),
+            null,
+            cancellation
+        );
 
     public async Task<Outcome<DeliveryView>> Test(Caller by, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        if (Journal.DurableState.State.CheckEditor(by) is { } refusal)
+        if (Committed.CheckEditor(by) is { } refusal)
         {
             return refusal;
         }
@@ -120,7 +131,7 @@ internal sealed partial class WebhookGrain(
                 WebhookMessage.TestType,
                 "webhook",
                 Id.Value,
-                Journal.DurableState.Version,
+                Journal.LastCommit.Version,
                 clock.Now(),
                 false
             );
@@ -181,14 +192,14 @@ internal sealed partial class WebhookGrain(
     )
     {
         DeactivateSoonIfUnknown();
-        if (Journal.DurableState.State.CheckVisible(by) is { } hidden)
+        if (Committed.CheckVisible(by) is { } hidden)
         {
             return hidden;
         }
 
         var pause = await PausedUntil(cancellation);
         var page = await deliveries.ListDeliveries(Id, state, after, limit, cancellation);
-        if (!Journal.DurableState.State.IsActive)
+        if (!Committed.IsActive)
         {
             return page.Select(it => it with { Next = null }).ToImmutableArray();
         }
@@ -237,7 +248,7 @@ internal sealed partial class WebhookGrain(
     private async Task<bool> DeliverBatch(int most)
     {
         var health = await deliveries.HealthOf(Id, CancellationToken.None);
-        if (!Journal.DurableState.State.IsActive || health?.PausedUntil > clock.Now())
+        if (!Committed.IsActive || health?.PausedUntil > clock.Now())
         {
             return false;
         }
@@ -282,7 +293,7 @@ internal sealed partial class WebhookGrain(
         var result = await PostNotification(delivery.Notification, before is not null);
         FailurePoint.TriggerIfSelected("before-webhook-recorded");
         Called(Id, delivery.Notification.Id, result.ErrorKind ?? "ok");
-        if (Journal.DurableState.State.State == WebhookState.Unknown)
+        if (Committed.State == WebhookState.Unknown)
         {
             return false; // removed during the request, with its log
         }
@@ -299,13 +310,16 @@ internal sealed partial class WebhookGrain(
         WebhookHealth health = new(before?.FailingSince ?? now, (before?.ConsecutiveFailures ?? 0) + 1, null);
         health = health with
         {
-            PausedUntil = result.IsServerUnavailable ? now + RetrySchedule.PauseAfterFailures(health.ConsecutiveFailures, result.RetryAfter) : null,
+            PausedUntil = result.IsServerUnavailable
+                ? now + RetrySchedule.PauseAfterFailures(health.ConsecutiveFailures, result.RetryAfter)
+                : null,
         };
         await deliveries.RecordFailure(Id, delivery, result, now + wait, health, CancellationToken.None);
 
         // The time alone would count this server's own downtime.
         var hasFailedForLong =
-            now - health.FailingSince >= RetrySchedule.LongestFailing && health.ConsecutiveFailures >= RetrySchedule.MaxAttempts;
+            now - health.FailingSince >= RetrySchedule.LongestFailing
+            && health.ConsecutiveFailures >= RetrySchedule.MaxAttempts;
         var code = result switch
         {
             { IsGone: true } => WebhookRefusals.GoneCode,
@@ -314,8 +328,8 @@ internal sealed partial class WebhookGrain(
         };
         if (code is not null)
         {
-            Command command = new(Caller.System, $"webhook:{Id}:{code}@{Journal.DurableState.Version}", "");
-            await Record(command, it => it.Disable(code), AppendExtras.None, CancellationToken.None);
+            Command command = new(Caller.System, $"webhook:{Id}:{code}@{Journal.LastCommit.Version}", "");
+            await Record(command, it => it.Disable(code), CancellationToken.None);
             return false;
         }
 
@@ -324,7 +338,7 @@ internal sealed partial class WebhookGrain(
 
     private async Task<WebhookCallResult> PostNotification(WebhookNotification notification, bool isDoubtful)
     {
-        var state = Journal.DurableState.State;
+        var state = Committed;
         var result = await calls.Post(
             Id,
             state.Settings!.Address,
@@ -339,14 +353,14 @@ internal sealed partial class WebhookGrain(
     }
 
     private async Task<WebhookView> BuildView(CancellationToken cancellation) =>
-        Journal.DurableState.State.ToView(Id, Journal.DurableState.Version, null) with
+        Committed.ToView(Id, Journal.LastCommit.Version, null) with
         {
             PausedUntil = await PausedUntil(cancellation),
         };
 
     /// <summary>Until when deliveries are paused; null if they are not.</summary>
     private async Task<DateTimeOffset?> PausedUntil(CancellationToken cancellation) =>
-        Journal.DurableState.State.IsActive
+        Committed.IsActive
         && await deliveries.HealthOf(Id, cancellation) is { PausedUntil: { } until }
         && until > clock.Now()
             ? until
@@ -355,8 +369,7 @@ internal sealed partial class WebhookGrain(
     private Refusal? CheckCanReplay(Caller by)
     {
         DeactivateSoonIfUnknown();
-        return Journal.DurableState.State.CheckEditor(by)
-            ?? (Journal.DurableState.State.IsActive ? null : WebhookRefusals.Disabled);
+        return Committed.CheckEditor(by) ?? (Committed.IsActive ? null : WebhookRefusals.Disabled);
     }
 
     private async Task<Outcome<WebhookView>> RecordAndView(
@@ -367,11 +380,19 @@ internal sealed partial class WebhookGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(command, decide, AppendExtras.None with { ExtraStatements = alongside }, cancellation);
+        var outcome = await Record(
+            command,
+            decide,
+            AppendExtras.None with
+            {
+                ExtraStatements = alongside,
+            },
+            cancellation
+        );
 
         // A repeated request returns the secret again, unless it is no longer valid.
         var secret =
-            secretOf is not null && Journal.DurableState.State.ValidSecretSeeds(clock.GetUtcNow()).Contains(secretOf)
+            secretOf is not null && Committed.ValidSecretSeeds(clock.GetUtcNow()).Contains(secretOf)
                 ? secrets.DeriveSecret(Id, secretOf)
                 : null;
         var pause = outcome.Succeeded ? await PausedUntil(cancellation) : null;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using NetworkBackend.Changes;
@@ -6,8 +5,9 @@ using NetworkBackend.Changes;
 namespace NetworkBackend.Webhooks;
 
 /// <summary>
-/// Creates the messages to webhooks: the change as returned by <c>/v1/changes</c>, as a CloudEvents 1.0.2 event that also follows Standard Webhooks 1.0.0.
-/// Messages do not contain the resource itself, which may be deleted a moment later.
+/// Creates the messages to webhooks: the change as returned by <c>/v1/changes</c>, as a CloudEvents 1.0.2 event that
+/// also follows Standard Webhooks 1.0.0. Messages do not contain the resource itself, which may be deleted a moment
+/// later.
 /// </summary>
 internal static class WebhookMessage
 {
@@ -58,7 +58,9 @@ internal static class WebhookMessage
         }
     }
 
-    /// <summary>Whole seconds have no decimals, as in every release; other times have six, for clients with strict parsers.</summary>
+    /// <summary>
+    /// Whole seconds have no decimals, as in every release; other times have six, for clients with strict parsers.
+    /// </summary>
     private static string FormatTime(DateTimeOffset at) =>
         at.UtcDateTime.ToString(
             at.Ticks % TimeSpan.TicksPerSecond < TimeSpan.TicksPerMicrosecond

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Webhooks;
@@ -33,7 +28,9 @@ internal sealed class WebhookQueries(IReadModel readModel, TimeProvider clock) :
                 """
             ),
             row =>
-                JournalJson.Read<Webhook>(row.Text("data")).ToView(new WebhookId(row.Text("id")), row.Long("version"), null) with
+                JournalJson
+                    .Read<Webhook>(row.Text("data"))
+                    .ToView(new WebhookId(row.Text("id")), row.Long("version"), null) with
                 {
                     PausedUntil = row.TimeOrNull("rests") is { } until && until > now ? until : null,
                 },

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Webhooks;
 
 /// <summary>The refusals for webhooks. Their codes are public and never change.</summary>

@@ -1,5 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Webhooks;
@@ -15,7 +13,8 @@ internal sealed class WebhookRemovals : IRemovals<Webhook, WebhookEvent>
         [
             .. Removal.ForFlagChange(Disabled, IsDisabledByOwner(change.Before), IsDisabledByOwner(change.After)),
             .. change.Events.OfType<WebhookRemoved>().Select(_ => new Removal(Removed)),
-            // The id of the command, from which only keys.secret makes the secret. So the receiver's new secret keeps working.
+            // The id of the command, from which only keys.secret makes the secret. So the receiver's new secret keeps
+            // working.
             .. change
                 .Events.OfType<WebhookRotated>()
                 .Select(it => new Removal(SecretReplaced, $"{it.Until.ToUnixTimeSeconds()},{it.SecretOf}")),
@@ -25,7 +24,10 @@ internal sealed class WebhookRemovals : IRemovals<Webhook, WebhookEvent>
         removal.Kind switch
         {
             Disabled when state.IsActive => new WebhookDisabled(Code: null),
-            Removed => state.Remove(Caller.System) with { ExtraStatements = DeliveryLog.RemoveWebhookStatements(new WebhookId(context.ResourceId)) },
+            Removed => state.Remove(Caller.System) with
+            {
+                ExtraStatements = DeliveryLog.RemoveWebhookStatements(new WebhookId(context.ResourceId)),
+            },
             SecretReplaced => new WebhookRotated(removal.SubjectParts[1], removal.TimeInSubjectPart(0)),
             _ => Decision.AlreadySo,
         };

@@ -1,8 +1,8 @@
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Webhooks;
 
-/// <summary>Notifies receivers after a restore that they must copy everything again, whichever types they have chosen.</summary>
+/// <summary>
+/// Notifies receivers after a restore that they must copy everything again, whichever types they have chosen.
+/// </summary>
 internal static class WebhookResync
 {
     private const string Pending = nameof(DeliveryState.Pending);

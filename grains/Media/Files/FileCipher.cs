@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace NetworkBackend.Files;
 
 /// <summary>
-/// Encrypts the parts of a file with a key of its own (AES-256-GCM). Who erases the key has erased the file, also where the database keeps deleted rows: a
-/// table with keys is soon written anew, one with all files is not.
+/// Encrypts the parts of a file with a key of its own (AES-256-GCM). Who erases the key has erased the file, also where
+/// the database keeps deleted rows: a table with keys is soon written anew, one with all files is not.
 /// </summary>
 internal static class FileCipher
 {
@@ -15,7 +15,12 @@ internal static class FileCipher
     {
         var written = new byte[content.Length + TagSize];
         using AesGcm cipher = new(Convert.FromBase64String(key.Secret), TagSize);
-        cipher.Encrypt(NonceForPart(number), content, written.AsSpan(..content.Length), written.AsSpan(content.Length..));
+        cipher.Encrypt(
+            NonceForPart(number),
+            content,
+            written.AsSpan(..content.Length),
+            written.AsSpan(content.Length..)
+        );
         return written;
     }
 

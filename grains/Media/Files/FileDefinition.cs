@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Files;
 
-/// <summary>Maps a file's events to state and read-model rows. The file itself is in <see cref="FileTables"/>.</summary>
+/// <summary>
+/// Maps a file's events to state and read-model rows. The file itself is in <see cref="FileTables"/>.
+/// </summary>
 internal sealed class FileDefinition : IAggregateDefinition<StoredFile, FileEvent>
 {
     public string GrainTypeName => "file";
@@ -35,6 +34,16 @@ internal sealed class FileDefinition : IAggregateDefinition<StoredFile, FileEven
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<StoredFile, FileEvent> applied) =>
         applied.Change is FileRemoved { WasPublic: true }
-            ? [PublicChanges.InsertPublic("file.removed", "file", applied.Id, applied.Version, applied.At, deleted: true)]
+            ?
+            [
+                PublicChanges.InsertPublic(
+                    "file.removed",
+                    "file",
+                    applied.Id,
+                    applied.Version,
+                    applied.At,
+                    deleted: true
+                ),
+            ]
             : [];
 }

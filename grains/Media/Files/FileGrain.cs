@@ -1,9 +1,5 @@
-using NetworkBackend.Members;
-using NetworkBackend.Callers;
 using NetworkBackend.Ids;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
 
@@ -21,9 +17,9 @@ internal sealed class FileGrain(
 {
     private FileId Id => new(IdText);
 
-    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Journal.DurableState.State.Owner is not null;
+    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Committed.Owner is not null;
 
-    protected override bool Exists => Journal.DurableState.State is { Owner: not null, IsRemoved: false };
+    protected override bool Exists => Committed is { Owner: not null, IsRemoved: false };
 
     public async Task<Outcome<FileView>> Store(Command command, FileDraft draft, CancellationToken cancellation)
     {
@@ -40,7 +36,10 @@ internal sealed class FileGrain(
 
         var mayOwn = await GrainFactory.MayOwnMedia(draft.Owner, cancellation);
         var replaced = draft.Replaces is { } old ? await FindReplacedFile(old, cancellation) : null;
-        var extras = AppendExtras.None with { ExtraStatements = [FileTables.StoreStatement(Id, draft, replaced, clock.Now())] };
+        var extras = AppendExtras.None with
+        {
+            ExtraStatements = [FileTables.StoreStatement(Id, draft, replaced, clock.Now())],
+        };
         var outcome = await Record(
             command,
             it => it.Store(Id, command.By, draft, mayOwn, replaced),
@@ -91,31 +90,42 @@ internal sealed class FileGrain(
             SELECT f.owner AS owner, f.address AS address, (SELECT MAX(n.number) FROM file n WHERE n.address = f.address) AS last
             FROM file f WHERE f.id = {old.Value}
             """,
-            row => new ReplacedFile(new OrganisationId(row.Text("owner")), new(row.Text("address")), (int)row.Long("last")),
+            row => new ReplacedFile(
+                new OrganisationId(row.Text("owner")),
+                new(row.Text("address")),
+                (int)row.Long("last")
+            ),
             cancellation
         );
         return files.FirstOrDefault();
     }
 
-    /// <summary>An external id is used once, so that a nightly upload neither doubles a file nor brings it back.</summary>
+    /// <summary>
+    /// An external id is used once, so that a nightly upload neither doubles a file nor brings it back.
+    /// </summary>
     private async Task<Outcome<FileView>> ViewForRepeatedUpload(Caller by, CancellationToken cancellation)
     {
-        if (Journal.DurableState.State.CheckRepeatedUpload(by) is { } refusal)
+        if (Committed.CheckRepeatedUpload(by) is { } refusal)
         {
             return refusal;
         }
 
-        var found = await BuildView(Journal.DurableState, cancellation);
+        var found = await BuildView(Journal.LastCommit, cancellation);
         return found.Succeeded ? found : FileRefusals.Erased;
     }
 
-    private async Task<Outcome<FileView>> ViewOfOutcome(Outcome<Versioned<StoredFile>> outcome, CancellationToken cancellation)
+    private async Task<Outcome<FileView>> ViewOfOutcome(
+        Outcome<Versioned<StoredFile>> outcome,
+        CancellationToken cancellation
+    )
     {
         var view = await outcome.Then(it => BuildView(it, cancellation));
         return view.Value is { Refusal: { } refusal } ? refusal : view.Select(it => it.Value!);
     }
 
-    /// <summary>The file can be missing although it was never removed: erasing an update erases its files too.</summary>
+    /// <summary>
+    /// The file can be missing although it was never removed: erasing an update erases its files too.
+    /// </summary>
     private async Task<Outcome<FileView>> BuildView(Versioned<StoredFile> current, CancellationToken cancellation)
     {
         var views = await readModel.Query(

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
@@ -111,7 +106,10 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         CancellationToken cancellation
     ) =>
         readModel.Query(
-            Statements.WithInList("SELECT id, reading, authors, title FROM file WHERE id IN", ids.Select(it => it.Value)),
+            Statements.WithInList(
+                "SELECT id, reading, authors, title FROM file WHERE id IN",
+                ids.Select(it => it.Value)
+            ),
             row => new FileProperties(
                 new(row.Text("id")),
                 row.ReadEnum<FileReading>("reading"),
@@ -181,8 +179,15 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
     private static FileVersionUse? NewestPreferringShown(IEnumerable<FileVersionUse> among) =>
         among.OrderByDescending(it => it.IsShown).ThenByDescending(it => it.File.Number).FirstOrDefault();
 
-    /// <summary>Those that belong to an update which the caller may see: members' news, and drafts to which their centre is invited.</summary>
-    private async Task<ImmutableArray<FileVersionUse>> UsesVisibleTo(Caller by, ImmutableArray<FileVersionUse> uses, CancellationToken cancellation)
+    /// <summary>
+    /// Those that belong to an update which the caller may see: members' news, and drafts to which their centre is
+    /// invited.
+    /// </summary>
+    private async Task<ImmutableArray<FileVersionUse>> UsesVisibleTo(
+        Caller by,
+        ImmutableArray<FileVersionUse> uses,
+        CancellationToken cancellation
+    )
     {
         if (by.Organisation is null)
         {
@@ -193,8 +198,8 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         foreach (var use in uses.Where(it => it is { IsShown: true, ShowingUpdate: not null }).Take(MostUses))
         {
             if (
-                (await GrainFactory.Update(use.ShowingUpdate!.Value).Get(by, cancellation)).Value?.Content.Files.Any(it =>
-                    it.Id == use.File.Id
+                (await GrainFactory.Update(use.ShowingUpdate!.Value).Get(by, cancellation)).Value?.Content.Files.Any(
+                    it => it.Id == use.File.Id
                 ) == true
             )
             {

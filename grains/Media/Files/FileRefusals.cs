@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Files;
 
 /// <summary>The refusals for files. Their codes are public and never change.</summary>

@@ -1,13 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Pages;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Files;
 
 /// <summary>
-/// Stores files in the database, which all silos share and backups include. They can name people, so they are kept outside the journal and can be erased.
+/// Stores files in the database, which all silos share and backups include. They can name people, so they are kept
+/// outside the journal and can be erased.
 /// </summary>
 /// <remarks>
 /// <para>A file is split into rows of 256 KiB, so it never has to be in memory as a whole. Smaller rows are slower, and
@@ -28,10 +27,13 @@ internal static class FileTables
         Statement.Of(
             $"""
             INSERT INTO file (id, address, number, owner, name, media_type, length, hash, stored, upload, secret, reading, body, terms, unsearched, authors, title)
-            VALUES ({id.Value}, {(replaced?.FirstVersionId ?? id).Value}, {(long)(replaced?.LastVersionNumber ?? 0) + 1},
+            VALUES ({id.Value}, {(replaced?.FirstVersionId ?? id).Value}, {(long)(replaced?.LastVersionNumber ?? 0)
+                + 1},
               {draft.Owner.Value}, {draft.Name}, {draft.MediaType},
               {draft.Length}, {draft.Hash}, {at}, {draft.Parts.Upload}, {draft.Parts.Secret}, {draft.Text.Reading.LowerCaseName()}, {draft.Text.Text},
-              {SearchTerms.OfFileText(draft.Text.Text)}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
+              {SearchTerms.OfFileText(
+                draft.Text.Text
+            )}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
             """
         );
 
@@ -91,13 +93,17 @@ internal static class FileTables
     }
 
     /// <summary>Selects files by their ids, in this order.</summary>
-    public static ImmutableArray<AttachedFile> SelectByIds(ImmutableArray<AttachedFile> found, ImmutableArray<FileId> ids) =>
-        [.. ids.Select(id => found.FirstOrDefault(it => it.Id == id)).OfType<AttachedFile>()];
+    public static ImmutableArray<AttachedFile> SelectByIds(
+        ImmutableArray<AttachedFile> found,
+        ImmutableArray<FileId> ids
+    ) => [.. ids.Select(id => found.FirstOrDefault(it => it.Id == id)).OfType<AttachedFile>()];
 
     public static ImmutableArray<Statement> EraseStatements(FileId id) =>
         EraseStatements(Statement.Of($"SELECT id FROM file WHERE id = {id.Value}"));
 
-    /// <summary>Erases files that an update showed and no longer shows, unless something else shows them or did.</summary>
+    /// <summary>
+    /// Erases files that an update showed and no longer shows, unless something else shows them or did.
+    /// </summary>
     public static ImmutableArray<Statement> EraseUnlessUsedElsewhere(ImmutableArray<FileId> files, UpdateId update) =>
         [
             .. files.SelectMany(id =>
@@ -112,7 +118,9 @@ internal static class FileTables
             ),
         ];
 
-    /// <summary>Erases files that a page showed, except those that it keeps, unless something else shows them or did.</summary>
+    /// <summary>
+    /// Erases files that a page showed, except those that it keeps, unless something else shows them or did.
+    /// </summary>
     public static ImmutableArray<Statement> EraseUnlessUsedElsewhere(PageId page, ImmutableArray<FileId> kept) =>
         EraseStatements(
             Statements.WithInList(

@@ -1,12 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Files;
 
 /// <summary>
-/// Which things show which file, or did, and who may read it for that reason. A file stays readable with the earlier versions of what showed it: those of a
-/// published update are public, those of a page are for its editors.
+/// Which things show which file, or did, and who may read it for that reason. A file stays readable with the earlier
+/// versions of what showed it: those of a published update are public, those of a page are for its editors.
 /// </summary>
 internal static class FileUses
 {

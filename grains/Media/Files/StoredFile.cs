@@ -1,12 +1,11 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Files;
 
-/// <summary>The events of a file. Their names are stored in the journal permanently. Its name, bytes and text are stored elsewhere and can be erased.</summary>
+/// <summary>
+/// The events of a file. Their names are stored in the journal permanently. Its name, bytes and text are stored
+/// elsewhere and can be erased.
+/// </summary>
 [JsonDerivedType(typeof(FileStored), "file.stored")]
 [JsonDerivedType(typeof(FileRemoved), "file.removed")]
 internal abstract record FileEvent;
@@ -43,7 +42,10 @@ internal sealed record StoredFile
     public Refusal? CheckRepeatedUpload(Caller by) => by.MayEditFor(Owner!.Value) ? null : FileRefusals.NotAnEditor;
 
     /// <summary>Stores a new file.</summary>
-    /// <remarks><see cref="CheckRepeatedUpload"/> and <see cref="CheckNotErased"/> come first, before the journal looks for a repeated command.</remarks>
+    /// <remarks>
+    /// <see cref="CheckRepeatedUpload"/> and <see cref="CheckNotErased"/> come first, before the journal looks for a
+    /// repeated command.
+    /// </remarks>
     /// <param name="id">The id of this version.</param>
     /// <param name="draft">The file.</param>
     /// <param name="mayOwn">True if its owner may publish.</param>
@@ -55,7 +57,12 @@ internal sealed record StoredFile
             _ when !mayOwn => FileRefusals.OwnerNotACentre,
             _ when Owner is not null => FileRefusals.Exists,
             { Replaces: not null } when replaced?.Owner != draft.Owner => FileRefusals.NothingToReplace,
-            _ => new FileStored(draft.Owner, draft.Hash, replaced?.FirstVersionId ?? id, (replaced?.LastVersionNumber ?? 0) + 1),
+            _ => new FileStored(
+                draft.Owner,
+                draft.Hash,
+                replaced?.FirstVersionId ?? id,
+                (replaced?.LastVersionNumber ?? 0) + 1
+            ),
         };
 
     /// <param name="isShown">True if something shows it now.</param>

@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Pictures;
 
@@ -96,7 +94,9 @@ internal sealed class AltTextChange
         return decision;
     }
 
-    /// <summary>Follows the commit, so it cannot be cancelled. Returns when no gateway serves a feed with an old text.</summary>
+    /// <summary>
+    /// Follows the commit, so it cannot be cancelled. Returns when no gateway serves a feed with an old text.
+    /// </summary>
     public Task AnnounceIfSaved(bool isSaved) =>
         isSaved
             ? Task.WhenAll(_requested.Select(it => it.Grain.AnnounceCaption(it.By, CancellationToken.None)))

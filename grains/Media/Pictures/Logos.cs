@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Pictures;
 
 /// <summary>The rules for the logos of centres, members and networks.</summary>
@@ -14,7 +10,10 @@ internal static class Logos
         return chosen is { Value.Length: > 0 } logo ? logo : null;
     }
 
-    /// <summary>True if a new logo is unknown or belongs to others. A logo is public, so the caller must be allowed to publish it.</summary>
+    /// <summary>
+    /// True if a new logo is unknown or belongs to others. A logo is public, so the caller must be allowed to publish
+    /// it.
+    /// </summary>
     public static async Task<bool> IsForeignLogo(
         this IGrainFactory grains,
         Caller by,
@@ -32,7 +31,19 @@ internal static class Logos
         return !picture.Succeeded || !by.MayEditFor(picture.Value.Owner);
     }
 
-    /// <summary>A use of its own kind, because a centre can have the same picture as its logo and as its picture.</summary>
-    public static ImmutableArray<Statement> UseStatements(string kind, string id, PictureId? before, PictureId? after) =>
-        PictureUses.StatementsFor($"{kind}-logo", id, (before, PictureAudience.Everybody), (after, PictureAudience.Everybody));
+    /// <summary>
+    /// A use of its own kind, because a centre can have the same picture as its logo and as its picture.
+    /// </summary>
+    public static ImmutableArray<Statement> UseStatements(
+        string kind,
+        string id,
+        PictureId? before,
+        PictureId? after
+    ) =>
+        PictureUses.StatementsFor(
+            $"{kind}-logo",
+            id,
+            (before, PictureAudience.Everybody),
+            (after, PictureAudience.Everybody)
+        );
 }

@@ -1,5 +1,3 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Pictures;
 
 internal static class MediaOwners

@@ -1,17 +1,15 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Pictures;
 
-/// <summary>The events of a picture. Their names are stored in the journal permanently. Image and caption are stored elsewhere and can be erased.</summary>
+/// <summary>
+/// The events of a picture. Their names are stored in the journal permanently. Image and caption are stored elsewhere
+/// and can be erased.
+/// </summary>
 [JsonDerivedType(typeof(PictureStored), "picture.stored")]
 [JsonDerivedType(typeof(PictureDescribed), "picture.described")]
 [JsonDerivedType(typeof(PictureRemoved), "picture.removed")]
@@ -22,13 +20,19 @@ internal abstract record PictureEvent;
 internal sealed record PictureStored(OrganisationId Owner, string Hash) : PictureEvent;
 
 /// <param name="Hash">SHA-256 of its caption.</param>
-/// <param name="Followers">Who hears of it; null in events before release 0.4.0, of which everybody heard.</param>
+/// <param name="Followers">
+/// Who is notified of it; null in events before release 0.4.0, of which everybody was notified.
+/// </param>
 internal sealed record PictureDescribed(string Hash, PictureFollowers? Followers = null) : PictureEvent;
 
-/// <param name="Followers">Who hears of it; null in events before release 0.4.0, of which everybody heard.</param>
+/// <param name="Followers">
+/// Who is notified of it; null in events before release 0.4.0, of which everybody was notified.
+/// </param>
 internal sealed record PictureRemoved(PictureFollowers? Followers = null) : PictureEvent;
 
-/// <summary>Those who are notified of a change of a picture: nobody, unless something that they may see shows it.</summary>
+/// <summary>
+/// Those who are notified of a change of a picture: nobody, unless something that they may see shows it.
+/// </summary>
 /// <param name="IsEverybody">True for everybody.</param>
 /// <param name="Networks">Otherwise the networks whose members do.</param>
 internal sealed record PictureFollowers(bool IsEverybody, ImmutableArray<NetworkId> Networks);
@@ -55,7 +59,10 @@ internal sealed record Picture
     public Refusal? CheckRepeatedUpload(Caller by) => by.MayEditFor(Owner!.Value) ? null : PictureRefusals.NotAnEditor;
 
     /// <summary>Stores a new picture.</summary>
-    /// <remarks><see cref="CheckRepeatedUpload"/> and <see cref="CheckNotErased"/> come first, before the journal looks for a repeated command.</remarks>
+    /// <remarks>
+    /// <see cref="CheckRepeatedUpload"/> and <see cref="CheckNotErased"/> come first, before the journal looks for a
+    /// repeated command.
+    /// </remarks>
     public Decision<PictureEvent> Store(
         Caller by,
         OrganisationId owner,

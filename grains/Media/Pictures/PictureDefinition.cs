@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Pictures;
 
-/// <summary>Maps a picture's events to state and read-model rows. The image itself is in <see cref="StoredPictures"/>.</summary>
+/// <summary>
+/// Maps a picture's events to state and read-model rows. The image itself is in <see cref="StoredPictures"/>.
+/// </summary>
 internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureEvent>
 {
     public string GrainTypeName => "picture";
@@ -35,7 +34,12 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Picture, PictureEvent> applied) =>
         applied.Change switch
         {
-            PictureDescribed change => ChangeLogStatements(applied, "picture.described", change.Followers, deleted: false),
+            PictureDescribed change => ChangeLogStatements(
+                applied,
+                "picture.described",
+                change.Followers,
+                deleted: false
+            ),
             PictureRemoved change => ChangeLogStatements(applied, "picture.removed", change.Followers, deleted: true),
             _ => [],
         };
@@ -53,7 +57,15 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
         }
 
         var changes = followers.Networks.Select(network =>
-            PublicChanges.InsertForMembers(network.Value, type, "picture", applied.Id, applied.Version, applied.At, deleted)
+            PublicChanges.InsertForMembers(
+                network.Value,
+                type,
+                "picture",
+                applied.Id,
+                applied.Version,
+                applied.At,
+                deleted
+            )
         );
         return [.. changes];
     }

@@ -1,14 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Pictures;
 
 /// <summary>
-/// Records a change of a picture together with the entries of feeds that show it, so that subscribers and event streams get it.
+/// Records a change of a picture together with the entries of feeds that show it, so that subscribers and event streams
+/// get it.
 /// </summary>
 internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IScoped
 {

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Callers;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
@@ -26,9 +21,9 @@ internal sealed class PictureGrain(
 {
     private PictureId Id => new(IdText);
 
-    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Journal.DurableState.State.Owner is not null;
+    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Committed.Owner is not null;
 
-    protected override bool Exists => Journal.DurableState.State is { Owner: not null, IsRemoved: false };
+    protected override bool Exists => Committed is { Owner: not null, IsRemoved: false };
 
     public async Task<Outcome<PictureView>> Store(
         Command command,
@@ -109,7 +104,7 @@ internal sealed class PictureGrain(
     public async Task<bool> Tell(CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var updates = Journal.DurableState.State.IsRemoved ? await PictureUses.UpdatesShowing(readModel, Id, cancellation) : [];
+        var updates = Committed.IsRemoved ? await PictureUses.UpdatesShowing(readModel, Id, cancellation) : [];
         foreach (var update in updates)
         {
             if (!await GrainFactory.Update(update).ForgetPicture(Id, cancellation))
@@ -146,7 +141,9 @@ internal sealed class PictureGrain(
     }
 
     public async Task<Outcome<PictureView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current ? await BuildView(current, cancellation) : PictureRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current
+            ? await BuildView(current, cancellation)
+            : PictureRefusals.NotFound;
 
     protected override Task<Outcome<Versioned<Picture>>> AppendDecision(
         Command command,
@@ -201,25 +198,32 @@ internal sealed class PictureGrain(
         }
     }
 
-    /// <summary>An external id is used once, so that a nightly upload neither doubles a picture nor brings it back.</summary>
+    /// <summary>
+    /// An external id is used once, so that a nightly upload neither doubles a picture nor brings it back.
+    /// </summary>
     private async Task<Outcome<PictureView>> ViewForRepeatedUpload(Caller by, CancellationToken cancellation)
     {
-        if (Journal.DurableState.State.CheckRepeatedUpload(by) is { } refusal)
+        if (Committed.CheckRepeatedUpload(by) is { } refusal)
         {
             return refusal;
         }
 
-        var found = await BuildView(Journal.DurableState, cancellation);
+        var found = await BuildView(Journal.LastCommit, cancellation);
         return found.Succeeded ? found : PictureRefusals.Erased;
     }
 
-    private async Task<Outcome<PictureView>> ViewOfOutcome(Outcome<Versioned<Picture>> outcome, CancellationToken cancellation)
+    private async Task<Outcome<PictureView>> ViewOfOutcome(
+        Outcome<Versioned<Picture>> outcome,
+        CancellationToken cancellation
+    )
     {
         var view = await outcome.Then(it => BuildView(it, cancellation));
         return view.Value is { Refusal: { } refusal } ? refusal : view.Select(it => it.Value!);
     }
 
-    /// <summary>The files can be missing although the picture was never removed: redacting an update erases its pictures too.</summary>
+    /// <summary>
+    /// The files can be missing although the picture was never removed: redacting an update erases its pictures too.
+    /// </summary>
     private async Task<Outcome<PictureView>> BuildView(Versioned<Picture> current, CancellationToken cancellation) =>
         await GrainFactory.PictureQueries.Find([Id], cancellation) is [var picture]
             ? new PictureView(current.State.Owner!.Value, current.Version, picture)

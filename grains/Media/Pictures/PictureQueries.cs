@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Files;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Pictures;
@@ -17,7 +15,10 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
         }
 
         var pictures = await readModel.Query(
-            Statements.WithInList($"SELECT {StoredPictures.Columns} FROM picture p WHERE p.id IN", ids.Select(it => it.Value)),
+            Statements.WithInList(
+                $"SELECT {StoredPictures.Columns} FROM picture p WHERE p.id IN",
+                ids.Select(it => it.Value)
+            ),
             StoredPictures.ReadShownPicture,
             cancellation
         );

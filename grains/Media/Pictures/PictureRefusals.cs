@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Pictures;
 
 /// <summary>The refusals for pictures. Their codes are public and never change.</summary>

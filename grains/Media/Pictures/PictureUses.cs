@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Pictures;
@@ -11,8 +9,8 @@ namespace NetworkBackend.Pictures;
 internal sealed record PictureUse(string GrainType, string Id, PictureAudience Audience);
 
 /// <summary>
-/// Which things show which picture, and to whom. Every concept whose things have a picture adds these rows to its own, so that a picture is public only as long
-/// as something public shows it.
+/// Which things show which picture, and to whom. Every concept whose things have a picture adds these rows to its own,
+/// so that a picture is public only as long as something public shows it.
 /// </summary>
 internal static class PictureUses
 {
@@ -86,7 +84,13 @@ internal static class PictureUses
         string id,
         (PictureId? Picture, PictureAudience Audience) before,
         (PictureId? Picture, PictureAudience Audience) after
-    ) => StatementsFor(kind, id, (NonEmptyIds(before.Picture), before.Audience), (NonEmptyIds(after.Picture), after.Audience));
+    ) =>
+        StatementsFor(
+            kind,
+            id,
+            (NonEmptyIds(before.Picture), before.Audience),
+            (NonEmptyIds(after.Picture), after.Audience)
+        );
 
     public static ImmutableArray<Statement> StatementsFor(
         string kind,

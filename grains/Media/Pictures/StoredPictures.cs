@@ -1,15 +1,14 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Security.Cryptography;
 using NetworkBackend.Files;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Pictures;
 
 /// <summary>
-/// Stores pictures in the database, which all silos share and backups include. They can show people, so they are kept outside the journal and can be erased.
-/// Each size is encrypted like a part of a file (<see cref="FileCipher"/>), with its width as the number.
+/// Stores pictures in the database, which all silos share and backups include. They can show people, so they are kept
+/// outside the journal and can be erased. Each size is encrypted like a part of a file (<see cref="FileCipher"/>), with
+/// its width as the number.
 /// </summary>
 internal static class StoredPictures
 {

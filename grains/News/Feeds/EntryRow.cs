@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds;
@@ -9,7 +7,12 @@ namespace NetworkBackend.Feeds;
 /// <param name="HasLeftFeed">True if it has left the feed.</param>
 /// <param name="DocumentBody">What only documents show; null unless it was asked for.</param>
 /// <param name="ArrivedAt">When it entered the selection; null in a whole feed.</param>
-internal sealed record EntryRow(FeedEntry Entry, bool HasLeftFeed, EntryBody? DocumentBody, DateTimeOffset? ArrivedAt = null);
+internal sealed record EntryRow(
+    FeedEntry Entry,
+    bool HasLeftFeed,
+    EntryBody? DocumentBody,
+    DateTimeOffset? ArrivedAt = null
+);
 
 /// <summary>The parts of an entry that only documents show.</summary>
 /// <param name="MarkdownBodies">The Markdown of each of the entry's texts, in their order.</param>

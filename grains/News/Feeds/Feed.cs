@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Calendars;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds;
@@ -17,7 +15,9 @@ namespace NetworkBackend.Feeds;
 [JsonDerivedType(typeof(EntryPictureChanged), "feed.entry_picture_changed")]
 internal abstract record FeedEvent;
 
-/// <summary>An update joined the feed: on top, or further down if it was published long before (<see cref="FeedSortKey"/>).</summary>
+/// <summary>
+/// An update joined the feed: on top, or further down if it was published long before (<see cref="FeedSortKey"/>).
+/// </summary>
 internal sealed record EntryJoined(UpdateId Update, long Source, int Revision, DateTimeOffset At, long? Stands = null)
     : FeedEvent;
 
@@ -58,7 +58,9 @@ internal sealed record Feed
     [JsonIgnore]
     public DateTimeOffset? NextPinExpiry => Pins.IsEmpty ? null : Pins.Min(it => it.Until);
 
-    /// <summary>Pins an entry. The database checks once more at the commit that the entry is still in the feed.</summary>
+    /// <summary>
+    /// Pins an entry. The database checks once more at the commit that the entry is still in the feed.
+    /// </summary>
     public Decision<FeedEvent> Pin(PinContext who, UpdateId update, KnownEntry? known, Moment until, DateTimeOffset now)
     {
         var (end, timeRefusal) = Oslo.InstantOf(until);
@@ -91,7 +93,10 @@ internal sealed record Feed
         change switch
         {
             EntryLeft left => this with { Pins = PinsWithout(left.Update) },
-            EntryPinned pinned => this with { Pins = PinsWithout(pinned.Update).Add(new Pin(pinned.Update, pinned.Until)) },
+            EntryPinned pinned => this with
+            {
+                Pins = PinsWithout(pinned.Update).Add(new Pin(pinned.Update, pinned.Until)),
+            },
             EntryUnpinned unpinned => this with { Pins = PinsWithout(unpinned.Update) },
             _ => this,
         };

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Shared.Audit;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds;
@@ -20,7 +17,9 @@ internal static class FeedChanges
     /// <param name="after">Its state now.</param>
     /// <param name="version">Its version now.</param>
     /// <param name="at">The time of the change.</param>
-    /// <param name="stands">The sort keys of an imported update that was published long ago, for the feeds that it joins.</param>
+    /// <param name="stands">
+    /// The sort keys of an imported update that was published long ago, for the feeds that it joins.
+    /// </param>
     public static ImmutableArray<(FeedId Feed, FeedEvent Change)> DeriveEvents(
         UpdateId id,
         Update before,
@@ -85,11 +84,17 @@ internal static class FeedChanges
             version =>
             {
                 AppliedEvent<Feed, FeedEvent> applied = new(feed.Value, change, Feed.Empty, Feed.Empty, version, at);
-                return [.. concept.ReadModelRows(applied), .. AuditRows.InsertStatements(concept.AffectedOrganisations(applied), by.Organisation?.Value)];
+                return
+                [
+                    .. concept.ReadModelRows(applied),
+                    .. AuditRows.InsertStatements(concept.AffectedOrganisations(applied), by.Organisation?.Value),
+                ];
             }
         );
 
-    /// <summary>False if an entry has to change in its feeds. They also show the names of the centres that accepted.</summary>
+    /// <summary>
+    /// False if an entry has to change in its feeds. They also show the names of the centres that accepted.
+    /// </summary>
     private static bool LooksTheSameInFeeds(Update before, Update after) =>
         after.Feeds.IsEmpty
         || (

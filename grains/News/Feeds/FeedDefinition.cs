@@ -1,13 +1,10 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Feeds;
 
 /// <summary>
-/// Maps a feed's events to read-model rows. Many updates write to a feed without knowing its state, so the database computes what changes with an event. It
-/// refuses an event that is older than the row.
+/// Maps a feed's events to read-model rows. Many updates write to a feed without knowing its state, so the database
+/// computes what changes with an event. It refuses an event that is older than the row.
 /// </summary>
 internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
 {
@@ -44,7 +41,10 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    /// <summary>Only pins in a centre's feed concern an organisation. All other entries follow from updates, which have their own audit log.</summary>
+    /// <summary>
+    /// Only pins in a centre's feed concern an organisation. All other entries follow from updates, which have their
+    /// own audit log.
+    /// </summary>
     public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Feed, FeedEvent> applied) =>
         applied.Change is EntryPinned or EntryUnpinned && new FeedId(applied.Id).Centre is { } centre ? [centre] : [];
 
@@ -52,7 +52,9 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
         [
             FeedRowStatement(applied),
             EntryStatement(applied),
-            .. applied.Change is EntryJoined or EntryChanged or EntryPictureChanged ? [] : PinExpiryDeadlineStatements(applied.Id),
+            .. applied.Change is EntryJoined or EntryChanged or EntryPictureChanged
+                ? []
+                : PinExpiryDeadlineStatements(applied.Id),
         ];
 
     private static Statement FeedRowStatement(AppliedEvent<Feed, FeedEvent> applied) =>

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds;
@@ -50,8 +47,8 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     private const string Top = $"{NewestFirst} LIMIT (SELECT @p1)";
 
     /// <summary>
-    /// Both parts of a text's key come from the variant. If they come from two tables, PostgreSQL looks up the hash alone,
-    /// and reads every update that has the same text.
+    /// Both parts of a text's key come from the variant. If they come from two tables, PostgreSQL looks up the hash
+    /// alone, and reads every update that has the same text.
     /// </summary>
     private const string Texts = """
         LEFT JOIN update_row u ON u.id = e.update_id
@@ -62,9 +59,10 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         """;
 
     /// <summary>
-    /// Every centre, with the top entry of its feed, and again with the most recently published one. Subqueries find both by index; with a join, PostgreSQL
-    /// would read all entries. The limit is never reached: without statistics, PostgreSQL assumes hundreds of centres
-    /// and reads all updates for them, and a hidden limit makes it expect a tenth.
+    /// Every centre, with the top entry of its feed, and again with the most recently published one. Subqueries find
+    /// both by index; with a join, PostgreSQL would read all entries. The limit is never reached: without statistics,
+    /// PostgreSQL assumes hundreds of centres and reads all updates for them, and a hidden limit makes it expect a
+    /// tenth.
     /// </summary>
     private const string Centres = $"""
         SELECT c.id AS centre, c.profile AS profile, v.place AS variant,
@@ -106,12 +104,20 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         CancellationToken cancellation
     )
     {
-        var rows = await ListOlderEntries(new FeedQuery(feed, Selection.All, new FeedCursor(place), limit), withBodies: false, cancellation);
+        var rows = await ListOlderEntries(
+            new FeedQuery(feed, Selection.All, new FeedCursor(place), limit),
+            withBodies: false,
+            cancellation
+        );
         return [.. rows.Select(it => it.Entry)];
     }
 
     /// <summary>The entries of a whole feed after a cursor, newest first.</summary>
-    public async Task<ImmutableArray<EntryRow>> ListOlderEntries(FeedQuery query, bool withBodies, CancellationToken cancellation)
+    public async Task<ImmutableArray<EntryRow>> ListOlderEntries(
+        FeedQuery query,
+        bool withBodies,
+        CancellationToken cancellation
+    )
     {
         var place = query.After?.Place ?? long.MaxValue;
         var stands = await SortKeyAt(readModel, query.Feed, place, cancellation);
@@ -138,7 +144,14 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 
         // The limit keeps the databases from walking the whole feed for the sake of its order.
         var wanted = Statements.WithInList(ofUpdates, updates.Select(it => it.Value), feed.Value);
-        var rows = await ReadEntryRows(wanted with { Sql = $"{wanted.Sql} LIMIT {updates.Length}" }, withBodies, cancellation);
+        var rows = await ReadEntryRows(
+            wanted with
+            {
+                Sql = $"{wanted.Sql} LIMIT {updates.Length}",
+            },
+            withBodies,
+            cancellation
+        );
         return [.. rows.Where(it => !it.HasLeftFeed).OrderBy(it => updates.IndexOf(it.Entry.Update))];
     }
 
@@ -162,7 +175,10 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
                 ),
             cancellation
         );
-        var merged = await AddGalleries([.. MergeLanguageVariants(rows.Select(it => it.Variant).OfType<EntryRow>())], cancellation);
+        var merged = await AddGalleries(
+            [.. MergeLanguageVariants(rows.Select(it => it.Variant).OfType<EntryRow>())],
+            cancellation
+        );
         var entries = merged.Where(it => !it.HasLeftFeed).Select(it => it.Entry).ToArray();
         var (version, count, _) = rows.FirstOrDefault();
         var pinned = entries.Where(it => it.PinnedUntil is not null);
@@ -215,8 +231,8 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         (await FeedEventAtPlace(readModel, feed, place, cancellation) as EntryJoined)?.Update;
 
     /// <summary>
-    /// The sort key of the entry at a position, also if the entry has left. An update that joins again gets a new position, and then only the event log has the
-    /// old one.
+    /// The sort key of the entry at a position, also if the entry has left. An update that joins again gets a new
+    /// position, and then only the event log has the old one.
     /// </summary>
     private static async Task<long> SortKeyAt(
         IReadModel readModel,
@@ -247,7 +263,9 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     /// <summary>The name of a feed's stream in the event log.</summary>
     public static string StreamNameOf(FeedId feed) => $"feed/{GrainAccess.Key('f', feed.Value)}";
 
-    /// <summary>Entries that changed after a version of the feed, in the order of the changes, also those that left.</summary>
+    /// <summary>
+    /// Entries that changed after a version of the feed, in the order of the changes, also those that left.
+    /// </summary>
     public async Task<ImmutableArray<EntryRow>> ChangedSince(
         FeedId feed,
         long version,
@@ -264,9 +282,9 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     }
 
     /// <summary>Every centre by id, with the newest entry of its feed if there is one.</summary>
-    public async Task<ImmutableArray<(OrganisationId Id, CentreProfile Profile, FeedEntry? Newest)>> CentresWithNewestEntry(
-        CancellationToken cancellation
-    )
+    public async Task<
+        ImmutableArray<(OrganisationId Id, CentreProfile Profile, FeedEntry? Newest)>
+    > CentresWithNewestEntry(CancellationToken cancellation)
     {
         var rows = await readModel.Query(
             new Statement(Centres, []),
@@ -340,8 +358,11 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         };
 
     /// <summary>The sort key in a feed for an imported update that was published elsewhere long ago.</summary>
-    public async Task<long> SortKeyForOldImport(FeedId feed, DateTimeOffset published, CancellationToken cancellation) =>
-        FeedSortKey.Of(await VersionAt(feed, published, cancellation), published);
+    public async Task<long> SortKeyForOldImport(
+        FeedId feed,
+        DateTimeOffset published,
+        CancellationToken cancellation
+    ) => FeedSortKey.Of(await VersionAt(feed, published, cancellation), published);
 
     private static async Task<FeedEvent?> FeedEventAtPlace(
         IReadModel readModel,
@@ -376,7 +397,11 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         return earlier;
     }
 
-    private async Task<ImmutableArray<EntryRow>> ReadEntryRows(Statement wanted, bool withBodies, CancellationToken cancellation)
+    private async Task<ImmutableArray<EntryRow>> ReadEntryRows(
+        Statement wanted,
+        bool withBodies,
+        CancellationToken cancellation
+    )
     {
         var query = wanted with { Sql = $"{Columns}{(withBodies ? Bodies : "")} FROM ({wanted.Sql}) e {Texts}" };
         var variants = await readModel.Query(query, row => ReadVariant(row, withBodies), cancellation);
@@ -402,7 +427,12 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     private static EntryRow AddLanguageVariant(EntryRow row, EntryRow variant)
     {
         var entry = row.Entry with { Texts = row.Entry.Texts.AddRange(variant.Entry.Texts) };
-        var body = row.DocumentBody is null ? null : row.DocumentBody with { MarkdownBodies = row.DocumentBody.MarkdownBodies.AddRange(variant.DocumentBody!.MarkdownBodies) };
+        var body = row.DocumentBody is null
+            ? null
+            : row.DocumentBody with
+            {
+                MarkdownBodies = row.DocumentBody.MarkdownBodies.AddRange(variant.DocumentBody!.MarkdownBodies),
+            };
         return row with { Entry = entry, DocumentBody = body };
     }
 

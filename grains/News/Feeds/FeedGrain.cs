@@ -1,10 +1,7 @@
 using Microsoft.Extensions.Hosting;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -22,7 +19,9 @@ internal sealed class FeedServices(TimeProvider clock, Diagnostics signals, IHos
     public CancellationToken Stopping => lifetime.ApplicationStopping;
 }
 
-/// <summary>Pins entries, and wakes the readers of event streams. Other changes are recorded together with the updates.</summary>
+/// <summary>
+/// Pins entries, and wakes the readers of event streams. Other changes are recorded together with the updates.
+/// </summary>
 /// <remarks>Reentrant, so that long polls do not block other calls.</remarks>
 [GrainType("feed"), Reentrant, OnOldestSilo]
 internal sealed class FeedGrain(
@@ -38,7 +37,9 @@ internal sealed class FeedGrain(
     /// <summary>Short enough for two consecutive calls within a lease.</summary>
     private static readonly TimeSpan FollowFor = IFeedGrain.Lease / 2.5;
 
-    /// <summary>Programs that call <see cref="Follow"/> themselves. The gateways follow the public version instead.</summary>
+    /// <summary>
+    /// Programs that call <see cref="Follow"/> themselves. The gateways follow the public version instead.
+    /// </summary>
     private readonly GatewayLeases _followers = new(IFeedGrain.Lease, services.Clock);
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private IGrainTimer? _timer;
@@ -75,7 +76,8 @@ internal sealed class FeedGrain(
     public Task<FeedWindow> Window(CancellationToken cancellation) =>
         entries.ReadWindow(Id, IFeedGrain.WindowSize, cancellation);
 
-    public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) => WaitForNextVersion(known, WatchFor, cancellation);
+    public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) =>
+        WaitForNextVersion(known, WatchFor, cancellation);
 
     public Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation)
     {
@@ -116,7 +118,9 @@ internal sealed class FeedGrain(
         return version;
     }
 
-    /// <summary>Waits for another version than the known one and returns the newest entries; null after the time-out.</summary>
+    /// <summary>
+    /// Waits for another version than the known one and returns the newest entries; null after the time-out.
+    /// </summary>
     private async Task<FeedWindow?> WaitForNextVersion(long known, TimeSpan timeout, CancellationToken cancellation)
     {
         watched.Add(Id);
@@ -175,5 +179,6 @@ internal sealed class FeedGrain(
         return outcome;
     }
 
-    private void SetPinExpiryTimer(DateTimeOffset? end) => _timer = DeadlineTimer.Reschedule(this, _timer, end, services.Clock);
+    private void SetPinExpiryTimer(DateTimeOffset? end) =>
+        _timer = DeadlineTimer.Reschedule(this, _timer, end, services.Clock);
 }

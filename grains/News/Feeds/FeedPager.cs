@@ -1,11 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Selections;
 using NetworkBackend.Selections.News;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds;
 
-/// <summary>Finds the entries of a page, for every format. A whole feed has its own order, and a selection that of arrival.</summary>
+/// <summary>
+/// Finds the entries of a page, for every format. A whole feed has its own order, and a selection that of arrival.
+/// </summary>
 internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingleton
 {
     public async Task<(ImmutableArray<EntryRow> Rows, FeedCursor? Next)> ReadPage(
@@ -54,7 +55,8 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
     )
     {
         var rows = await entries.ListByUpdates(feed, [.. arrivals.Select(it => it.Item.Id)], withBodies, cancellation);
-        // What no centre stands behind is missing in the common feeds. The place in the index gives its entry an id of its own.
+        // What no centre stands behind is missing in the common feeds. The place in the index gives its entry an id of
+        // its own.
         var missing = arrivals
             .Select(it => it.Item)
             .Where(it => it.IsOwnedByMember)

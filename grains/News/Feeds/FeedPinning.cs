@@ -1,15 +1,14 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds;
 
-/// <summary>Pins entries and removes pins. The database refuses a pin on an entry that has left in the meantime, and one above the limit.</summary>
+/// <summary>
+/// Pins entries and removes pins. The database refuses a pin on an entry that has left in the meantime, and one above
+/// the limit.
+/// </summary>
 internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimeProvider clock) : ISingleton
 {
     private const int Attempts = 5;
@@ -45,12 +44,25 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         CancellationToken cancellation
     ) => DecideAndRecord(context.Feed, command, update, (feed, _, _) => feed.Unpin(context, update), cancellation);
 
-    /// <summary>Removes expired pins. The command id contains the version of the feed, so concurrent calls have the effect of one.</summary>
+    /// <summary>
+    /// Removes expired pins. The command id contains the version of the feed, so concurrent calls have the effect of
+    /// one.
+    /// </summary>
     /// <returns>The position in the event log.</returns>
     public async Task<long> RemoveExpiredPins(FeedId feed, CancellationToken cancellation)
     {
-        Command command = new(Caller.System, $"{feed}:pins@{(await entries.ReadVersionAndCount(feed, cancellation)).Version}", "");
-        var outcome = await DecideAndRecord(feed, command, null, (it, _, now) => it.RemoveExpiredPins(now), cancellation);
+        Command command = new(
+            Caller.System,
+            $"{feed}:pins@{(await entries.ReadVersionAndCount(feed, cancellation)).Version}",
+            ""
+        );
+        var outcome = await DecideAndRecord(
+            feed,
+            command,
+            null,
+            (it, _, now) => it.RemoveExpiredPins(now),
+            cancellation
+        );
         if (!outcome.Succeeded)
         {
             throw new StorageException(outcome.Refusal.Code, outcome.Refusal.Detail);

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Feeds;
 
 /// <summary>The refusals of a feed. Their codes are public and never change.</summary>

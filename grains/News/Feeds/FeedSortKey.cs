@@ -1,21 +1,23 @@
 namespace NetworkBackend.Feeds;
 
 /// <summary>
-/// Computes sort keys of feed entries; lists show the highest first. A new entry sorts above all others. An imported update that was published much earlier
-/// sorts by its publication date, between two versions of the feed.
+/// Computes sort keys of feed entries; lists show the highest first. A new entry sorts above all others. An imported
+/// update that was published much earlier sorts by its publication date, between two versions of the feed.
 /// </summary>
 internal static class FeedSortKey
 {
     /// <summary>
-    /// The age from which an imported update sorts by its publication date. Sources are polled at least daily, and many give only the day of publication, so
-    /// newer ones count as news.
+    /// The age from which an imported update sorts by its publication date. Sources are polled at least daily, and many
+    /// give only the day of publication, so newer ones count as news.
     /// </summary>
     public static readonly TimeSpan Late = TimeSpan.FromDays(2);
 
     /// <summary>The number of bits for positions between two versions, in seconds: enough for 136 years.</summary>
     private const int Between = 32;
 
-    /// <summary>The earliest publication date of an import; see <see cref="Sources.Reading.Dates.FeedDates"/>.</summary>
+    /// <summary>
+    /// The earliest publication date of an import; see <see cref="Sources.Reading.Dates.FeedDates"/>.
+    /// </summary>
     private static readonly DateTimeOffset first = new(1990, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     /// <summary>The sort key of an entry that joined as a version of the feed.</summary>

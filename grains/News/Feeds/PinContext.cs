@@ -1,10 +1,9 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Feeds;
 
-/// <summary>The caller who wants to pin or unpin an entry, with the facts that decide about it. Each organisation decides about its own feed.</summary>
+/// <summary>
+/// The caller who wants to pin or unpin an entry, with the facts that decide about it. Each organisation decides about
+/// its own feed.
+/// </summary>
 /// <param name="By">The caller.</param>
 /// <param name="MayReadFeed">True if the feed exists and the caller may read it.</param>
 /// <param name="IsCoordinator">True if the caller acts for a coordinator of the feed's network.</param>

@@ -1,14 +1,12 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Intake;
 
-/// <summary>The events of a centre's intake of imported items. Their names are stored in the journal permanently.</summary>
+/// <summary>
+/// The events of a centre's intake of imported items. Their names are stored in the journal permanently.
+/// </summary>
 [JsonDerivedType(typeof(ItemTaken), "intake.item_taken")]
 [JsonDerivedType(typeof(ItemRecognised), "intake.item_recognised")]
 [JsonDerivedType(typeof(AddressRecorded), "intake.address_recorded")]
@@ -17,11 +15,15 @@ namespace NetworkBackend.Intake;
 [JsonDerivedType(typeof(MergeDismissed), "intake.merge_dismissed")]
 internal abstract record IntakeEvent;
 
-/// <summary>A new item was imported as an update: its keys, hashed, and whether the update is held until staff publish it.</summary>
+/// <summary>
+/// A new item was imported as an update: its keys, hashed, and whether the update is held until staff publish it.
+/// </summary>
 internal sealed record ItemTaken(UpdateId Update, SourceId Source, ImmutableArray<string> Keys, bool IsHeld = false)
     : IntakeEvent;
 
-/// <summary>An item was recognised as an existing update, imported or written here. The event adds the keys that were new.</summary>
+/// <summary>
+/// An item was recognised as an existing update, imported or written here. The event adds the keys that were new.
+/// </summary>
 internal sealed record ItemRecognised(UpdateId Update, SourceId Source, ImmutableArray<string> Keys) : IntakeEvent;
 
 /// <summary>A mirror or the WordPress import named a post's original address. The event adds its hashed keys.</summary>
@@ -38,7 +40,10 @@ internal sealed record MergeDismissed(MergePair Pair) : IntakeEvent;
 /// <summary>An imported update, and the centre's own update into which it may be merged.</summary>
 internal sealed record MergePair(UpdateId Imported, UpdateId Into);
 
-/// <summary>The state of a centre's intake. The keys of imported items are not included, because there are too many; they are rows.</summary>
+/// <summary>
+/// The state of a centre's intake. The keys of imported items are not included, because there are too many; they are
+/// rows.
+/// </summary>
 internal sealed record CentreIntake
 {
     public static CentreIntake None { get; } = new();
@@ -56,8 +61,11 @@ internal sealed record CentreIntake
         bool isHeld
     ) => new ItemTaken(update, source, keys, isHeld);
 
-    public static Decision<IntakeEvent> RecordRecognisedItem(UpdateId update, SourceId source, ImmutableArray<string> keys) =>
-        keys.IsEmpty ? Decision.AlreadySo : new ItemRecognised(update, source, keys);
+    public static Decision<IntakeEvent> RecordRecognisedItem(
+        UpdateId update,
+        SourceId source,
+        ImmutableArray<string> keys
+    ) => keys.IsEmpty ? Decision.AlreadySo : new ItemRecognised(update, source, keys);
 
     public Decision<IntakeEvent> ProposeMerge(MergePair pair, SourceId source) =>
         Proposed.Contains(pair) || Dismissed.Contains(pair) ? Decision.AlreadySo : new MergeProposed(pair, source);

@@ -1,13 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources;
 using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Intake;
 
-/// <summary>Maps the events of an intake to read-model rows: the keys of imported items, and the merge proposals.</summary>
+/// <summary>
+/// Maps the events of an intake to read-model rows: the keys of imported items, and the merge proposals.
+/// </summary>
 internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, IntakeEvent>
 {
     public string GrainTypeName => "intake";
@@ -37,7 +36,8 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<CentreIntake, IntakeEvent> applied) => [new(applied.Id)];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<CentreIntake, IntakeEvent> applied) =>
+        [new(applied.Id)];
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<CentreIntake, IntakeEvent> applied) =>
         applied.Change switch
@@ -56,7 +56,11 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
             ItemTaken taken => InsertKeyStatements(applied.Id, taken.Update, taken.Keys),
             ItemRecognised recognised => InsertKeyStatements(applied.Id, recognised.Update, recognised.Keys),
             AddressRecorded recorded => InsertKeyStatements(applied.Id, recorded.Update, recorded.Keys),
-            AliasRecorded recorded => InsertKeyStatements(applied.Id, recorded.Update, [StoredKeyPrefixes.Alias + recorded.Alias]),
+            AliasRecorded recorded => InsertKeyStatements(
+                applied.Id,
+                recorded.Update,
+                [StoredKeyPrefixes.Alias + recorded.Alias]
+            ),
             MergeProposed { Pair: var pair } proposed =>
             [
                 Statement.Of(
@@ -83,7 +87,11 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
         };
 
     /// <summary>An existing key stays with its update.</summary>
-    private static ImmutableArray<Statement> InsertKeyStatements(string centre, UpdateId update, ImmutableArray<string> keys) =>
+    private static ImmutableArray<Statement> InsertKeyStatements(
+        string centre,
+        UpdateId update,
+        ImmutableArray<string> keys
+    ) =>
         [
             .. keys.Select(key =>
                 Statement.Of(

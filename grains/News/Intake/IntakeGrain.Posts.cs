@@ -1,6 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Updates;
 
@@ -89,7 +86,8 @@ internal sealed partial class IntakeGrain
             return UpdateRefusals.NotFound;
         }
 
-        var isIgnored = copy.IsMirrored && !copy.WasMirroredAs(update) && copy.BlocksNewPostAtAddress(isPostListed: false);
+        var isIgnored =
+            copy.IsMirrored && !copy.WasMirroredAs(update) && copy.BlocksNewPostAtAddress(isPostListed: false);
         if (!copy.IsMirroredAs(update) && !isIgnored)
         {
             // The post lives on under a new id, or was erased before the mirror came.
@@ -169,7 +167,12 @@ internal sealed partial class IntakeGrain
     }
 
     /// <summary>Records the post's id and address for its update, and reconciles stored copies.</summary>
-    private async Task RecordMatchAndReconcile(PostMatch match, UpdateId derived, Caller by, CancellationToken cancellation)
+    private async Task RecordMatchAndReconcile(
+        PostMatch match,
+        UpdateId derived,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
         // A source would create the update that a key names, so the key comes after the update.
         if (match.MatchedCopy is not { } copy)

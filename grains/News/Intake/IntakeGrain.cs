@@ -1,17 +1,14 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources;
 using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Intake;
 
-/// <summary>Matches a centre's imported items and mirrored posts with its updates, and holds the proposals to merge duplicates.</summary>
+/// <summary>
+/// Matches a centre's imported items and mirrored posts with its updates, and holds the proposals to merge duplicates.
+/// </summary>
 /// <remarks>
 /// <para>Not reentrant, so that an item is looked up and recorded before the next one is handled.</para>
 /// <para>The server imports news from the feeds of the centres' own websites. Those feeds are unreliable: one post can
@@ -54,8 +51,14 @@ internal sealed partial class IntakeGrain(
         }
 
         // If the first key belongs to another item, the id is derived from all keys.
-        var id = DeriveUpdateId(recognised.HasUniqueFirstKey ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}");
-        await RecordAsSystem($"take:{id}", _ => CentreIntake.RecordImportedItem(id, item.Source, recognised.NewKeys, item.IsHeld), cancellation);
+        var id = DeriveUpdateId(
+            recognised.HasUniqueFirstKey ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}"
+        );
+        await RecordAsSystem(
+            $"take:{id}",
+            _ => CentreIntake.RecordImportedItem(id, item.Source, recognised.NewKeys, item.IsHeld),
+            cancellation
+        );
         FailurePoint.TriggerIfSelected("before-import");
         await ImportIntoUpdate(id, item, cancellation);
         await ProposeMergeIfSimilar(
@@ -123,7 +126,11 @@ internal sealed partial class IntakeGrain(
     {
         if (!keys.IsEmpty)
         {
-            await RecordAsSystem($"know:{update}", _ => CentreIntake.RecordRecognisedItem(update, item.Source, keys), cancellation);
+            await RecordAsSystem(
+                $"know:{update}",
+                _ => CentreIntake.RecordRecognisedItem(update, item.Source, keys),
+                cancellation
+            );
         }
 
         var abandoned = await known.FindAbandonedSource(update, item.Source, cancellation);
@@ -139,7 +146,9 @@ internal sealed partial class IntakeGrain(
         return await ImportIntoUpdate(update, item, cancellation, abandoned);
     }
 
-    /// <summary>Passes the item to the update, which decides whether to create a draft, add a revision, or change nothing.</summary>
+    /// <summary>
+    /// Passes the item to the update, which decides whether to create a draft, add a revision, or change nothing.
+    /// </summary>
     private async Task<TakenAs> ImportIntoUpdate(
         UpdateId update,
         IncomingItem item,
@@ -151,7 +160,16 @@ internal sealed partial class IntakeGrain(
             .Update(update)
             .Import(
                 CommandWithNewId($"import:{update}", SystemEditor),
-                new ImportedNews(Centre, item.Source, item.Text, item.Link, item.Published, item.IsHeld, abandoned, item.Picture)
+                new ImportedNews(
+                    Centre,
+                    item.Source,
+                    item.Text,
+                    item.Link,
+                    item.Published,
+                    item.IsHeld,
+                    abandoned,
+                    item.Picture
+                )
                 {
                     Media = item.Media,
                 },
@@ -166,7 +184,10 @@ internal sealed partial class IntakeGrain(
         };
     }
 
-    /// <summary>Proposes to merge an imported update into the centre's most similar own update, if it is similar enough. A person decides.</summary>
+    /// <summary>
+    /// Proposes to merge an imported update into the centre's most similar own update, if it is similar enough. A
+    /// person decides.
+    /// </summary>
     private async Task ProposeMergeIfSimilar(
         UpdateId imported,
         SourceId source,
@@ -195,8 +216,12 @@ internal sealed partial class IntakeGrain(
     )
     {
         var candidates = own.Where(knownItem =>
-            DuplicateRules.AreCloseInTime(knownItem.ComparableText, imported.PublishedAt, knownItem.PublishedAt, isOfOneSource: false)
-            && DuplicateRules.AreSameNews(knownItem.ComparableText, imported.ComparableText)
+            DuplicateRules.AreCloseInTime(
+                knownItem.ComparableText,
+                imported.PublishedAt,
+                knownItem.PublishedAt,
+                isOfOneSource: false
+            ) && DuplicateRules.AreSameNews(knownItem.ComparableText, imported.ComparableText)
         );
         foreach (var item in candidates)
         {
@@ -217,11 +242,16 @@ internal sealed partial class IntakeGrain(
         CancellationToken cancellation
     ) => journal.Record(CommandWithNewId(operation, Caller.System), decide, AppendExtras.SkipIfNoEvents, cancellation);
 
-    /// <summary>A command with a new id each time, because the state decides what it does. The same text can appear, disappear and appear again.</summary>
+    /// <summary>
+    /// A command with a new id each time, because the state decides what it does. The same text can appear, disappear
+    /// and appear again.
+    /// </summary>
     private Command CommandWithNewId(string operation, Caller by) =>
         new(by, $"{PostCopies.IntakeCommands}{Centre}:{operation}:{Guid.CreateVersion7()}", "");
 
-    /// <summary>Derives the update's id from the key, so that a repetition after a crash does not create a second update.</summary>
+    /// <summary>
+    /// Derives the update's id from the key, so that a repetition after a crash does not create a second update.
+    /// </summary>
     private UpdateId DeriveUpdateId(string key)
     {
         const string letters = "abcdefghijklmnopqrstuvwxyz234567";

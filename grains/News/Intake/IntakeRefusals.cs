@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Intake;
 
 /// <summary>The refusals for merge proposals. Their codes are public and never change.</summary>

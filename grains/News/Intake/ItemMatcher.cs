@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Updates;
@@ -16,7 +14,12 @@ internal sealed record ItemMatch(UpdateId? MatchedUpdateId, ImmutableArray<strin
 internal sealed class ItemMatcher(KnownItems known)
 {
     /// <summary>The kinds of keys that identify an item on their own, most reliable first.</summary>
-    private static readonly ImmutableArray<string> names = [StoredKeyPrefixes.Post, StoredKeyPrefixes.Id, StoredKeyPrefixes.Guid];
+    private static readonly ImmutableArray<string> names =
+    [
+        StoredKeyPrefixes.Post,
+        StoredKeyPrefixes.Id,
+        StoredKeyPrefixes.Guid,
+    ];
 
     /// <param name="at">The item's date of publication, or the current time if it has none.</param>
     /// <param name="cancellation">Cancels the operation.</param>
@@ -31,27 +34,42 @@ internal sealed class ItemMatcher(KnownItems known)
             .Keys.Where(it => IsKeyOfKind(it, StoredKeyPrefixes.Address))
             .Select(it => StoredKeyPrefixes.Page + it[StoredKeyPrefixes.Address.Length..])
             .FirstOrDefault();
-        var updates = await known.UpdateIdsByKey(centre, [.. item.Keys, .. page is null ? [] : new[] { page }], cancellation);
+        var updates = await known.UpdateIdsByKey(
+            centre,
+            [.. item.Keys, .. page is null ? [] : new[] { page }],
+            cancellation
+        );
         var isOnPage = false;
         var name = names
             .Select(kind => item.Keys.FirstOrDefault(it => IsKeyOfKind(it, kind) && updates.ContainsKey(it)))
             .FirstOrDefault(it => it is not null);
-        if (name is not null && IsKeyOfKind(name, StoredKeyPrefixes.Guid) && await WasMergedByEarlierRelease(centre, item, updates[name], cancellation))
+        if (
+            name is not null
+            && IsKeyOfKind(name, StoredKeyPrefixes.Guid)
+            && await WasMergedByEarlierRelease(centre, item, updates[name], cancellation)
+        )
         {
-            return new(MatchedUpdateId: null, [.. item.Keys.Where(it => !updates.ContainsKey(it))], HasUniqueFirstKey: false);
+            return new(
+                MatchedUpdateId: null,
+                [.. item.Keys.Where(it => !updates.ContainsKey(it))],
+                HasUniqueFirstKey: false
+            );
         }
 
         var found = name is null ? (UpdateId?)null : updates[name];
         if (
             found is null
-            && item.Keys.FirstOrDefault(it => IsKeyOfKind(it, StoredKeyPrefixes.Address) && updates.ContainsKey(it)) is { } address
+            && item.Keys.FirstOrDefault(it => IsKeyOfKind(it, StoredKeyPrefixes.Address) && updates.ContainsKey(it))
+                is { } address
         )
         {
-            isOnPage = updates.ContainsKey(page!) || !await IsSameItemAtUrl(centre, item, updates[address], cancellation);
+            isOnPage =
+                updates.ContainsKey(page!) || !await IsSameItemAtUrl(centre, item, updates[address], cancellation);
             found = isOnPage ? null : updates[address];
         }
 
-        found ??= await FindByTextKey(centre, item, updates, cancellation) ?? await FindNearestWithSameText(centre, item, at, cancellation);
+        found ??= await FindByTextKey(centre, item, updates, cancellation)
+            ?? await FindNearestWithSameText(centre, item, at, cancellation);
         found ??= await FindFromBeforeSiteMove(centre, item, at, updates, cancellation);
         return new(
             found,
@@ -60,7 +78,10 @@ internal sealed class ItemMatcher(KnownItems known)
         );
     }
 
-    /// <summary>True if an earlier release merged several items with equal texts into this update, and it does not show this item.</summary>
+    /// <summary>
+    /// True if an earlier release merged several items with equal texts into this update, and it does not show this
+    /// item.
+    /// </summary>
     private async Task<bool> WasMergedByEarlierRelease(
         OrganisationId centre,
         IncomingItem item,
@@ -90,7 +111,14 @@ internal sealed class ItemMatcher(KnownItems known)
             !item.Keys.Any(it => IsKeyOfKind(it, StoredKeyPrefixes.Id))
             && !ever.IsEmpty
             && !isErasedPost
-            && ever.All(it => DuplicateRules.IsNewItemOnSamePage(item.Text.Title, item.Published, it.ComparableText.Title, it.PublishedAt));
+            && ever.All(it =>
+                DuplicateRules.IsNewItemOnSamePage(
+                    item.Text.Title,
+                    item.Published,
+                    it.ComparableText.Title,
+                    it.PublishedAt
+                )
+            );
         if (isNextOnPage)
         {
             return false;
@@ -109,7 +137,8 @@ internal sealed class ItemMatcher(KnownItems known)
             return true;
         }
 
-        // An earlier release identified items by URL, whatever their ids. That was correct for sources that create a new id for the same item each time.
+        // An earlier release identified items by URL, whatever their ids. That was correct for sources that create a
+        // new id for the same item each time.
         return item.Words is not null
             && !keys.Any(it => IsKeyOfKind(it, StoredKeyPrefixes.Id))
             && ever.Any(it => HasSameWords(it, item.Words) && (item.Published ?? it.PublishedAt) == it.PublishedAt);
@@ -120,8 +149,8 @@ internal sealed class ItemMatcher(KnownItems known)
         Fingerprint.SplitIntoWords(words).SequenceEqual(Fingerprint.SplitIntoWords(update.TitleAndText));
 
     /// <summary>
-    /// Identifies an item without an id by its text, for as long as the source contains it, even if staff edited the update. The text of a redacted update is
-    /// unknown, but its key remains, so the item is not imported again.
+    /// Identifies an item without an id by its text, for as long as the source contains it, even if staff edited the
+    /// update. The text of a redacted update is unknown, but its key remains, so the item is not imported again.
     /// </summary>
     private async Task<UpdateId?> FindByTextKey(
         OrganisationId centre,
@@ -131,12 +160,17 @@ internal sealed class ItemMatcher(KnownItems known)
     )
     {
         var saying = KnownItems.ToComparableText(item.Text.Title, item.Text.Body);
-        var textKeys = item.Keys.Where(it => IsKeyOfKind(it, StoredKeyPrefixes.Said) || IsKeyOfKind(it, StoredKeyPrefixes.Text));
+        var textKeys = item.Keys.Where(it =>
+            IsKeyOfKind(it, StoredKeyPrefixes.Said) || IsKeyOfKind(it, StoredKeyPrefixes.Text)
+        );
         foreach (var key in textKeys.Where(updates.ContainsKey))
         {
             var ever = await known.AllTextsEverOf(updates[key], cancellation);
             var source = ever.FirstOrDefault()?.Source;
-            var isSame = ever.IsEmpty || IsKeyOfKind(key, StoredKeyPrefixes.Said) || (source == item.Source && ever.Any(IsSameText));
+            var isSame =
+                ever.IsEmpty
+                || IsKeyOfKind(key, StoredKeyPrefixes.Said)
+                || (source == item.Source && ever.Any(IsSameText));
             if (!isSame)
             {
                 continue;
@@ -153,10 +187,16 @@ internal sealed class ItemMatcher(KnownItems known)
 
         bool IsSameText(KnownItem knownItem) =>
             DuplicateRules.AreCloseInTime(saying, item.Published, knownItem.PublishedAt, isOfOneSource: true)
-            && (knownItem.ComparableText.Text.Length == 0 || DuplicateRules.AreSameNews(saying, knownItem.ComparableText));
+            && (
+                knownItem.ComparableText.Text.Length == 0
+                || DuplicateRules.AreSameNews(saying, knownItem.ComparableText)
+            );
     }
 
-    /// <summary>The update with the same text that is closest in time. The centre's own drafts do not count, because nobody has read them.</summary>
+    /// <summary>
+    /// The update with the same text that is closest in time. The centre's own drafts do not count, because nobody has
+    /// read them.
+    /// </summary>
     private async Task<UpdateId?> FindNearestWithSameText(
         OrganisationId centre,
         IncomingItem item,
@@ -184,8 +224,9 @@ internal sealed class ItemMatcher(KnownItems known)
     }
 
     /// <summary>
-    /// A website that moves can give its posts new ids and URLs, so these do not prove that an old post is another one. The comparison with the last poll
-    /// (<see cref="PolledItemDigests.FindChangedKeys"/>) misses posts that arrive later, or after a wrong address.
+    /// A website that moves can give its posts new ids and URLs, so these do not prove that an old post is another one.
+    /// The comparison with the last poll (<see cref="PolledItemDigests.FindChangedKeys"/>) misses posts that arrive
+    /// later, or after a wrong address.
     /// </summary>
     private async Task<UpdateId?> FindFromBeforeSiteMove(
         OrganisationId centre,
@@ -209,7 +250,10 @@ internal sealed class ItemMatcher(KnownItems known)
 
         var hash = WrittenText.Hash(item.Text.Title, item.Text.Body);
         var text = KnownItems.ToComparableText(item.Text.Title, item.Text.Body);
-        var withSameWords = updates.Where(it => IsKeyOfKind(it.Key, StoredKeyPrefixes.Text)).Select(it => it.Value).ToHashSet();
+        var withSameWords = updates
+            .Where(it => IsKeyOfKind(it.Key, StoredKeyPrefixes.Text))
+            .Select(it => it.Value)
+            .ToHashSet();
         var matches =
             from old in await known.TextsImportedBefore(centre, moved, item.Published, cancellation)
             let isAlike = old.IsErased
@@ -224,7 +268,9 @@ internal sealed class ItemMatcher(KnownItems known)
         }
 
         // A move can change the text too, for example the website's name in its last line.
-        return item.Published is { } published ? await known.FindRemovedByPublicationTime(centre, published, cancellation) : null;
+        return item.Published is { } published
+            ? await known.FindRemovedByPublicationTime(centre, published, cancellation)
+            : null;
     }
 
     private static bool IsKeyOfKind(string key, string kind) => key.StartsWith(kind, StringComparison.Ordinal);

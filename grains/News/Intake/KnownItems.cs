@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources;
 using NetworkBackend.Sources.Recognising;
@@ -23,7 +20,8 @@ internal sealed record KnownItem(
 )
 {
     /// <summary>The title and text, without repetition if they are equal.</summary>
-    public string TitleAndText => ComparableText.Title == ComparableText.Text ? ComparableText.Text : ComparableText.TitleAndText;
+    public string TitleAndText =>
+        ComparableText.Title == ComparableText.Text ? ComparableText.Text : ComparableText.TitleAndText;
 
     /// <summary>True if it was written here.</summary>
     public bool IsWrittenHere => Source is null;
@@ -32,7 +30,8 @@ internal sealed record KnownItem(
 
     /// <summary>True if title and text have the same letters and digits, whatever their markup.</summary>
     public bool HasWordsOf(UpdateText text) =>
-        Fingerprint.Normalise(KnownItems.ToComparableText(text.Title, text.Body).TitleAndText) == Fingerprint.Normalise(ComparableText.TitleAndText);
+        Fingerprint.Normalise(KnownItems.ToComparableText(text.Title, text.Body).TitleAndText)
+        == Fingerprint.Normalise(ComparableText.TitleAndText);
 }
 
 /// <summary>Looks up a centre's updates, and the keys of the imported ones.</summary>
@@ -41,7 +40,9 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     /// <summary>The maximum difference in time between an item and a possible duplicate.</summary>
     public static readonly TimeSpan Window = TimeSpan.FromDays(14);
 
-    /// <summary>The maximum number of updates to compare, newest first. No centre publishes as many in a month.</summary>
+    /// <summary>
+    /// The maximum number of updates to compare, newest first. No centre publishes as many in a month.
+    /// </summary>
     private const long MaxCandidates = 500;
 
     /// <summary>The same for texts, of which an update has a few.</summary>
@@ -62,7 +63,11 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     )
     {
         var updates = await readModel.Query(
-            Statements.WithInList("SELECT key, update_id FROM imported_key WHERE centre = @p0 AND key IN", keys, centre.Value),
+            Statements.WithInList(
+                "SELECT key, update_id FROM imported_key WHERE centre = @p0 AND key IN",
+                keys,
+                centre.Value
+            ),
             row => KeyValuePair.Create(row.Text("key"), new UpdateId(row.Text("update_id"))),
             cancellation
         );
@@ -137,8 +142,9 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         );
 
     /// <summary>
-    /// Every text, also erased ones, of the updates that were imported before a time. Published ones must be dated within a day of
-    /// <paramref name="published"/>, if that is known. Drafts lack the original date, and what staff have removed must stay away whatever its date.
+    /// Every text, also erased ones, of the updates that were imported before a time. Published ones must be dated
+    /// within a day of <paramref name="published"/>, if that is known. Drafts lack the original date, and what staff
+    /// have removed must stay away whatever its date.
     /// </summary>
     public Task<ImmutableArray<(KnownItem Item, string Hash, bool IsErased)>> TextsImportedBefore(
         OrganisationId centre,
@@ -163,7 +169,9 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         );
     }
 
-    /// <summary>An imported update with this time of publication that was withdrawn, deleted or erased; null if there is none.</summary>
+    /// <summary>
+    /// An imported update with this time of publication that was withdrawn, deleted or erased; null if there is none.
+    /// </summary>
     public async Task<UpdateId?> FindRemovedByPublicationTime(
         OrganisationId centre,
         DateTimeOffset published,
@@ -195,14 +203,20 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     }
 
     /// <summary>All keys of an update.</summary>
-    public Task<ImmutableArray<string>> KeysOf(OrganisationId centre, UpdateId update, CancellationToken cancellation) =>
+    public Task<ImmutableArray<string>> KeysOf(
+        OrganisationId centre,
+        UpdateId update,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"SELECT key FROM imported_key WHERE centre = {centre.Value} AND update_id = {update.Value} ORDER BY key",
             row => row.Text("key"),
             cancellation
         );
 
-    /// <summary>The source of an update, if it differs from the given one and is no longer read; otherwise null.</summary>
+    /// <summary>
+    /// The source of an update, if it differs from the given one and is no longer read; otherwise null.
+    /// </summary>
     public async Task<SourceId?> FindAbandonedSource(UpdateId update, SourceId by, CancellationToken cancellation)
     {
         var sources = await readModel.Query(
@@ -239,7 +253,10 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
             ),
         ];
 
-    /// <summary>An update with all texts that it ever had, including the source's before staff edited them; empty if the update was never created.</summary>
+    /// <summary>
+    /// An update with all texts that it ever had, including the source's before staff edited them; empty if the update
+    /// was never created.
+    /// </summary>
     public Task<ImmutableArray<KnownItem>> AllTextsEverOf(UpdateId update, CancellationToken cancellation) =>
         readModel.Query(
             $"""

@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Intake;
@@ -41,7 +38,15 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
         foreach (var copy in copies.Where(it => it.Writer != PostWriter.Staff && it.View.Owner == owner))
         {
             Command command = new(editor, $"{IntakeCommands}{owner}:reconcile:{Guid.CreateVersion7()}", "");
-            var outcome = await ReconcileCopy(command with { Expected = copy.View.Version }, copy, copies, cancellation);
+            var outcome = await ReconcileCopy(
+                command with
+                {
+                    Expected = copy.View.Version,
+                },
+                copy,
+                copies,
+                cancellation
+            );
             if (outcome is { Refusal.Kind: RefusalKind.Stale })
             {
                 throw StorageException.Contended();

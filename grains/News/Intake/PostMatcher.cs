@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Html;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Recognising;
@@ -18,7 +16,11 @@ internal sealed record PostMatch(PostCopy? MatchedCopy, List<PostCopy> StoredCop
 internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems lost, TimeProvider clock) : ISingleton
 {
     /// <summary>The update with a derived id or alias, if any, and then those that it was merged into.</summary>
-    public async Task<List<PostCopy>> CopiesByDerivedId(OrganisationId owner, UpdateId derived, CancellationToken cancellation)
+    public async Task<List<PostCopy>> CopiesByDerivedId(
+        OrganisationId owner,
+        UpdateId derived,
+        CancellationToken cancellation
+    )
     {
         var found = await copies.Read([derived], cancellation);
         if (found.Count == 0 && await known.FindByAlias(owner, derived, cancellation) is { } aliased)
@@ -63,7 +65,12 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
     ) => lost.WasRemovedOrErased($"update/u:{post.Update}", steps, TextHashesOf(post), cancellation);
 
     /// <summary>True if a second id at an address is the same post, as after a move to another system.</summary>
-    public async Task<bool> IsSamePostWithNewId(PostCopy holder, OriginalPost post, PostWriter by, CancellationToken cancellation)
+    public async Task<bool> IsSamePostWithNewId(
+        PostCopy holder,
+        OriginalPost post,
+        PostWriter by,
+        CancellationToken cancellation
+    )
     {
         if (!holder.HasDateOf(post))
         {
@@ -150,7 +157,9 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         bool IsOfThisWriter(PostCopy copy) => copy.Writer == by || holders.GetValueOrDefault(ownKey) == copy.Id;
     }
 
-    /// <summary>Where the address identifies nothing, a removed post is known by its date and its text or hash.</summary>
+    /// <summary>
+    /// Where the address identifies nothing, a removed post is known by its date and its text or hash.
+    /// </summary>
     private async Task<PostCopy?> FindRemovedCopyByText(
         OrganisationId owner,
         OriginalPost post,
@@ -163,7 +172,10 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         }
 
         var namesakes = await known.LockedItemsWithTitle(owner, post.Title, cancellation);
-        var locked = namesakes.Where(it => SentAndStoredTextsOf(post).Any(it.HasWordsOf)).Select(it => it.Update).ToList();
+        var locked = namesakes
+            .Where(it => SentAndStoredTextsOf(post).Any(it.HasWordsOf))
+            .Select(it => it.Update)
+            .ToList();
         foreach (var hash in TextHashesOf(post))
         {
             locked.AddRange(await known.LockedUpdatesWithTextHash(owner, hash, cancellation));
@@ -187,7 +199,11 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         }
 
         var address = ItemKeys.DigestOfAddress(post.Address);
-        var holders = await known.UpdateIdsByKey(owner, [StoredKeyPrefixes.Address + address, StoredKeyPrefixes.Page + address], cancellation);
+        var holders = await known.UpdateIdsByKey(
+            owner,
+            [StoredKeyPrefixes.Address + address, StoredKeyPrefixes.Page + address],
+            cancellation
+        );
         var isOwnAddress = address is not null && holders.IsEmpty;
         var written = await known.WrittenByStaffAround(owner, at, cancellation);
         var sayings = post.Texts.Select(it => KnownItems.ToComparableText(it.Title, it.Body)).ToList();

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
@@ -52,7 +47,8 @@ internal sealed record EditablePage
         CheckEditorOfExistingPage(context) is { } refusal ? refusal : new PageRemoved();
 
     /// <summary>Why the caller cannot remove the page or read its earlier versions; null if they can.</summary>
-    public Refusal? CheckEditorOfExistingPage(PageContext context) => CheckEditor(context) ?? (Exists ? null : PageRefusals.NotFound);
+    public Refusal? CheckEditorOfExistingPage(PageContext context) =>
+        CheckEditor(context) ?? (Exists ? null : PageRefusals.NotFound);
 
     public EditablePage With(PageEvent change) =>
         change switch

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Pages;
 
@@ -31,7 +29,10 @@ internal static partial class OldAddresses
     public static string NormalisePath(string path) =>
         RepeatedSlashesPattern().Replace(Uri.UnescapeDataString(path), "/").TrimEnd('/').ToLowerInvariant();
 
-    /// <summary>The paths under which the content of a URL can be stored, the best first: WordPress has many URLs for the same content.</summary>
+    /// <summary>
+    /// The paths under which the content of a URL can be stored, the best first: WordPress has many URLs for the same
+    /// content.
+    /// </summary>
     public static ImmutableArray<string> CandidatePathsOf(string address)
     {
         var path = NormalisePath(address);
@@ -94,7 +95,9 @@ internal static partial class OldAddresses
         return lower.StartsWith("www.", StringComparison.Ordinal) ? lower[4..] : lower;
     }
 
-    /// <summary>A search for the words in a path that several sites had, which finds the pages of all of them.</summary>
+    /// <summary>
+    /// A search for the words in a path that several sites had, which finds the pages of all of them.
+    /// </summary>
     private static string? SearchUrlForPath(string path) =>
         path.StartsWith('/')
             ? $"/sok?q={Uri.EscapeDataString(path[(path.LastIndexOf('/') + 1)..].Replace('-', ' '))}"
@@ -120,7 +123,8 @@ internal static partial class OldAddresses
     private static partial Regex RepeatedSlashesPattern();
 
     /// <summary>
-    /// What WordPress adds to the URL of a text, a list or a picture: a page number, a feed, a day after the month, the name of an author, the size of a copy.
+    /// What WordPress adds to the URL of a text, a list or a picture: a page number, a feed, a day after the month, the
+    /// name of an author, the size of a copy.
     /// </summary>
     [GeneratedRegex(
         @"(?:/(?:feed|(?<=/feed/)(?:rss2?|atom|rdf)|amp|embed|trackback|(?:comment-)?page[/-][0-9]+|[0-9]{1,3})|(?<=/author)/[^/]+|-[0-9]{1,5}x[0-9]{1,5}(\.[a-z0-9]+))$"

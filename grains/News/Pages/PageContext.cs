@@ -1,20 +1,22 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Pages;
 
 /// <summary>The facts that the grain loads for a decision about a page.</summary>
-/// <param name="MayEditAllPages">True for operators, and for editors of a centre that coordinates the national network.</param>
+/// <param name="MayEditAllPages">
+/// True for operators, and for editors of a centre that coordinates the national network.
+/// </param>
 internal sealed record PageContext(Caller By, bool MayEditAllPages)
 {
     /// <summary>The current texts. One that is stored already may exceed its limit.</summary>
     public ImmutableArray<UpdateText> StoredTexts { get; init; } = [];
 
-    /// <summary>True if a requested file does not exist, or is new on the page and belongs to a centre that the caller does not edit for.</summary>
+    /// <summary>
+    /// True if a requested file does not exist, or is new on the page and belongs to a centre that the caller does not
+    /// edit for.
+    /// </summary>
     public bool HasUnavailableFile { get; init; }
 
     /// <summary>True if two requested files are versions of the same one.</summary>

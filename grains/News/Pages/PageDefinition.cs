@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Pages;

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Pages;

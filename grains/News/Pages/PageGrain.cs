@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using NetworkBackend.Versions;
@@ -20,7 +15,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
 {
     private PageId Id => new(IdText);
 
-    private EditablePage Page => Journal.DurableState.State;
+    private EditablePage Page => Committed;
 
     protected override bool Exists => Page.Exists;
 
@@ -156,5 +151,8 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         change.Files is { } files && !files.SequenceEqual(Page.Files) ? [.. files.Distinct()] : null;
 
     private ImmutableArray<Statement> EraseAllExcept(ImmutableArray<TextHash> texts, ImmutableArray<FileId> files) =>
-        [ErasedTexts.EraseAllExcept(Journal.Stream, texts.Select(it => it.Hash)), .. FileTables.EraseUnlessUsedElsewhere(Id, files)];
+        [
+            ErasedTexts.EraseAllExcept(Journal.Stream, texts.Select(it => it.Hash)),
+            .. FileTables.EraseUnlessUsedElsewhere(Id, files),
+        ];
 }

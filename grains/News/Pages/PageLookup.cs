@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using NetworkBackend.Versions;

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -87,7 +83,10 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
     public async Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation)
     {
         var redirects = await readModel.Query(
-            Statements.WithInList("SELECT path, host, target FROM old_address WHERE path IN", OldAddresses.CandidatePathsOf(address)),
+            Statements.WithInList(
+                "SELECT path, host, target FROM old_address WHERE path IN",
+                OldAddresses.CandidatePathsOf(address)
+            ),
             row => (row.Text("path"), row.Text("host"), row.Text("target")),
             cancellation
         );

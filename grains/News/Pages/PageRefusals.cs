@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Pages;
 
 /// <summary>The refusals for pages. Their codes are public and never change.</summary>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Recommendations;
 
@@ -24,10 +22,12 @@ internal sealed record RecommendationsChanged(
 
 /// <param name="Entry">The answer.</param>
 /// <param name="IsPublic">True if everybody may read the report.</param>
-internal sealed record RecommendationAnswered(int Number, RecommendationHistoryEntry Entry, bool IsPublic) : RecommendationEvent;
+internal sealed record RecommendationAnswered(int Number, RecommendationHistoryEntry Entry, bool IsPublic)
+    : RecommendationEvent;
 
 /// <inheritdoc cref="RecommendationAnswered"/>
-internal sealed record RecommendationSeen(int Number, RecommendationHistoryEntry Entry, bool IsPublic) : RecommendationEvent;
+internal sealed record RecommendationSeen(int Number, RecommendationHistoryEntry Entry, bool IsPublic)
+    : RecommendationEvent;
 
 /// <summary>Texts were erased.</summary>
 internal sealed record RecommendationsRedacted(ImmutableArray<string> Hashes) : RecommendationEvent;

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Recommendations;
 
 /// <summary>The refusals for recommendations. Their codes are public and never change.</summary>

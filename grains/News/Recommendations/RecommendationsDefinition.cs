@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Recommendations;
 
@@ -37,7 +34,9 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(
+        AppliedEvent<ReportRecommendations, RecommendationEvent> applied
+    ) =>
         [
             applied.After.Owner,
             .. applied.Change is RecommendationsChanged
@@ -45,7 +44,9 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
                 : applied.After.Items.Select(item => item.Service).OfType<OrganisationId>().Distinct(),
         ];
 
-    /// <summary>A row for each recommendation that waits for something: an answer, or the day on which both look again.</summary>
+    /// <summary>
+    /// A row for each recommendation that waits for something: an answer, or the day on which both look again.
+    /// </summary>
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<ReportRecommendations, RecommendationEvent> applied)
     {
         if (applied.Change is RecommendationsRedacted)
@@ -74,12 +75,20 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
         );
     }
 
-    private static IEnumerable<Statement> PublicChangeStatements(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
+    private static IEnumerable<Statement> PublicChangeStatements(
+        AppliedEvent<ReportRecommendations, RecommendationEvent> applied
+    ) =>
         applied.Change switch
         {
             RecommendationsChanged { IsPublic: true } =>
             [
-                PublicChanges.InsertPublic("recommendations.changed", "recommendations", applied.Id, applied.Version, applied.At),
+                PublicChanges.InsertPublic(
+                    "recommendations.changed",
+                    "recommendations",
+                    applied.Id,
+                    applied.Version,
+                    applied.At
+                ),
             ],
             RecommendationAnswered { IsPublic: true } =>
             [
@@ -93,7 +102,13 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
             ],
             RecommendationSeen { IsPublic: true } =>
             [
-                PublicChanges.InsertPublic("recommendations.seen", "recommendations", applied.Id, applied.Version, applied.At),
+                PublicChanges.InsertPublic(
+                    "recommendations.seen",
+                    "recommendations",
+                    applied.Id,
+                    applied.Version,
+                    applied.At
+                ),
             ],
             _ => [],
         };

@@ -1,6 +1,5 @@
-using NetworkBackend.Updates;
 using NetworkBackend.Changes;
-using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Recommendations;
 
@@ -16,7 +15,15 @@ internal sealed class RecommendationsExport(
         var slice = await recommendations.ReadPublicSlice(
             range,
             it => !it.Items.IsEmpty,
-            it => RecommendationsGrain.BuildView(store, it.Stream, new UpdateId(it.Id), it.Version, it.StateAtPosition, cancellation),
+            it =>
+                RecommendationsGrain.BuildView(
+                    store,
+                    it.Stream,
+                    new UpdateId(it.Id),
+                    it.Version,
+                    it.StateAtPosition,
+                    cancellation
+                ),
             it => it.Items.SelectMany(item => item.History).Sum(entry => entry.Text?.Length ?? 0),
             cancellation
         );

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
@@ -175,7 +170,8 @@ internal sealed class RecommendationsGrain(
         string? ServiceNameOf(Recommendation item) =>
             item.Service is null && Body(item.LastWrittenEntry)?.Split('\n')[0] is { Length: > 0 } name ? name : null;
 
-        string? Body(RecommendationHistoryEntry entry) => entry.Hash is { } hash ? texts.GetValueOrDefault(hash)?.Body : null;
+        string? Body(RecommendationHistoryEntry entry) =>
+            entry.Hash is { } hash ? texts.GetValueOrDefault(hash)?.Body : null;
 
         // The first line of what the centre writes is the name of the service.
         string? TextOf(RecommendationHistoryEntry entry)
@@ -190,7 +186,9 @@ internal sealed class RecommendationsGrain(
         }
     }
 
-    /// <summary>The grain is not reentrant, so no other command comes between reading the list and writing it.</summary>
+    /// <summary>
+    /// The grain is not reentrant, so no other command comes between reading the list and writing it.
+    /// </summary>
     private async Task<Outcome<RecommendationsView>> RewriteList(
         Command command,
         Func<ImmutableArray<WrittenRecommendation>, ImmutableArray<WrittenRecommendation>> change,
@@ -204,7 +202,7 @@ internal sealed class RecommendationsGrain(
             recommendation.Service,
             recommendation.Name
         ));
-        var conditional = command with { Expected = command.Expected ?? Journal.DurableState.Version };
+        var conditional = command with { Expected = command.Expected ?? Journal.LastCommit.Version };
         return await Write(conditional, change([.. items]), cancellation);
     }
 
@@ -215,7 +213,10 @@ internal sealed class RecommendationsGrain(
         string text
     ) => recommendations.TextToStore(number, step, text) is { } stored ? [stored] : [];
 
-    /// <summary>Records a decision with its texts, and erases those that it lists. Both are fixed before it, so they must still be right with it.</summary>
+    /// <summary>
+    /// Records a decision with its texts, and erases those that it lists. Both are fixed before it, so they must still
+    /// be right with it.
+    /// </summary>
     private async Task<Outcome<RecommendationsView>> RecordAndStoreTexts(
         Command command,
         Func<ReportRecommendations, ImmutableArray<StoredText>> textsOf,
@@ -229,17 +230,20 @@ internal sealed class RecommendationsGrain(
         async Task<WriteAttempt<Versioned<ReportRecommendations>>> TryRecord()
         {
             await Journal.WaitUntilSettled(cancellation);
-            var (before, version) = Journal.DurableState;
+            var (before, version) = Journal.LastCommit;
             var texts = textsOf(before);
             var erased = decide(before, texts).Events is [.., RecommendationsRedacted redacted] ? redacted.Hashes : [];
-            AppendExtras extras = new(texts, erased.IsEmpty ? [] : [ErasedTexts.EraseStatement(Journal.Stream, erased)]);
+            AppendExtras extras = new(
+                texts,
+                erased.IsEmpty ? [] : [ErasedTexts.EraseStatement(Journal.Stream, erased)]
+            );
             var recorded = await Record(
                 command,
                 it => IsOutdated(it) ? CommonRefusals.StaleVersion(version) : decide(it, texts),
                 extras,
                 cancellation
             );
-            return new(recorded, IsOutdated(Journal.DurableState.State));
+            return new(recorded, IsOutdated(Committed));
 
             bool IsOutdated(ReportRecommendations current) => !ReferenceEquals(current, before);
         }
@@ -261,7 +265,7 @@ internal sealed class RecommendationsGrain(
         await Journal.WaitUntilSettled(cancellation);
         ImmutableArray<OrganisationId> services =
         [
-            .. Journal.DurableState.State.Items.Select(it => it.Service).OfType<OrganisationId>().Distinct(),
+            .. Committed.Items.Select(it => it.Service).OfType<OrganisationId>().Distinct(),
         ];
         return new ReportFacts(
             report.Value.Owner,

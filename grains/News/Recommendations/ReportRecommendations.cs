@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
@@ -13,7 +8,11 @@ namespace NetworkBackend.Recommendations;
 
 /// <param name="Service">The service; null if it is no member.</param>
 /// <param name="Entries">Its history, oldest first.</param>
-internal sealed record Recommendation(int Number, OrganisationId? Service, ImmutableArray<RecommendationHistoryEntry> Entries)
+internal sealed record Recommendation(
+    int Number,
+    OrganisationId? Service,
+    ImmutableArray<RecommendationHistoryEntry> Entries
+)
 {
     [JsonIgnore]
     public RecommendationHistoryEntry LastWrittenEntry => Entries.Last(it => it.Step == RecommendationStep.Written);
@@ -64,7 +63,9 @@ internal sealed record ReportRecommendations
         return [.. items.Select(it => TextToStore(it.Number ?? ++last, it))];
     }
 
-    /// <summary>The text of a new answer or observation, as it is stored. One that repeats the last keeps its hash.</summary>
+    /// <summary>
+    /// The text of a new answer or observation, as it is stored. One that repeats the last keeps its hash.
+    /// </summary>
     public StoredText? TextToStore(int number, RecommendationStep step, string text)
     {
         if (Find(number) is not { Entries: var entries })
@@ -130,14 +131,19 @@ internal sealed record ReportRecommendations
         );
     }
 
-    private static Refusal? CheckWrittenRecommendations(ReportFacts report, ImmutableArray<WrittenRecommendation> items) =>
+    private static Refusal? CheckWrittenRecommendations(
+        ReportFacts report,
+        ImmutableArray<WrittenRecommendation> items
+    ) =>
         items switch
         {
             { IsEmpty: false } when !report.IsMaterial => RecommendationRefusals.NotAMaterial,
             { Length: > Most } => RecommendationRefusals.TooMany,
             _ when items.Any(it => string.IsNullOrWhiteSpace(it.Text)) => RecommendationRefusals.NoText,
             _ when !items.All(HasServiceByIdOrByName) => RecommendationRefusals.NoService,
-            _ when !report.UnknownServices.IsEmpty => RecommendationRefusals.NoSuchService(string.Join(", ", report.UnknownServices)),
+            _ when !report.UnknownServices.IsEmpty => RecommendationRefusals.NoSuchService(
+                string.Join(", ", report.UnknownServices)
+            ),
             _ => null,
         };
 
@@ -183,7 +189,9 @@ internal sealed record ReportRecommendations
         }
 
         var answering =
-            recommendation.Service is { } service && !report.ServicesWithoutStaff.Contains(service) ? service : report.Owner;
+            recommendation.Service is { } service && !report.ServicesWithoutStaff.Contains(service)
+                ? service
+                : report.Owner;
         if (!by.MayEditFor(answering))
         {
             return RecommendationRefusals.NotTheService;
@@ -198,11 +206,25 @@ internal sealed record ReportRecommendations
             return refusal;
         }
 
-        RecommendationHistoryEntry entry = new(RecommendationStep.Answered, now, answering, hash, answer.Answer, answer.Again);
-        return RecordStepUnlessRepeated(recommendation, entry, new RecommendationAnswered(number, entry, report.IsPublic), erasesEarlier);
+        RecommendationHistoryEntry entry = new(
+            RecommendationStep.Answered,
+            now,
+            answering,
+            hash,
+            answer.Answer,
+            answer.Again
+        );
+        return RecordStepUnlessRepeated(
+            recommendation,
+            entry,
+            new RecommendationAnswered(number, entry, report.IsPublic),
+            erasesEarlier
+        );
     }
 
-    /// <summary>Records what was seen when both looked again. The parameters are those of <see cref="Answer"/>.</summary>
+    /// <summary>
+    /// Records what was seen when both looked again. The parameters are those of <see cref="Answer"/>.
+    /// </summary>
     public Decision<RecommendationEvent> See(
         Caller by,
         ReportFacts report,
@@ -236,7 +258,12 @@ internal sealed record ReportRecommendations
         }
 
         RecommendationHistoryEntry entry = new(RecommendationStep.Seen, now, observer, hash, Again: again);
-        return RecordStepUnlessRepeated(recommendation, entry, new RecommendationSeen(number, entry, report.IsPublic), erasesEarlier);
+        return RecordStepUnlessRepeated(
+            recommendation,
+            entry,
+            new RecommendationSeen(number, entry, report.IsPublic),
+            erasesEarlier
+        );
     }
 
     /// <summary>Erases all of them with the report.</summary>
@@ -258,7 +285,10 @@ internal sealed record ReportRecommendations
             },
             RecommendationAnswered answered => With(answered.Number, answered.Entry),
             RecommendationSeen seen => With(seen.Number, seen.Entry),
-            RecommendationsRedacted redacted => this with { Items = [.. Items.Select(it => RecommendationAfter(it, redacted))] },
+            RecommendationsRedacted redacted => this with
+            {
+                Items = [.. Items.Select(it => RecommendationAfter(it, redacted))],
+            },
             _ => this,
         };
 
@@ -303,7 +333,10 @@ internal sealed record ReportRecommendations
         );
     }
 
-    /// <summary>The events, and one that lists the texts to erase: those of removed recommendations, and earlier ones if somebody asked for it.</summary>
+    /// <summary>
+    /// The events, and one that lists the texts to erase: those of removed recommendations, and earlier ones if
+    /// somebody asked for it.
+    /// </summary>
     /// <param name="changes">The events.</param>
     /// <param name="after">The state after them.</param>
     /// <param name="step">The kind of steps whose earlier texts are erased.</param>

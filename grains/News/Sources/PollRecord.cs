@@ -1,14 +1,14 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Intake;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Following;
 using NetworkBackend.Sources.Reading;
 
 namespace NetworkBackend.Sources;
 
-/// <summary>The result of the last poll, with everything that the next one needs. Written after each poll, outside of the event log.</summary>
+/// <summary>
+/// The result of the last poll, with everything that the next one needs. Written after each poll, outside of the event
+/// log.
+/// </summary>
 internal sealed record PollRecord
 {
     public static PollRecord None { get; } = new();
@@ -21,7 +21,10 @@ internal sealed record PollRecord
     public string? ETag { get; init; }
     public string? LastModified { get; init; }
 
-    /// <summary>The digest of the last complete content. The same digest means that nothing has changed, whatever the validators say.</summary>
+    /// <summary>
+    /// The digest of the last complete content. The same digest means that nothing has changed, whatever the validators
+    /// say.
+    /// </summary>
     public string? Digest { get; init; }
 
     /// <summary>The URL that was polled. Validators and digest are valid for that one only.</summary>
@@ -35,19 +38,28 @@ internal sealed record PollRecord
     public long ItemsSeen { get; init; }
     public int ItemsNew { get; init; }
 
-    /// <summary>The publication times of the newest items, or when they were first seen. The usual interval is computed from them.</summary>
+    /// <summary>
+    /// The publication times of the newest items, or when they were first seen. The usual interval is computed from
+    /// them.
+    /// </summary>
     public ImmutableArray<DateTimeOffset> Times { get; init; } = [];
 
     /// <summary>The subscription at its hub; null if it has none.</summary>
     public HubSubscriptionRecord? Push { get; init; }
 
-    /// <summary>Digests of the items at the last poll, by first key (<see cref="Recognising.PolledItemDigests"/>); null if none were stored yet.</summary>
+    /// <summary>
+    /// Digests of the items at the last poll, by first key (<see cref="Recognising.PolledItemDigests"/>); null if none
+    /// were stored yet.
+    /// </summary>
     public ImmutableDictionary<string, string>? Items { get; init; }
 
     public ImmutableArray<SourceFlaw> Flaws { get; init; } = [];
     public ImmutableArray<DroppedItem> Dropped { get; init; } = [];
 
-    /// <summary>Adds the results of the import. Duplicates of other sources are listed, and compared again at the next poll, because that may change.</summary>
+    /// <summary>
+    /// Adds the results of the import. Duplicates of other sources are listed, and compared again at the next poll,
+    /// because that may change.
+    /// </summary>
     public PollRecord WithImportResults(IEnumerable<(IncomingItem Item, TakenAs As)> outcomes)
     {
         var notTaken = outcomes.Where(it => it.As is TakenAs.Twin or TakenAs.Elsewhere).ToList();
@@ -63,7 +75,9 @@ internal sealed record PollRecord
     }
 }
 
-/// <summary>Stores the results of polls. They are not part of the read model: what follows from them is in the event log.</summary>
+/// <summary>
+/// Stores the results of polls. They are not part of the read model: what follows from them is in the event log.
+/// </summary>
 internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISingleton
 {
     public async Task<PollRecord> Read(SourceId source, CancellationToken cancellation)
@@ -76,7 +90,10 @@ internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISi
         return records.FirstOrDefault() ?? PollRecord.None;
     }
 
-    /// <summary>Replaces the record; returns false if the source was changed in the meantime, because the record is based on its old settings.</summary>
+    /// <summary>
+    /// Replaces the record; returns false if the source was changed in the meantime, because the record is based on its
+    /// old settings.
+    /// </summary>
     public async Task<bool> TryWrite<T>(
         SourceId source,
         IJournal<Source, T> journal,

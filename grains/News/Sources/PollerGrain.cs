@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Sources;
@@ -20,7 +18,9 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
     private readonly HashSet<string> _reading = [];
     private bool _isPolling;
 
-    /// <summary>Never throws, because the next round tries again. Slow sources do not delay others that become due.</summary>
+    /// <summary>
+    /// Never throws, because the next round tries again. Slow sources do not delay others that become due.
+    /// </summary>
     protected override async Task Poll(CancellationToken cancellation)
     {
         if (_isPolling)

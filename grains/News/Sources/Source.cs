@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Sources;
@@ -32,7 +27,9 @@ internal sealed record Source
     public Refusal? CheckVisible(Caller by) =>
         State == SourceState.Unknown || !by.MayReadFor(Centre) ? SourceRefusals.NotFound : null;
 
-    /// <summary>A closed centre registers no source. The grain asks this first, so a repeated command is refused too.</summary>
+    /// <summary>
+    /// A closed centre registers no source. The grain asks this first, so a repeated command is refused too.
+    /// </summary>
     public static Refusal? CheckCentreIsOpen(bool isClosed) => isClosed ? CentreRefusals.Closed : null;
 
     /// <summary>Registers the source. <see cref="CheckCentreIsOpen"/> comes before these rules.</summary>
@@ -59,7 +56,9 @@ internal sealed record Source
         return refusal is not null ? refusal : new SourceRegistered(draft.Centre, NormaliseSettings(settings), now);
     }
 
-    /// <param name="closedCentres">The source's centre, if it has closed down. It cannot resume the source then.</param>
+    /// <param name="closedCentres">
+    /// The source's centre, if it has closed down. It cannot resume the source then.
+    /// </param>
     public Decision<SourceEvent> Change(Caller by, SourceChange change, ImmutableArray<OrganisationId> closedCentres)
     {
         if (CheckEditor(by) is { } forbidden)
@@ -126,7 +125,9 @@ internal sealed record Source
         {
             { IsGone: true } => new SourceStopped(SourceRefusals.GoneCode),
             { FailureCode: not null, ConsecutiveFailures: < PollAttempt.FailuresThatCount } => null,
-            { FailureCode: { } code } => State == SourceState.Failing && Reason == code ? null : new SourceFailing(code),
+            { FailureCode: { } code } => State == SourceState.Failing && Reason == code
+                ? null
+                : new SourceFailing(code),
             { SilentSince: { } last } => State == SourceState.Silent ? null : new SourceSilent(last),
             _ => State == SourceState.Healthy ? null : new SourceHealthy(),
         };
@@ -166,7 +167,8 @@ internal sealed record Source
             Registered: Registered
         );
 
-    private Refusal? CheckEditor(Caller by) => CheckVisible(by) ?? (by.MayEditFor(Centre) ? null : CommonRefusals.NotAnEditor);
+    private Refusal? CheckEditor(Caller by) =>
+        CheckVisible(by) ?? (by.MayEditFor(Centre) ? null : CommonRefusals.NotAnEditor);
 
     private static SourceSettings NormaliseSettings(SourceSettings settings) =>
         settings with
@@ -214,7 +216,8 @@ internal sealed record PollAttempt(
 )
 {
     /// <summary>
-    /// The number of failures after which a source is failing. With the pauses in between, this takes at least half an hour, longer than a restart.
+    /// The number of failures after which a source is failing. With the pauses in between, this takes at least half an
+    /// hour, longer than a restart.
     /// </summary>
     public const int FailuresThatCount = 3;
 }

@@ -1,10 +1,9 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Sources;
 
-/// <summary>Defines the rows of a source: its own, its URL, which is unique within the centre, and notices for the centre's staff.</summary>
+/// <summary>
+/// Defines the rows of a source: its own, its URL, which is unique within the centre, and notices for the centre's
+/// staff.
+/// </summary>
 internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEvent>
 {
     /// <summary>The database rule for the unique URL; <see cref="CommonRefusals"/> has its message.</summary>
@@ -38,7 +37,8 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Source, SourceEvent> applied) => [applied.After.Centre];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Source, SourceEvent> applied) =>
+        [applied.After.Centre];
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Source, SourceEvent> applied) =>
         [SourceRowStatement(applied), .. AddressStatements(applied), .. NoticeStatements(applied)];
@@ -98,7 +98,10 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
             [
                 SourceNotices.InsertStatement("source.failing", applied.After.Centre, applied.Id, null, applied.At),
             ],
-            SourceSilent => [SourceNotices.InsertStatement("source.silent", applied.After.Centre, applied.Id, null, applied.At)],
+            SourceSilent =>
+            [
+                SourceNotices.InsertStatement("source.silent", applied.After.Centre, applied.Id, null, applied.At),
+            ],
             _ => [],
         };
 }
@@ -108,7 +111,13 @@ internal static class SourceNotices
 {
     public const string Table = "source_notice";
 
-    public static Statement InsertStatement(string type, OrganisationId centre, string source, string? update, DateTimeOffset at) =>
+    public static Statement InsertStatement(
+        string type,
+        OrganisationId centre,
+        string source,
+        string? update,
+        DateTimeOffset at
+    ) =>
         Statement.Of(
             $"""
             INSERT INTO source_notice (centre, seq, type, source, update_id, at) VALUES ({centre.Value}, {EventPosition.OfThisEvent}, {type}, {source}, {update}, {at})

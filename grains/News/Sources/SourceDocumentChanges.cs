@@ -1,14 +1,16 @@
-using NetworkBackend.Updates;
-using System.Collections.Immutable;
 using NetworkBackend.Intake;
 using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Recognising;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Sources;
 
 /// <summary>Compares a source's current document with the previous one. Pure.</summary>
 /// <param name="NewOrChangedItems">New and changed items, oldest first.</param>
-/// <param name="DigestsByKey">Digests of all items for the next comparison, by first key (<see cref="PolledItemDigests"/>); null until a complete document was read.</param>
+/// <param name="DigestsByKey">
+/// Digests of all items for the next comparison, by first key (<see cref="PolledItemDigests"/>); null until a complete
+/// document was read.
+/// </param>
 /// <param name="RepeatedItems">Items that the document contains more than once.</param>
 /// <param name="PictureUrlsByKey">The picture URLs of new items, by first key.</param>
 internal sealed record SourceDocumentChanges(
@@ -50,11 +52,16 @@ internal sealed record SourceDocumentChanges(
         var renamed = isWhole
             ? PolledItemDigests.FindChangedKeys(last, found.ToDictionary(it => it.Key, it => it.Value.Item))
             : ImmutableDictionary<string, string>.Empty;
-        var known = found.ToImmutableDictionary(it => it.Key, it => PolledItemDigests.Compute(it.Value.Item, settings.Language));
+        var known = found.ToImmutableDictionary(
+            it => it.Key,
+            it => PolledItemDigests.Compute(it.Value.Item, settings.Language)
+        );
         var isFirst = before is { Items: null, Succeeded: not null };
         var changed = found
             .Where(it => !PolledItemDigests.IsUnchanged(last.GetValueOrDefault(it.Key), known[it.Key]))
-            .Select(it => ToIncomingItem(source, settings, it.Value.Item, WithFormerKey(it.Key, it.Value.Keys), isFirst))
+            .Select(it =>
+                ToIncomingItem(source, settings, it.Value.Item, WithFormerKey(it.Key, it.Value.Keys), isFirst)
+            )
             .OrderBy(it => it.Published ?? now)
             .ToImmutableArray();
         var pictures = found
@@ -77,7 +84,9 @@ internal sealed record SourceDocumentChanges(
             source,
             keys,
             new UpdateText(
-                item.Language is { } language && Source.SupportedLanguages.Contains(language) ? language : settings.Language,
+                item.Language is { } language && Source.SupportedLanguages.Contains(language)
+                    ? language
+                    : settings.Language,
                 item.Title,
                 item.MarkdownBody
             ),
@@ -93,7 +102,9 @@ internal sealed record SourceDocumentChanges(
     private static string TitleAndTextOf(CleanItem item) =>
         item.PlainBody.Length == 0 || item.PlainBody == item.Title ? item.Title : $"{item.Title}\n{item.PlainBody}";
 
-    /// <summary>Finds repeated items without a permanent id, such as a post that a program has found under two URLs.</summary>
+    /// <summary>
+    /// Finds repeated items without a permanent id, such as a post that a program has found under two URLs.
+    /// </summary>
     private sealed class RepeatedItemDetector
     {
         private readonly Dictionary<string, List<DateTimeOffset?>> _datesByText = new(StringComparer.Ordinal);

@@ -1,9 +1,10 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Sources;
 
-/// <summary>The events of a source. Their names are stored in the event log and never change. Single polls are not events.</summary>
+/// <summary>
+/// The events of a source. Their names are stored in the event log and never change. Single polls are not events.
+/// </summary>
 [JsonDerivedType(typeof(SourceRegistered), "source.registered")]
 [JsonDerivedType(typeof(SourceChanged), "source.changed")]
 [JsonDerivedType(typeof(SourceMoved), "source.moved")]

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Intake;
 using NetworkBackend.Journals;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources.Following;
 using NetworkBackend.Sources.Scheduling;
 using Orleans.Concurrency;
@@ -29,7 +25,9 @@ internal sealed partial class SourceGrain(
 {
     private const int MaxAttempts = 5;
 
-    /// <summary>The maximum number of waiting deliveries from a hub. What is dropped is found by the next poll.</summary>
+    /// <summary>
+    /// The maximum number of waiting deliveries from a hub. What is dropped is found by the next poll.
+    /// </summary>
     private const int MaxPendingDeliveries = 8;
 
     private static readonly TimeSpan pollDelayAfterDelivery = TimeSpan.FromMinutes(1);
@@ -61,16 +59,16 @@ internal sealed partial class SourceGrain(
 
     public Task<Outcome<SourceView>> Get(Caller by, CancellationToken cancellation) =>
         Task.FromResult<Outcome<SourceView>>(
-            CheckVisible(by) is { } hidden ? hidden : Journal.DurableState.State.ToView(Id, Journal.DurableState.Version)
+            CheckVisible(by) is { } hidden ? hidden : Committed.ToView(Id, Journal.LastCommit.Version)
         );
 
     public async Task<Outcome<SourceHealth>> Health(Caller by, CancellationToken cancellation) =>
-        CheckVisible(by) is { } hidden ? hidden : Health(Journal.DurableState.State, await records.Read(Id, cancellation));
+        CheckVisible(by) is { } hidden ? hidden : Health(Committed, await records.Read(Id, cancellation));
 
     public async Task<Outcome<SourceView>> Change(Command command, SourceChange change, CancellationToken cancellation)
     {
         var poll = await ResetPollingStatement(change, cancellation);
-        var closed = await GrainFactory.ClosedAmong([Journal.DurableState.State.Centre], command.By, cancellation);
+        var closed = await GrainFactory.ClosedAmong([Committed.Centre], command.By, cancellation);
         return await Record(command, it => it.Change(command.By, change, closed), poll, cancellation);
     }
 
@@ -79,7 +77,7 @@ internal sealed partial class SourceGrain(
 
     public async Task<Outcome<SourceHealth>> Poll(Caller by, CancellationToken cancellation)
     {
-        if (Journal.DurableState.State.CheckCanPoll(by) is { } refusal)
+        if (Committed.CheckCanPoll(by) is { } refusal)
         {
             DeactivateSoonIfUnknown();
             return refusal;
@@ -95,7 +93,7 @@ internal sealed partial class SourceGrain(
         await Journal.ReadNewEvents(cancellation);
         var wait = (await records.Read(Id, cancellation)).Next - clock.Now();
         var isFromWrongClock = wait > PollSchedule.Longest + ClockWatch.Tolerance;
-        if (Journal.DurableState.State.IsPolled && (wait <= TimeSpan.Zero || isFromWrongClock))
+        if (Committed.IsPolled && (wait <= TimeSpan.Zero || isFromWrongClock))
         {
             await StartOrJoinPoll().WaitAsync(cancellation);
         }
@@ -115,13 +113,13 @@ internal sealed partial class SourceGrain(
                 await Journal.ReadNewEvents(cancellation);
                 var record = await records.Read(Id, cancellation);
                 var now = clock.Now();
-                if (!Journal.DurableState.State.IsPolled || pushes.RecordAfterHubRequest(Id, record.Push, question, now) is not { } push)
+                if (!Committed.IsPolled || pushes.RecordAfterHubRequest(Id, record.Push, question, now) is not { } push)
                 {
                     return false;
                 }
 
                 var answered = record with { Push = push };
-                if (await records.TryWrite(Id, Journal, Journal.DurableState.Version, answered, now, cancellation))
+                if (await records.TryWrite(Id, Journal, Journal.LastCommit.Version, answered, now, cancellation))
                 {
                     return true;
                 }
@@ -134,7 +132,7 @@ internal sealed partial class SourceGrain(
     public async Task<bool> Awaits(string token, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        return Journal.DurableState.State.IsPolled
+        return Committed.IsPolled
             && (await records.Read(Id, cancellation)).Push is { } push
             && pushes.IsValidToken(Id, push, token);
     }
@@ -144,7 +142,7 @@ internal sealed partial class SourceGrain(
         DeactivateSoonIfUnknown();
         await Journal.ReadNewEvents(cancellation);
         if (
-            !Journal.DurableState.State.IsPolled
+            !Committed.IsPolled
             || (await records.Read(Id, cancellation)).Push is not { } push
             || !pushes.IsValidToken(Id, push, delivery.Token)
         )
@@ -172,7 +170,9 @@ internal sealed partial class SourceGrain(
             .Completion.WaitAsync(cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
 
-    /// <summary>After a change of the URL, or a restart, the next poll follows soon. Null if the change does not affect polling.</summary>
+    /// <summary>
+    /// After a change of the URL, or a restart, the next poll follows soon. Null if the change does not affect polling.
+    /// </summary>
     private async Task<Statement?> ResetPollingStatement(SourceChange change, CancellationToken cancellation)
     {
         if (change is { Address: null, IsStopped: null })
@@ -185,7 +185,10 @@ internal sealed partial class SourceGrain(
         return PollRecords.SaveStatement(Id, record with { Next = next, Failures = 0, Push = null });
     }
 
-    /// <summary>Schedules a poll before a delivery is acknowledged: the hub does not repeat it, so the poll finds what could not be imported.</summary>
+    /// <summary>
+    /// Schedules a poll before a delivery is acknowledged: the hub does not repeat it, so the poll finds what could not
+    /// be imported.
+    /// </summary>
     private Task<bool> SchedulePollSoon(CancellationToken cancellation) =>
         _recording.Enqueue(async () =>
         {
@@ -197,7 +200,14 @@ internal sealed partial class SourceGrain(
             }
 
             var rescheduled = record with { Next = soon };
-            return await records.TryWrite(Id, Journal, Journal.DurableState.Version, rescheduled, clock.Now(), cancellation);
+            return await records.TryWrite(
+                Id,
+                Journal,
+                Journal.LastCommit.Version,
+                rescheduled,
+                clock.Now(),
+                cancellation
+            );
         });
 
     /// <summary>Imports a delivery in the background. Never throws, because nobody awaits it.</summary>
@@ -214,8 +224,10 @@ internal sealed partial class SourceGrain(
 
         Task<SourcePollResult> Parse(PollRecord before, string centre, DateTimeOffset now)
         {
-            var settings = Journal.DurableState.State.Settings!;
-            return Task.FromResult(SourceReader.ReadHubDelivery(Id, settings, centre, before, document, mediaType, now));
+            var settings = Committed.Settings!;
+            return Task.FromResult(
+                SourceReader.ReadHubDelivery(Id, settings, centre, before, document, mediaType, now)
+            );
         }
     }
 
@@ -226,7 +238,7 @@ internal sealed partial class SourceGrain(
             _polling = _readings.Enqueue(() =>
                 ReadAndImport(
                     (before, centre, now) =>
-                        reader.Poll(Id, Journal.DurableState.State.Settings!, centre, before, now, CancellationToken.None),
+                        reader.Poll(Id, Committed.Settings!, centre, before, now, CancellationToken.None),
                     isPushed: false
                 )
             );
@@ -236,15 +248,16 @@ internal sealed partial class SourceGrain(
     }
 
     /// <summary>
-    /// Polls and imports. The record is written after the import: after a crash in between, the items are imported again, which changes nothing.
+    /// Polls and imports. The record is written after the import: after a crash in between, the items are imported
+    /// again, which changes nothing.
     /// </summary>
     private async Task<bool> ReadAndImport(
         Func<PollRecord, string, DateTimeOffset, Task<SourcePollResult>> read,
         bool isPushed
     )
     {
-        var state = Journal.DurableState.State;
-        var version = Journal.DurableState.Version;
+        var state = Committed;
+        var version = Journal.LastCommit.Version;
         var before = await records.Read(Id, CancellationToken.None);
         var centre = await GrainFactory.Centre(state.Centre).Get(CancellationToken.None);
         var reading = await read(before, centre.Value?.Profile.Name ?? state.Centre.Value, clock.Now());
@@ -255,10 +268,21 @@ internal sealed partial class SourceGrain(
 
         var intake = GrainFactory.Intake(state.Centre);
         var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(reading.NewOrChangedItems.Length);
-        var items = await pictures.Add(state.Centre, new Uri(state.Settings!.Address), reading.NewOrChangedItems, reading.PictureUrlsByKey);
+        var items = await pictures.Add(
+            state.Centre,
+            new Uri(state.Settings!.Address),
+            reading.NewOrChangedItems,
+            reading.PictureUrlsByKey
+        );
         foreach (var item in items)
         {
-            var takenAs = await intake.Take(item with { SourceMoved = reading.NextPollRecord.Moved }, CancellationToken.None);
+            var takenAs = await intake.Take(
+                item with
+                {
+                    SourceMoved = reading.NextPollRecord.Moved,
+                },
+                CancellationToken.None
+            );
             outcomes.Add((item, takenAs));
         }
 
@@ -281,31 +305,49 @@ internal sealed partial class SourceGrain(
         return true;
     }
 
-    /// <summary>Writes the poll record, and subscribes at the hub if that is due. The record comes first, because the hub may respond immediately.</summary>
+    /// <summary>
+    /// Writes the poll record, and subscribes at the hub if that is due. The record comes first, because the hub may
+    /// respond immediately.
+    /// </summary>
     private async Task<bool> Record(PollRecord after, SourcePollResult reading, bool isPushed, int found, long version)
     {
         var (push, asked, isWritten) = await _recording.Enqueue(async () =>
         {
             var now = clock.Now();
             var known = (await records.Read(Id, CancellationToken.None)).Push;
-            var next = reading.Attempt.FailureCode is null ? pushes.RecordForNextRequest(known, reading.NamedHub, Id, now) : known;
+            var next = reading.Attempt.FailureCode is null
+                ? pushes.RecordForNextRequest(known, reading.NamedHub, Id, now)
+                : known;
             next = next is null ? null : next with { IsProven = isPushed || (next.IsProven && found == 0) };
             var record = after with { Push = next, Next = PushPlan.NextPollTime(after.Next, next, now) };
             return (next, known, await records.TryWrite(Id, Journal, version, record, now, CancellationToken.None));
         });
         if (isWritten && push is not null && push.Asked != asked?.Asked)
         {
-            await hubs.RequestSubscription(push.Offer, pushes.CallbackUrlOf(Id, push), pushes.DecryptSecret(Id, push)!, CancellationToken.None);
+            await hubs.RequestSubscription(
+                push.Offer,
+                pushes.CallbackUrlOf(Id, push),
+                pushes.DecryptSecret(Id, push)!,
+                CancellationToken.None
+            );
         }
 
         return isWritten;
     }
 
-    /// <summary>Records what follows from the poll. If another source of the centre already has the new URL, this one keeps its old one.</summary>
+    /// <summary>
+    /// Records what follows from the poll. If another source of the centre already has the new URL, this one keeps its
+    /// old one.
+    /// </summary>
     private async Task RecordPollResult(PollAttempt attempt)
     {
-        Command command = new(Caller.System, $"source:{Id}:judged@{Journal.DurableState.Version}", "");
-        var outcome = await Record(command, it => it.RecordPollResult(attempt), AppendExtras.SkipIfNoEvents, CancellationToken.None);
+        Command command = new(Caller.System, $"source:{Id}:judged@{Journal.LastCommit.Version}", "");
+        var outcome = await Record(
+            command,
+            it => it.RecordPollResult(attempt),
+            AppendExtras.SkipIfNoEvents,
+            CancellationToken.None
+        );
         if (!outcome.Succeeded && attempt.MovedTo is not null)
         {
             var retry = command with { Id = $"{command.Id}:here" };
@@ -350,7 +392,7 @@ internal sealed partial class SourceGrain(
     private Refusal? CheckVisible(Caller by)
     {
         DeactivateSoonIfUnknown();
-        return Journal.DurableState.State.CheckVisible(by);
+        return Committed.CheckVisible(by);
     }
 
     [LoggerMessage(

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Intake;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Fetching;
@@ -9,8 +6,8 @@ using NetworkBackend.Sources.Fetching;
 namespace NetworkBackend.Sources;
 
 /// <summary>
-/// Copies the leading pictures of imported news. Picture URLs on Facebook expire, and loading them from there would reveal the readers to that server.
-/// One instance for each process.
+/// Copies the leading pictures of imported news. Picture URLs on Facebook expire, and loading them from there would
+/// reveal the readers to that server. One instance for each process.
 /// </summary>
 /// <param name="fetcher">Downloads the pictures.</param>
 /// <param name="grains">Store the pictures.</param>

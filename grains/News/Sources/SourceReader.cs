@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using NetworkBackend.Intake;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Fetching;
 using NetworkBackend.Sources.Following;
@@ -98,7 +96,9 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     private static PollRecord DropStaleValidators(SourceSettings settings, PollRecord before) =>
         before.Address == settings.Address ? before : before with { ETag = null, LastModified = null, Digest = null };
 
-    /// <summary>Reads a document that a hub has delivered. The validators of the source itself stay unchanged.</summary>
+    /// <summary>
+    /// Reads a document that a hub has delivered. The validators of the source itself stay unchanged.
+    /// </summary>
     public static SourcePollResult ReadHubDelivery(
         SourceId id,
         SourceSettings settings,
@@ -207,7 +207,8 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     /// <summary>The WebSub hub. Headers take precedence over the document (WebSub, 4).</summary>
     private static AdvertisedHub? FindAdvertisedHub(FetchResult.Content content, ParsedFeed? document)
     {
-        var hub = content.LinkHeaderTargets.FirstOrDefault(it => it.Relation == "hub").Address ?? document?.WebSubHubUrls.FirstOrDefault();
+        var hub = content.LinkHeaderTargets.FirstOrDefault(it => it.Relation == "hub").Address
+            ?? document?.WebSubHubUrls.FirstOrDefault();
         var self = content.LinkHeaderTargets.FirstOrDefault(it => it.Relation == "self").Address ?? document?.SelfUrl;
         return hub is not null && self is not null ? new(hub, self) : null;
     }
@@ -225,10 +226,15 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         var record = after with
         {
             Times = times,
-            Next = PollSchedule.NextPollTime(new PollContext(id.Value, 0, null, result.FreshFor, after.Rhythm, usual), now),
+            Next = PollSchedule.NextPollTime(
+                new PollContext(id.Value, 0, null, result.FreshFor, after.Rhythm, usual),
+                now
+            ),
         };
         var silentSince =
-            times.Length > 0 && UsualInterval.IsUnusuallySilent(times[0], usual, now) ? times[0] : (DateTimeOffset?)null;
+            times.Length > 0 && UsualInterval.IsUnusuallySilent(times[0], usual, now)
+                ? times[0]
+                : (DateTimeOffset?)null;
         return new(
             new PollAttempt(FailureCode: null, 0, IsGone: false, result.MovedTo?.AbsoluteUri, silentSince),
             record,
@@ -254,7 +260,14 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
                 Failures = failures,
                 Error = new(code, detail, now),
                 Next = PollSchedule.NextPollTime(
-                    new PollContext(id.Value, failures, retryAfter, FreshFor: null, before.Rhythm, UsualItemInterval: null),
+                    new PollContext(
+                        id.Value,
+                        failures,
+                        retryAfter,
+                        FreshFor: null,
+                        before.Rhythm,
+                        UsualItemInterval: null
+                    ),
                     now
                 ),
             },
@@ -270,7 +283,11 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
 /// <param name="Attempt">Success or failure.</param>
 /// <param name="NextPollRecord">The record for the next poll.</param>
 /// <param name="NewOrChangedItems">New and changed items, oldest first.</param>
-internal sealed record SourcePollResult(PollAttempt Attempt, PollRecord NextPollRecord, ImmutableArray<IncomingItem> NewOrChangedItems)
+internal sealed record SourcePollResult(
+    PollAttempt Attempt,
+    PollRecord NextPollRecord,
+    ImmutableArray<IncomingItem> NewOrChangedItems
+)
 {
     /// <summary>The picture URLs of new items, by first key.</summary>
     public ImmutableDictionary<string, ImmutableArray<string>> PictureUrlsByKey { get; init; } =

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Sources;
 
 /// <summary>The refusals of a source. Their codes are public and never change.</summary>

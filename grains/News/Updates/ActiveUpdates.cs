@@ -1,8 +1,8 @@
 namespace NetworkBackend.Updates;
 
 /// <summary>
-/// Limits the number of updates in the memory of a silo. Orleans deactivates them only after a minute, and an import can write tens of thousands in that
-/// time. Thread-safe.
+/// Limits the number of updates in the memory of a silo. Orleans deactivates them only after a minute, and an import
+/// can write tens of thousands in that time. Thread-safe.
 /// </summary>
 internal sealed class ActiveUpdates : ISingleton
 {
@@ -12,7 +12,9 @@ internal sealed class ActiveUpdates : ISingleton
     private readonly LinkedList<Action> _byUse = new();
     private readonly Lock _gate = new();
 
-    /// <summary>Notes that an activation is used, and deactivates the one that was unused for longest if there are too many.</summary>
+    /// <summary>
+    /// Notes that an activation is used, and deactivates the one that was unused for longest if there are too many.
+    /// </summary>
     /// <param name="activation">The same node each time; its value deactivates it.</param>
     public void MarkUsed(LinkedListNode<Action> activation)
     {
@@ -45,7 +47,9 @@ internal sealed class ActiveUpdates : ISingleton
 internal sealed class ActiveUpdate(ActiveUpdates all, IGrainContext context) : IScoped, IDisposable
 {
     private readonly LinkedListNode<Action> _node = new(() =>
-        context.Deactivate(new DeactivationReason(DeactivationReasonCode.ApplicationRequested, "too many updates are in memory"))
+        context.Deactivate(
+            new DeactivationReason(DeactivationReasonCode.ApplicationRequested, "too many updates are in memory")
+        )
     );
 
     public void MarkUsed() => all.MarkUsed(_node);

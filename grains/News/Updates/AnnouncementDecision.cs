@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -19,7 +17,14 @@ internal sealed class AnnouncementDecision(
 
     public ImmutableArray<UpdateEvent> Decide(Update update)
     {
-        Func<Update, IEnumerable<UpdateEvent>>[] steps = [NetworkRemovalEvents, WithdrawalEvents, ContentChangeEvents, ConsentEvents, PublicationEvents];
+        Func<Update, IEnumerable<UpdateEvent>>[] steps =
+        [
+            NetworkRemovalEvents,
+            WithdrawalEvents,
+            ContentChangeEvents,
+            ConsentEvents,
+            PublicationEvents,
+        ];
         ImmutableArray<UpdateEvent> events = [.. CreationEvents(update)];
         foreach (var step in steps)
         {
@@ -95,7 +100,9 @@ internal sealed class AnnouncementDecision(
         }
 
         var parties = wanted.Parties.Remove(update.Owner);
-        foreach (var unasked in parties.Where(it => update.Others.ConsentOf(it) is null).GroupBy(wanted.Members.Contains))
+        foreach (
+            var unasked in parties.Where(it => update.Others.ConsentOf(it) is null).GroupBy(wanted.Members.Contains)
+        )
         {
             yield return new CentresInvited([.. unasked], AreMembers: unasked.Key ? true : null);
         }
@@ -144,8 +151,12 @@ internal sealed class AnnouncementDecision(
             return [WantedTextHashFor(update)];
         }
 
-        var unedited = update.UnredactedTexts.Intersect(sourceTexts).FirstOrDefault(it => it.Language == wanted.Text.Language);
-        return unedited is null ? update.Hashes.Texts : update.Hashes.Texts.Replace(unedited, WantedTextHashFor(update));
+        var unedited = update
+            .UnredactedTexts.Intersect(sourceTexts)
+            .FirstOrDefault(it => it.Language == wanted.Text.Language);
+        return unedited is null
+            ? update.Hashes.Texts
+            : update.Hashes.Texts.Replace(unedited, WantedTextHashFor(update));
     }
 
     private TextHash WantedTextHashFor(Update update) => new(wanted.Text.Language, WantedTextToStore(update).Hash);

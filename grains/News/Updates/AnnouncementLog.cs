@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Updates;
 
 /// <summary>
@@ -23,7 +19,11 @@ internal sealed class AnnouncementLog(IReadModel readModel) : ISingleton
         (await ReadEvents(update, cancellation)).Any(it => it is { Type: "update.withdrawn", CommandSourceId: null });
 
     public async Task<HashSet<long>> VersionsBySource(UpdateId update, CancellationToken cancellation) =>
-        [.. (await ReadEvents(update, cancellation)).Where(it => it.CommandSourceId is not null).Select(it => it.Version)];
+        [
+            .. (await ReadEvents(update, cancellation))
+                .Where(it => it.CommandSourceId is not null)
+                .Select(it => it.Version),
+        ];
 
     private static string? SourceIdOf(IRow row) =>
         row.TextOrNull("organisation") is null ? SourceIdOf(row.TextOrNull("command")) : null;

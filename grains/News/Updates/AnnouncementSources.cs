@@ -1,9 +1,6 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
@@ -72,7 +69,9 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
         return rows.Where(it => it.Source is not null).ToDictionary(it => it.Id, it => it.Source!);
     }
 
-    /// <summary>Adds what the update announces. Only its owner learns that it quotes the minutes of an unlisted activity.</summary>
+    /// <summary>
+    /// Adds what the update announces. Only its owner learns that it quotes the minutes of an unlisted activity.
+    /// </summary>
     public async Task<UpdateView> AddSourceToView(UpdateView view, Caller by, CancellationToken cancellation)
     {
         var isOwner = view.Full && by.MayReadFor(view.Owner);
@@ -96,7 +95,11 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
     }
 
     /// <summary>The source, which is an unlisted activity only for those who organise it or are asked to.</summary>
-    public Task<Announced?> FindSourceKnownTo(OrganisationId organisation, UpdateId update, CancellationToken cancellation)
+    public Task<Announced?> FindSourceKnownTo(
+        OrganisationId organisation,
+        UpdateId update,
+        CancellationToken cancellation
+    )
     {
         const string Sql = $"""
             SELECT {JointText},

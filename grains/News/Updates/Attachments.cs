@@ -1,13 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.Files;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
 /// <summary>
-/// What an update has besides its text: its byline, the names of its files, and links to films and sound. Names and links can say something about people,
-/// so they are stored as one more text, and are erased with the others.
+/// What an update has besides its text: its byline, the names of its files, and links to films and sound. Names and
+/// links can say something about people, so they are stored as one more text, and are erased with the others.
 /// </summary>
 internal sealed record Attachments(ImmutableArray<AttachedFile> Files, ImmutableArray<MediaLink> Media)
 {
@@ -38,6 +36,9 @@ internal sealed record Attachments(ImmutableArray<AttachedFile> Files, Immutable
             OriginalUrl = content.OriginalUrl,
             Byline = content.Byline,
         };
-        return WrittenText.ToSalted(JournalJson.Write(attachments)) with { SearchIndexTerms = CaptionTerms.Of(attachments) };
+        return WrittenText.ToSalted(JournalJson.Write(attachments)) with
+        {
+            SearchIndexTerms = CaptionTerms.Of(attachments),
+        };
     }
 }

@@ -1,9 +1,8 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Updates;
 
-/// <summary>A program mirrors the update. The id that it uses can contain the title, so the event has only a hash.</summary>
+/// <summary>
+/// A program mirrors the update. The id that it uses can contain the title, so the event has only a hash.
+/// </summary>
 internal sealed record ExternalIdAssigned(string IdHash) : UpdateEvent
 {
     /// <summary>The id that is derived from the external one; null if this event comes with a new update.</summary>
@@ -23,7 +22,9 @@ internal sealed record UpdateReinstated(DateTimeOffset At) : UpdateEvent;
 
 /// <summary>What a mirrored update remembers, so that its program need not.</summary>
 /// <param name="IdHash">The hash of the text with its external id.</param>
-/// <param name="Invited">All who were ever invited, so that an invitation which staff took back is not sent again.</param>
+/// <param name="Invited">
+/// All who were ever invited, so that an invitation which staff took back is not sent again.
+/// </param>
 /// <param name="IsTakenOver">True once somebody else has edited or withdrawn it.</param>
 internal sealed record ExternalOrigin(string IdHash, ImmutableArray<OrganisationId> Invited, bool IsTakenOver = false)
 {

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Updates;
@@ -16,7 +11,9 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
     public static IEnumerable<Statement> StatementsFor(AppliedEvent<Update, UpdateEvent> applied)
     {
         var after = applied.After;
-        var isChanged = applied.Change is ExternalIdAssigned || applied.Before.IsLockedAgainstMirroring != after.IsLockedAgainstMirroring;
+        var isChanged =
+            applied.Change is ExternalIdAssigned
+            || applied.Before.IsLockedAgainstMirroring != after.IsLockedAgainstMirroring;
         if (after.External is { } external && isChanged)
         {
             yield return Statement.Of(
@@ -55,5 +52,10 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
     }
 
     private static ExternalUpdateSummary SummaryOf(IRow row) =>
-        new(row.Text("external_id"), new UpdateId(row.Text("id")), row.ReadEnum<UpdateState>("state"), row.Bool("locked"));
+        new(
+            row.Text("external_id"),
+            new UpdateId(row.Text("id")),
+            row.ReadEnum<UpdateState>("state"),
+            row.Bool("locked")
+        );
 }

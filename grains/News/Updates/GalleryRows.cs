@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
@@ -44,7 +42,9 @@ internal static class GalleryRows
     )
     {
         ImmutableArray<string> ids = [.. updates.Select(it => it.Value).Distinct()];
-        var rows = ids.IsEmpty ? [] : await readModel.Query(Statements.WithInList(Query, ids), ReadFigure, cancellation);
+        var rows = ids.IsEmpty
+            ? []
+            : await readModel.Query(Statements.WithInList(Query, ids), ReadFigure, cancellation);
         return rows.OrderBy(it => it.Place).ToLookup(it => it.Update, it => it.Figure);
     }
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -10,7 +8,9 @@ namespace NetworkBackend.Updates;
 /// <param name="Hash">The hash of its caption and credit; null if it has neither.</param>
 internal sealed record PictureHash(PictureId Id, string? Hash);
 
-/// <summary>Stores the caption and credit of each picture as a text of its own, so that they can be erased with it.</summary>
+/// <summary>
+/// Stores the caption and credit of each picture as a text of its own, so that they can be erased with it.
+/// </summary>
 /// <remarks>
 /// <para>A description (alternative text) says what a picture shows, so it is stored with the picture. A caption is a
 /// statement by the organisations that publish a news update, so it is part of that update and needs their consent. A
@@ -29,7 +29,9 @@ internal static class GalleryTexts
 
     /// <summary>Returns a gallery as events have it, and the texts that are new.</summary>
     /// <param name="gallery">The pictures.</param>
-    /// <param name="stored">The pictures so far. Hashes are salted, so an unchanged caption has to keep its own.</param>
+    /// <param name="stored">
+    /// The pictures so far. Hashes are salted, so an unchanged caption has to keep its own.
+    /// </param>
     public static (ImmutableArray<PictureHash>? Hashes, ImmutableArray<StoredText> Texts) ToHashesAndTexts(
         ImmutableArray<UpdatePicture> gallery,
         IEnumerable<(UpdatePicture Picture, PictureHash Hash)> stored
@@ -42,7 +44,12 @@ internal static class GalleryTexts
             var hash = stored.Where(it => it.Picture == picture).Select(it => it.Hash.Hash).FirstOrDefault();
             if (hash is null && picture is not { Caption: null, Credit: null })
             {
-                texts.Add(WrittenText.ToSalted(JournalJson.Write(picture)) with { SearchIndexTerms = CaptionTerms.Of(picture) });
+                texts.Add(
+                    WrittenText.ToSalted(JournalJson.Write(picture)) with
+                    {
+                        SearchIndexTerms = CaptionTerms.Of(picture),
+                    }
+                );
                 hash = texts[^1].Hash;
             }
 

@@ -1,10 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.Files;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>A change merged into the content of an update. Omitted fields keep their values. Pure, apart from the salt of new hashes.</summary>
+/// <summary>
+/// A change merged into the content of an update. Omitted fields keep their values. Pure, apart from the salt of new
+/// hashes.
+/// </summary>
 internal sealed class MergedContent
 {
     private readonly ContentHashes _basedOn;

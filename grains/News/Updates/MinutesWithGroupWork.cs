@@ -1,15 +1,18 @@
 using System.Text;
-using NetworkBackend.Callers;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Exports.Markup;
 using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>The text of an update about a whole gathering: its minutes, then each question with the notes of its tables.</summary>
+/// <summary>
+/// The text of an update about a whole gathering: its minutes, then each question with the notes of its tables.
+/// </summary>
 internal static class MinutesWithGroupWork
 {
-    /// <summary>Null if the source is not the minutes, if there is no group work, or if the whole is too long for an update.</summary>
+    /// <summary>
+    /// Null if the source is not the minutes, if there is no group work, or if the whole is too long for an update.
+    /// </summary>
     public static async Task<string?> ComposeBody(
         IProceedingsGrain proceedings,
         Caller by,

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Updates;
 
 /// <summary>Finds out whether a program has changed the lead picture or the list. Pure.</summary>

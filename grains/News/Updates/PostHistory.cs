@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Updates;
@@ -71,16 +70,20 @@ internal sealed record PostHistory
     /// <summary>True if it has been published, or is scheduled.</summary>
     public bool IsPublishedOrScheduled => Update.Published is not null || Update.PublishAt is not null;
 
-    public bool IsDraftInvitingOrPublished => Update.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published;
+    public bool IsDraftInvitingOrPublished =>
+        Update.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published;
 
-    public bool CanBeOverwrittenByExport => IsDraftInvitingOrPublished && !IsEditedByStaff && !HasErasures && Update.External is not { IsTakenOver: true };
+    public bool CanBeOverwrittenByExport =>
+        IsDraftInvitingOrPublished && !IsEditedByStaff && !HasErasures && Update.External is not { IsTakenOver: true };
 
     /// <summary>Once a mirror writes the text, <see cref="Update.IgnoresPost"/> alone decides.</summary>
     public bool CanBeOverwrittenByMirror =>
-        Writer == PostWriter.Mirror || ((IsDraftInvitingOrPublished || IsDeletedAtSource) && !IsEditedByStaff && !HasErasures);
+        Writer == PostWriter.Mirror
+        || ((IsDraftInvitingOrPublished || IsDeletedAtSource) && !IsEditedByStaff && !HasErasures);
 
     /// <summary>A mirror may leave all publishing to staff, and its corrections must still arrive.</summary>
-    public bool AcceptsChangesFromDraftPost => !IsPublishedOrScheduled || (IsDraftInvitingOrPublished && Writer == PostWriter.Mirror);
+    public bool AcceptsChangesFromDraftPost =>
+        !IsPublishedOrScheduled || (IsDraftInvitingOrPublished && Writer == PostWriter.Mirror);
 
     /// <param name="events">All events of an update, oldest first, with the ids of their commands.</param>
     public static PostHistory FromEvents(IReadOnlyList<(string Command, UpdateEvent Change)> events)
@@ -158,7 +161,9 @@ internal sealed record PostHistory
             },
             PostWriter.Export => written with
             {
-                PicturesFromExports = PicturesFromExports.Union(contentHashes.PictureIds().Except(Update.Hashes.PictureIds())),
+                PicturesFromExports = PicturesFromExports.Union(
+                    contentHashes.PictureIds().Except(Update.Hashes.PictureIds())
+                ),
             },
             _ => written,
         };

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Files;
 using NetworkBackend.Shared.Texts;
 
@@ -46,7 +45,8 @@ internal sealed class PostRevision
 
     private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
 
-    private bool IsAddedByOthers(string kind, string value) => History.WriterByPart.GetValueOrDefault(new PostPart(kind, value)) != _by;
+    private bool IsAddedByOthers(string kind, string value) =>
+        History.WriterByPart.GetValueOrDefault(new PostPart(kind, value)) != _by;
 
     private ImmutableArray<T>? MergeLabels<T>(
         string kind,

@@ -1,10 +1,11 @@
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>Decides on a change of an update, together with the invitations and the publication that it asks for. Pure.</summary>
+/// <summary>
+/// Decides on a change of an update, together with the invitations and the publication that it asks for. Pure.
+/// </summary>
 /// <param name="Before">The state that the change was prepared from.</param>
 /// <param name="Content">The change, merged into that state's content.</param>
 /// <param name="Context">Facts from other grains.</param>
@@ -16,7 +17,9 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
     /// <summary>The files to erase; null to keep earlier ones.</summary>
     public ReplacedFiles? FilesToErase { get; init; }
 
-    /// <summary>Refuses with <see cref="UpdateRefusals.WrittenMeanwhile"/> if the change must be prepared again.</summary>
+    /// <summary>
+    /// Refuses with <see cref="UpdateRefusals.WrittenMeanwhile"/> if the change must be prepared again.
+    /// </summary>
     public Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer, DateTimeOffset now)
     {
         if (PostChange is null)
@@ -47,7 +50,15 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
         var publishing = Context with { ClosedCentres = [] };
         var change = Content.Change;
         var decision = update
-            .Revise(viewer, change, Content.ApplyTo(update.Hashes), Content.After, Context, now, FilesToErase?.Attachments)
+            .Revise(
+                viewer,
+                change,
+                Content.ApplyTo(update.Hashes),
+                Content.After,
+                Context,
+                now,
+                FilesToErase?.Attachments
+            )
             .UnlessRefused(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
             .UnlessRefused(UpdateContentFields.All.Check(Content.After, Content.Before))
             .Then(events => update.With(events).ReinviteDeclined(viewer, change.AskAgain))

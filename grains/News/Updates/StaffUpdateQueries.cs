@@ -1,7 +1,3 @@
-using NetworkBackend.Members;
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using Orleans.Concurrency;
 
@@ -9,7 +5,8 @@ namespace NetworkBackend.Updates;
 
 /// <summary>Lists and searches a centre's updates for its staff.</summary>
 /// <remarks>
-/// The index for search has published updates only, so this compares the terms of the texts themselves. A centre has some hundred updates, not thousands.
+/// The index for search has published updates only, so this compares the terms of the texts themselves. A centre has
+/// some hundred updates, not thousands.
 /// </remarks>
 [GrainType("staff-update-queries"), StatelessWorker, Reentrant]
 internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUpdateQueries
@@ -17,7 +14,9 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
     /// <summary>Shorter beginnings of words would match too much.</summary>
     private const int ShortestBeginning = 3;
 
-    /// <summary>Each word takes time, and a long pasted text would exceed what a database accepts as one condition.</summary>
+    /// <summary>
+    /// Each word takes time, and a long pasted text would exceed what a database accepts as one condition.
+    /// </summary>
     private const int MostWords = 10;
 
     /// <summary>The current texts of the update <c>u</c> that are not erased.</summary>
@@ -30,8 +29,8 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
     private const string Byline = "content c WHERE c.stream = 'update/u:' || u.id AND c.hash = u.attached";
 
     /// <summary>
-    /// All texts, captions and bylines that the update has had, for its owner alone, who can erase them. Reasons, comments and URLs have no title. An
-    /// announcement's earlier texts are erased at its source.
+    /// All texts, captions and bylines that the update has had, for its owner alone, who can erase them. Reasons,
+    /// comments and URLs have no title. An announcement's earlier texts are erased at its source.
     /// </summary>
     private const string AllVersions = $"""
         content c WHERE c.stream = 'update/u:' || u.id AND NOT c.redacted AND u.owner = @p0 AND u.announced_text IS NULL
@@ -84,7 +83,9 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         {
             // Staff would take an announcement for its source. A search still finds the headline of a joint text.
             where.Add(Conditions.WithoutIndex("u.announced_activity IS NULL"));
-            where.Add(wanted.IsEmpty ? Conditions.WithoutIndex("u.announced_text IS NULL OR u.state = 'deleted'") : null);
+            where.Add(
+                wanted.IsEmpty ? Conditions.WithoutIndex("u.announced_text IS NULL OR u.state = 'deleted'") : null
+            );
         }
 
         var matchesCurrent = "TRUE";

@@ -1,25 +1,27 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
 /// <summary>The text that a centre wrote with its answer.</summary>
-/// <remarks>The reason for removing a network is kept under the owner's id, so that it is erased in the same ways.</remarks>
+/// <remarks>
+/// The reason for removing a network is kept under the owner's id, so that it is erased in the same ways.
+/// </remarks>
 internal sealed record AnswerComment(OrganisationId Centre, string Hash, NetworkId? Removed = null);
 
-/// <summary>Invitations to co-publish, and their answers. No centre's name stands under new content that it did not accept.</summary>
+/// <summary>
+/// Invitations to co-publish, and their answers. No centre's name stands under new content that it did not accept.
+/// </summary>
 internal sealed partial record Update
 {
     /// <summary>The number of the text that changed last, apart from automatic changes.</summary>
     public int LastChange { get; init; }
 
-    /// <summary>The number of the text that brought new content last. Who accepted an earlier one has not accepted this.</summary>
+    /// <summary>
+    /// The number of the text that brought new content last. Who accepted an earlier one has not accepted this.
+    /// </summary>
     public int LastNewContent { get; init; }
 
     /// <summary>The centres whose answers the owner has not read.</summary>
@@ -39,7 +41,9 @@ internal sealed partial record Update
     [JsonIgnore]
     public bool IsJoint => Others.AcceptedOrInvitedIds.Any();
 
-    /// <summary>The centres that have something to read: the owner about answers, co-publishers about corrections.</summary>
+    /// <summary>
+    /// The centres that have something to read: the owner about answers, co-publishers about corrections.
+    /// </summary>
     [JsonIgnore]
     public ImmutableArray<OrganisationId> CentresWithUnread
     {
@@ -124,7 +128,8 @@ internal sealed partial record Update
         };
         var acceptsEarlierText = consent == ConsentState.Accepted && context.ReadWritingNumber < LastChange;
 
-        // An operator answers for the centres of an activity, who agreed to organise it. The owner need not be told.
+        // An operator answers for the centres of an activity, who agreed to organise it. The owner need not be
+        // notified.
         var isNews = !viewer.By.IsOperator && (consent != before.Consent || context.CommentHash is not null);
         return new(
             answer.Centre,
@@ -135,7 +140,9 @@ internal sealed partial record Update
         );
     }
 
-    /// <summary>The centres that begin or join something with an event. One that has accepted can confirm a correction.</summary>
+    /// <summary>
+    /// The centres that begin or join something with an event. One that has accepted can confirm a correction.
+    /// </summary>
     public IEnumerable<OrganisationId> CentresJoiningWith(UpdateEvent change) =>
         change switch
         {
@@ -271,7 +278,9 @@ internal sealed partial record Update
             ],
         };
 
-    /// <summary>Each text since the publication has a revision of its own; those before it are all in the first one.</summary>
+    /// <summary>
+    /// Each text since the publication has a revision of its own; those before it are all in the first one.
+    /// </summary>
     private IEnumerable<OutdatedConsent> OutdatedConsentsFrom(ConsentGiven given) =>
         given.Writing is { } writing
             ? [new(given.Centre, Math.Max(1, Revision - (Writings - writing))) { Writing = writing }]

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Updates;
 
 /// <summary>The date of an update that was first published elsewhere.</summary>

@@ -1,27 +1,27 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
 /// <summary>The creation of an update.</summary>
 internal sealed partial record Update
 {
-    /// <summary>Creates the update, invites its co-publishers, and publishes or schedules it if the draft asks for that.</summary>
+    /// <summary>
+    /// Creates the update, invites its co-publishers, and publishes or schedules it if the draft asks for that.
+    /// </summary>
     /// <remarks>
     /// Three checks come before this decision, in this order:
     /// <list type="number">
     /// <item>
-    /// A key with scopes needs the scope to publish or schedule. The endpoint checks that, and <see cref="CheckPublishingScope"/> does for a mirrored post.
+    /// A key with scopes needs the scope to publish or schedule. The endpoint checks that, and
+    /// <see cref="CheckPublishingScope"/> does for a mirrored post.
     /// </item>
-    /// <item>A draft with a <see cref="UpdateDraft.Source"/> needs a text that the caller may quote. <see cref="IProceedingsGrain.Quote"/> decides that.</item>
-    /// <item>A copy needs an original that the caller can read, and that has the same owner: <see cref="CheckCanCopyOriginal"/>.</item>
+    /// <item>A draft with a <see cref="UpdateDraft.Source"/> needs a text that the caller may quote.
+    /// <see cref="IProceedingsGrain.Quote"/> decides that.</item>
+    /// <item>A copy needs an original that the caller can read, and that has the same owner:
+    /// <see cref="CheckCanCopyOriginal"/>.</item>
     /// </list>
     /// The first two also refuse a repeated command. The last two supply the content that this decision checks.
     /// </remarks>
@@ -127,7 +127,9 @@ internal sealed partial record Update
         context switch
         {
             { NonCentres.IsEmpty: false } => UpdateRefusals.NotCentres(string.Join(", ", context.NonCentres)),
-            { UnknownNetworks.IsEmpty: false } => UpdateRefusals.UnknownNetworks(string.Join(", ", context.UnknownNetworks)),
+            { UnknownNetworks.IsEmpty: false } => UpdateRefusals.UnknownNetworks(
+                string.Join(", ", context.UnknownNetworks)
+            ),
             { InvitesNonMember: true } => MemberRefusals.NotInvitable,
             { LacksPicture: true } => UpdateRefusals.NoSuchPicture,
             { LacksFile: true } => UpdateRefusals.NoSuchFile,

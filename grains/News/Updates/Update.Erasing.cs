@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Updates;
 
 /// <summary>Updates that are read from a centre's own website.</summary>
@@ -12,9 +9,9 @@ namespace NetworkBackend.Updates;
 internal sealed partial record Update
 {
     /// <summary>
-    /// Imports an item, or its new version. The first version is published unless it is held; later ones are revisions. Updates that were withdrawn, merged,
-    /// redacted or edited by staff are not changed. If two sources have the same item with different texts, only the one that the update came from counts,
-    /// until that is no longer polled.
+    /// Imports an item, or its new version. The first version is published unless it is held; later ones are revisions.
+    /// Updates that were withdrawn, merged, redacted or edited by staff are not changed. If two sources have the same
+    /// item with different texts, only the one that the update came from counts, until that is no longer polled.
     /// </summary>
     public Decision<UpdateEvent> Import(ImportedNews news, ImportedFrom from, ContentHashes hashes, DateTimeOffset now)
     {
@@ -57,7 +54,9 @@ internal sealed partial record Update
     }
 
     /// <param name="into">The update to merge into.</param>
-    /// <param name="isOfTheCentre">True if that one is published, and this one's owner publishes or co-publishes it.</param>
+    /// <param name="isOfTheCentre">
+    /// True if that one is published, and this one's owner publishes or co-publishes it.
+    /// </param>
     public Decision<UpdateEvent> Merge(UpdateViewer viewer, UpdateId into, bool isOfTheCentre, DateTimeOffset now) =>
         (CheckEditorOfOwner(viewer), State) switch
         {
@@ -70,8 +69,8 @@ internal sealed partial record Update
         };
 
     /// <summary>
-    /// A website keeps a post's URL when its title is corrected, so the name leaves the URL in a later step. Only the first URL is replaced in this way,
-    /// because some feeds have new URLs at every poll.
+    /// A website keeps a post's URL when its title is corrected, so the name leaves the URL in a later step. Only the
+    /// first URL is replaced in this way, because some feeds have new URLs at every poll.
     /// </summary>
     private bool MayReplaceLinkOnly(ImportedFrom from)
     {

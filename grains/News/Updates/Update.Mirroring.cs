@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -26,12 +21,15 @@ internal sealed partial record Update
     /// <summary>Null unless it is mirrored.</summary>
     public ExternalOrigin? External { get; init; }
 
-    /// <summary>The hashes of the URLs and the external ids that it had before it was corrected or taken over.</summary>
+    /// <summary>
+    /// The hashes of the URLs and the external ids that it had before it was corrected or taken over.
+    /// </summary>
     public ImmutableArray<string> FormerOrigins { get; init; } = [];
 
     /// <summary>True if no program can mirror a post into it.</summary>
     [JsonIgnore]
-    public bool IsLockedAgainstMirroring => External is not { IsTakenOver: false } || UnredactedTexts.Length < Hashes.Texts.Length;
+    public bool IsLockedAgainstMirroring =>
+        External is not { IsTakenOver: false } || UnredactedTexts.Length < Hashes.Texts.Length;
 
     /// <summary>True while its program can reinstate it.</summary>
     [JsonIgnore]
@@ -41,8 +39,8 @@ internal sealed partial record Update
     public bool IsPermanentlyWithdrawn => State == UpdateState.Withdrawn && IsLockedAgainstMirroring;
 
     /// <summary>
-    /// True for the copy of a post that was first published elsewhere: by a source, an import or a mirror. A website shows no history, so whoever removes a
-    /// name there expects it to be gone.
+    /// True for the copy of a post that was first published elsewhere: by a source, an import or a mirror. A website
+    /// shows no history, so whoever removes a name there expects it to be gone.
     /// </summary>
     [JsonIgnore]
     public bool HasPrivateHistory => FirstPublished is not null || External is not null;
@@ -86,7 +84,9 @@ internal sealed partial record Update
     public bool IgnoresPost(ExternalPost post) =>
         IsLockedAgainstMirroring || post.Draft.Content.Texts.ToTextHashes().Any(it => IsRedacted(it.Hash));
 
-    /// <summary>The change that makes the update like a post. It leaves out what would be refused night after night.</summary>
+    /// <summary>
+    /// The change that makes the update like a post. It leaves out what would be refused night after night.
+    /// </summary>
     public UpdateChange ChangeToMatch(ExternalPost post)
     {
         var draft = post.Draft;
@@ -152,7 +152,9 @@ internal sealed partial record Update
         };
     }
 
-    /// <summary>Also withdraws what staff have edited: a post is often deleted because somebody in it has asked for that.</summary>
+    /// <summary>
+    /// Also withdraws what staff have edited: a post is often deleted because somebody in it has asked for that.
+    /// </summary>
     public Decision<UpdateEvent> WithdrawAtSource(Caller by, string reasonHash, DateTimeOffset now) =>
         State switch
         {

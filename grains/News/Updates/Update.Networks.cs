@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
@@ -22,7 +18,8 @@ internal sealed partial record Update
 
     /// <summary>The member organisations that publish or co-publish it.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> PublishingMembers => Others.WithOwnerIfMember(Owner, IsOfMember).ParticipatingMemberIds;
+    public IEnumerable<OrganisationId> PublishingMembers =>
+        Others.WithOwnerIfMember(Owner, IsOfMember).ParticipatingMemberIds;
 
     /// <summary>The centres that publish or co-publish it.</summary>
     [JsonIgnore]

@@ -1,10 +1,7 @@
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
@@ -65,7 +62,10 @@ internal sealed partial record Update
             _ => Unschedule(viewer),
         };
 
-    /// <summary>Publishes at the scheduled time. Permission and closed centres were checked when it was scheduled; other rules apply now.</summary>
+    /// <summary>
+    /// Publishes at the scheduled time. Permission and closed centres were checked when it was scheduled; other rules
+    /// apply now.
+    /// </summary>
     public Decision<UpdateEvent> PublishAsScheduled(UpdateContext context, DateTimeOffset now)
     {
         if (PublishAt is null || PublishAt > now)
@@ -110,8 +110,8 @@ internal sealed partial record Update
     }
 
     /// <summary>
-    /// True if erasing the update need not withdraw it again. An update that was published and withdrawn after the caller had read a version does not count:
-    /// the caller may have seen a draft.
+    /// True if erasing the update need not withdraw it again. An update that was published and withdrawn after the
+    /// caller had read a version does not count: the caller may have seen a draft.
     /// </summary>
     public bool IsAlreadyWithdrawnFor(Command command) =>
         State == UpdateState.Withdrawn && (Published is null || command.Expected is null);

@@ -1,7 +1,4 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
@@ -15,11 +12,13 @@ internal sealed partial record Update
     public DateTimeOffset? EraseAt { get; init; }
 
     /// <summary>
-    /// When something happens by itself: the publication, or the erasure of a deleted draft. A draft is withdrawn before its texts are redacted, so this stays
-    /// until they are, in case the server stops in between. A draft has one revision, so no other texts can be left then.
+    /// When something happens by itself: the publication, or the erasure of a deleted draft. A draft is withdrawn
+    /// before its texts are redacted, so this stays until they are, in case the server stops in between. A draft has
+    /// one revision, so no other texts can be left then.
     /// </summary>
     [JsonIgnore]
-    public DateTimeOffset? NextDeadline => PublishAt ?? (State == UpdateState.Withdrawn && UnredactedTexts.IsEmpty ? null : EraseAt);
+    public DateTimeOffset? NextDeadline =>
+        PublishAt ?? (State == UpdateState.Withdrawn && UnredactedTexts.IsEmpty ? null : EraseAt);
 
     /// <summary>The draft as it was before it was deleted, for those who may see and change it then.</summary>
     [JsonIgnore]
@@ -53,10 +52,17 @@ internal sealed partial record Update
         };
 
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
-    public Decision<UpdateEvent> WithdrawForErasure(UpdateViewer viewer, string reason, string reasonHash, DateTimeOffset now) =>
-        BeforeDeletion.Withdraw(viewer, reason, reasonHash, now);
+    public Decision<UpdateEvent> WithdrawForErasure(
+        UpdateViewer viewer,
+        string reason,
+        string reasonHash,
+        DateTimeOffset now
+    ) => BeforeDeletion.Withdraw(viewer, reason, reasonHash, now);
 
-    /// <summary>Withdraws a deleted draft when the time for its erasure has come. Does nothing if somebody has restored it meanwhile.</summary>
+    /// <summary>
+    /// Withdraws a deleted draft when the time for its erasure has come. Does nothing if somebody has restored it
+    /// meanwhile.
+    /// </summary>
     public Decision<UpdateEvent> WithdrawForErasureWhenDue(string reason, string reasonHash, DateTimeOffset now) =>
         State == UpdateState.Deleted && EraseAt <= now
             ? WithdrawForErasure(SystemEditor, reason, reasonHash, now)

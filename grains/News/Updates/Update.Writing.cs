@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
@@ -48,7 +45,17 @@ internal sealed partial record Update
         UpdateEvent[] erased =
             replaced is null || replaced.AttachmentHashes.IsEmpty
                 ? []
-                : [new TextsRedacted(Revision, [], replaced.AttachmentHashes, replaced.ReasonHash, now, Files: replaced.Files)];
+                :
+                [
+                    new TextsRedacted(
+                        Revision,
+                        [],
+                        replaced.AttachmentHashes,
+                        replaced.ReasonHash,
+                        now,
+                        Files: replaced.Files
+                    ),
+                ];
         ImmutableArray<UpdateEvent> events = [.. written, .. invited, .. erased];
         var changesAcceptedText = AcceptedCentres.Any() && !hashes.HasSameVisibleContent(Hashes);
         return State switch
@@ -92,11 +99,13 @@ internal sealed partial record Update
         hashes is { Audience: Audience.Members, Networks.IsEmpty: true } ? UpdateRefusals.MembersOfNothing : null;
 
     /// <summary>
-    /// Checks that the audience does not grow once others have agreed or read: an update for members may then keep or drop its networks, but not add any.
+    /// Checks that the audience does not grow once others have agreed or read: an update for members may then keep or
+    /// drop its networks, but not add any.
     /// </summary>
     private Refusal? CheckAudienceNotWidened(ContentHashes hashes)
     {
-        var isWider = hashes.Audience != Hashes.Audience || (IsForMembers && hashes.Networks.Except(Hashes.Networks).Any());
+        var isWider =
+            hashes.Audience != Hashes.Audience || (IsForMembers && hashes.Networks.Except(Hashes.Networks).Any());
         return isWider && (State == UpdateState.Published || IsJoint) ? UpdateRefusals.AudienceFixed : null;
     }
 

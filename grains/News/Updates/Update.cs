@@ -1,17 +1,14 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>The state of an update. Holds the hashes of its texts, not the texts, so redacted texts are not in it.</summary>
+/// <summary>
+/// The state of an update. Holds the hashes of its texts, not the texts, so redacted texts are not in it.
+/// </summary>
 internal sealed partial record Update
 {
     public static Update None { get; } = new();
@@ -71,7 +68,9 @@ internal sealed partial record Update
     [JsonIgnore]
     public bool IsBackdated => (Entered ?? Created) - Published > FeedSortKey.Late;
 
-    /// <summary>True if a change is published without anybody publishing it: at once, or at the scheduled time.</summary>
+    /// <summary>
+    /// True if a change is published without anybody publishing it: at once, or at the scheduled time.
+    /// </summary>
     [JsonIgnore]
     private bool IsPublishedOrScheduled => State == UpdateState.Published || PublishAt is not null;
 
@@ -80,8 +79,8 @@ internal sealed partial record Update
     public bool IsForMembers => Hashes.Audience == Audience.Members;
 
     /// <summary>
-    /// The feeds that include this update. None if all its texts are redacted. Updates for members are only in feeds that members alone can read. The joint
-    /// feed has what at least two centres publish.
+    /// The feeds that include this update. None if all its texts are redacted. Updates for members are only in feeds
+    /// that members alone can read. The joint feed has what at least two centres publish.
     /// </summary>
     [JsonIgnore]
     public ImmutableHashSet<FeedId> Feeds =>
@@ -92,12 +91,20 @@ internal sealed partial record Update
             _ => PublicFeeds(),
         };
 
-    /// <summary>True for callers who see more than the public: staff of the owner and of invited centres, and operators, within their scopes.</summary>
+    /// <summary>
+    /// True for callers who see more than the public: staff of the owner and of invited centres, and operators, within
+    /// their scopes.
+    /// </summary>
     public bool IsInvolved(Caller by) =>
         State != UpdateState.Unknown && IsInvolved(by, Owner, Others, Imported is not null);
 
     /// <summary>The same for a row of a list.</summary>
-    public static bool IsInvolved(Caller by, OrganisationId owner, ImmutableArray<CentreConsent> others, bool isImported)
+    public static bool IsInvolved(
+        Caller by,
+        OrganisationId owner,
+        ImmutableArray<CentreConsent> others,
+        bool isImported
+    )
     {
         var readsForOwner = by.MayReadFor(owner) && (by.MayReadUpdates() || (isImported && by.MayReadImports()));
         if (readsForOwner)
@@ -165,7 +172,12 @@ internal sealed partial record Update
     }
 
     public Update With(UpdateEvent change) =>
-        External is null ? WithEventExceptExternalOrigin(change) : WithEventExceptExternalOrigin(change) with { External = External.With(change) };
+        External is null
+            ? WithEventExceptExternalOrigin(change)
+            : WithEventExceptExternalOrigin(change) with
+            {
+                External = External.With(change),
+            };
 
     private Update WithEventExceptExternalOrigin(UpdateEvent change) =>
         change switch

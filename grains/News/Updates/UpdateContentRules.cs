@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -15,7 +13,8 @@ internal static class UpdateContentRules
             _ when requiresBody && content.Texts.All(it => string.IsNullOrWhiteSpace(it.Body)) => UpdateRefusals.NoBody,
             _ when content.Texts.Any(it => string.IsNullOrWhiteSpace(it.Title)) => UpdateRefusals.NoTitle,
             _ when content.Texts.Any(it => it.Title.Any(char.IsControl)) => UpdateRefusals.TitleOfSeveralLines,
-            _ when content.Texts.Any(it => !Update.SupportedLanguages.Contains(it.Language)) => UpdateRefusals.UnknownLanguage,
+            _ when content.Texts.Any(it => !Update.SupportedLanguages.Contains(it.Language)) =>
+                UpdateRefusals.UnknownLanguage,
             _ when HasDuplicates(content.Texts, it => it.Language) => UpdateRefusals.LanguageTwice,
             _ when HasDuplicates(content.Files, it => it.Address) => UpdateRefusals.FileTwice,
             { Gallery.Length: > UpdatePicture.Most } => UpdateRefusals.TooManyPictures,

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
@@ -8,14 +6,21 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Updates;
 
 /// <summary>Facts from other grains that an update needs for a decision.</summary>
-/// <param name="NonCentres">The owner and invited organisations that are not centres. An owner that is a member organisation is left out.</param>
+/// <param name="NonCentres">
+/// The owner and invited organisations that are not centres. An owner that is a member organisation is left out.
+/// </param>
 /// <param name="UnknownNetworks">The named networks that do not exist.</param>
-internal sealed record UpdateContext(ImmutableArray<OrganisationId> NonCentres, ImmutableArray<NetworkId> UnknownNetworks)
+internal sealed record UpdateContext(
+    ImmutableArray<OrganisationId> NonCentres,
+    ImmutableArray<NetworkId> UnknownNetworks
+)
 {
     /// <summary>Nothing is missing or closed.</summary>
     public static UpdateContext None { get; } = new(NonCentres: [], UnknownNetworks: []);
 
-    /// <summary>The owner and invited centres that have closed down. Empty when the installation itself is the caller.</summary>
+    /// <summary>
+    /// The owner and invited centres that have closed down. Empty when the installation itself is the caller.
+    /// </summary>
     public ImmutableArray<OrganisationId> ClosedCentres { get; init; } = [];
 
     /// <summary>The pictures whose alternative texts change with the command.</summary>

@@ -1,14 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Updates;
@@ -89,7 +86,9 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    /// <summary>One event for each revision: the newest one that has the text. The rest are URLs of imported updates.</summary>
+    /// <summary>
+    /// One event for each revision: the newest one that has the text. The rest are URLs of imported updates.
+    /// </summary>
     public IEnumerable<UpdateEvent> RepeatedErasureEvents(RepeatedErasure<Update, UpdateEvent> erased)
     {
         Dictionary<string, (int Revision, string Language)> found = new(StringComparer.Ordinal);
@@ -145,7 +144,11 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
                 SearchDocumentOf(applied.Before),
                 SearchDocumentOf(applied.After)
             ),
-            .. Deadlines.RowsForChange($"update/u:{applied.Id}", applied.Before.NextDeadline, applied.After.NextDeadline),
+            .. Deadlines.RowsForChange(
+                $"update/u:{applied.Id}",
+                applied.Before.NextDeadline,
+                applied.After.NextDeadline
+            ),
         ];
 
     private static Statement UpsertUpdateRow(AppliedEvent<Update, UpdateEvent> applied)
@@ -212,7 +215,9 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         }
     }
 
-    /// <summary>The change events. Those of an update for members appear only in the change logs of its networks.</summary>
+    /// <summary>
+    /// The change events. Those of an update for members appear only in the change logs of its networks.
+    /// </summary>
     private static IEnumerable<Statement> ChangeLogRows(AppliedEvent<Update, UpdateEvent> applied)
     {
         var type = (applied.Before.State == UpdateState.Published, applied.After.State == UpdateState.Published) switch
@@ -226,7 +231,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             (true, true) when applied.Before.Revision != applied.After.Revision => "update.revised",
             (true, true)
                 when !applied.Before.Feeds.SetEquals(applied.After.Feeds)
-                    || !applied.Before.AcceptedCentres.SequenceEqual(applied.After.AcceptedCentres) => "update.centres_changed",
+                    || !applied.Before.AcceptedCentres.SequenceEqual(applied.After.AcceptedCentres) =>
+                "update.centres_changed",
             _ => null,
         };
         if (type is null)
@@ -250,13 +256,22 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
                 PublicChanges.InsertForMembers(network.Value, type, "update", applied.Id, revision, applied.At, isGone)
             ),
             .. left.Select(network =>
-                PublicChanges.InsertForMembers(network.Value, type, "update", applied.Id, revision, applied.At, deleted: true)
+                PublicChanges.InsertForMembers(
+                    network.Value,
+                    type,
+                    "update",
+                    applied.Id,
+                    revision,
+                    applied.At,
+                    deleted: true
+                )
             ),
         ];
     }
 
     /// <summary>
-    /// The searchable content of a published update. An update for members can be found by members of its networks, and by its owner and co-publishers.
+    /// The searchable content of a published update. An update for members can be found by members of its networks, and
+    /// by its owner and co-publishers.
     /// </summary>
     private static SearchDocument? SearchDocumentOf(Update update)
     {
@@ -271,7 +286,12 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             Dated = update.SortDate,
             Texts =
             [
-                .. update.UnredactedTexts.Select(it => new SearchDocumentText(it.Language, it.Hash, Title: null, Text: null)),
+                .. update.UnredactedTexts.Select(it => new SearchDocumentText(
+                    it.Language,
+                    it.Hash,
+                    Title: null,
+                    Text: null
+                )),
             ],
             Files = update.Hashes.AllFiles,
             Centres = [.. update.PublishingCentres],

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
@@ -41,7 +39,10 @@ internal abstract record UpdateEvent;
 /// <param name="Audience">Who may read it.</param>
 /// <param name="Picture">The lead picture.</param>
 /// <param name="Files">Its files; null for none.</param>
-/// <param name="Attached">The hash of <see cref="Attachments"/>, which has the names of the files and the links to films and sound; null for none.</param>
+/// <param name="Attached">
+/// The hash of <see cref="Attachments"/>, which has the names of the files and the links to films and sound; null for
+/// none.
+/// </param>
 /// <param name="Material">What kind of material it is; null for news.</param>
 internal sealed record ContentHashes(
     ImmutableArray<TextHash> Texts,
@@ -142,7 +143,9 @@ internal sealed record ImportedFrom(SourceId Source, string? LinkHash, TextHash 
 /// <summary>The content was changed before publication, within the first revision.</summary>
 /// <param name="Said">The new content.</param>
 /// <param name="AtSource">True if the change was imported.</param>
-/// <param name="Imported">The new origin, if its URL has changed, or another source has replaced the previous one.</param>
+/// <param name="Imported">
+/// The new origin, if its URL has changed, or another source has replaced the previous one.
+/// </param>
 /// <param name="Kind">What it means for co-publishers; null for a correction.</param>
 internal sealed record UpdateEdited(
     ContentHashes Said,
@@ -160,7 +163,9 @@ internal sealed record UpdateEdited(
 /// <param name="Said">The new content.</param>
 /// <param name="At">The time of the event.</param>
 /// <param name="AtSource">True if the change was imported.</param>
-/// <param name="Imported">The new origin, if its URL has changed, or another source has replaced the previous one.</param>
+/// <param name="Imported">
+/// The new origin, if its URL has changed, or another source has replaced the previous one.
+/// </param>
 /// <param name="Kind">What it means for co-publishers; null for a correction.</param>
 internal sealed record UpdateRevised(
     int Revision,
@@ -183,7 +188,7 @@ internal sealed record UpdateNetworkRemoved(NetworkId Network, string? CommentHa
 
 /// <param name="Writing">The number of the text that it accepted, if that was corrected meanwhile.</param>
 /// <param name="CommentHash">The hash of its words for the owner.</param>
-/// <param name="IsNews">True if the owner has something to read. Earlier releases did not tell the owner.</param>
+/// <param name="IsNews">True if the owner has something to read. Earlier releases did not notify the owner.</param>
 internal sealed record ConsentGiven(
     OrganisationId Centre,
     ConsentState Consent,
@@ -213,9 +218,9 @@ internal sealed record PublicationUnscheduled : UpdateEvent;
 internal sealed record PublicationMissed(string Code) : UpdateEvent;
 
 /// <summary>
-/// Texts of a revision were redacted, and its pictures and files if no text was left. Without languages, only files were erased. The hashes are kept, so that
-/// the same texts cannot be published again.
-/// With <c>OfAnswers</c> it was what centres wrote with their answers. That was never public, so readers see no redaction. The same holds with
+/// Texts of a revision were redacted, and its pictures and files if no text was left. Without languages, only files
+/// were erased. The hashes are kept, so that the same texts cannot be published again. With <c>OfAnswers</c> it was
+/// what centres wrote with their answers. That was never public, so readers see no redaction. The same holds with
 /// <c>OfDrafts</c>, for what the current revision said while it was a draft.
 /// </summary>
 internal sealed record TextsRedacted(
@@ -248,10 +253,14 @@ internal sealed record ReplacedAttachments(
 /// <remarks>With <c>AtSource</c>, its source did so. A program that mirrors it can undo that.</remarks>
 internal sealed record UpdateWithdrawn(string ReasonHash, DateTimeOffset At, bool? AtSource = null) : UpdateEvent;
 
-/// <summary>An imported update was merged into one with the same content, and only points to that from now on.</summary>
+/// <summary>
+/// An imported update was merged into one with the same content, and only points to that from now on.
+/// </summary>
 internal sealed record UpdateMerged(UpdateId Into, DateTimeOffset At) : UpdateEvent;
 
-/// <summary>Staff deleted the draft. Its texts are erased at <paramref name="EraseAt"/>, unless it is restored before.</summary>
+/// <summary>
+/// Staff deleted the draft. Its texts are erased at <paramref name="EraseAt"/>, unless it is restored before.
+/// </summary>
 internal sealed record DraftDeleted(DateTimeOffset EraseAt) : UpdateEvent;
 
 /// <summary>Staff restored the deleted draft.</summary>

@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
@@ -74,7 +70,8 @@ internal sealed partial class UpdateFeeds(
                     return decision;
                 }
 
-                // The position among older entries is read before the append, so that other appends do not wait for the query.
+                // The position among older entries is read before the append, so that other appends do not wait for the
+                // query.
                 var late = after.IsBackdated ? after.Feeds.Except(before.Feeds) : [];
                 unknown = [.. late.Where(feed => !_sortKeys.ContainsKey((feed, after.Published!.Value)))];
                 if (!unknown.IsEmpty)

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -46,7 +41,7 @@ internal sealed partial class UpdateGrain
     )
     {
         await Journal.WaitUntilSettled(cancellation);
-        var update = Journal.DurableState.State;
+        var update = Committed;
         if (CheckVisible(await LoadViewer(by, cancellation)) is { } hidden)
         {
             return hidden;
@@ -84,8 +79,9 @@ internal sealed partial class UpdateGrain
             return null;
         }
 
-        var current = Journal.DurableState;
-        var update = version >= current.Version ? current.State : await Journal.ReadStateAtVersion(version.Value, cancellation);
+        var current = Journal.LastCommit;
+        var update =
+            version >= current.Version ? current.State : await Journal.ReadStateAtVersion(version.Value, cancellation);
         return update.Writings;
     }
 

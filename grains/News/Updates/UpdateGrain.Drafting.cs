@@ -1,9 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
@@ -26,7 +22,9 @@ internal sealed partial class UpdateGrain
             draft = draft with { Content = draft.Content with { Texts = [new(part.Language, part.Title, part.Text)] } };
         }
 
-        var filled = draft.CopyOf is { } original ? await FillDraftFromOriginal(command.By, original, draft, cancellation) : draft;
+        var filled = draft.CopyOf is { } original
+            ? await FillDraftFromOriginal(command.By, original, draft, cancellation)
+            : draft;
 
         // A refusal goes through the journal, which answers a repeated command although the original is gone.
         return filled.Succeeded
@@ -119,7 +117,9 @@ internal sealed partial class UpdateGrain
         return outcome;
     }
 
-    /// <summary>A dry run. Updates have every language that activities have, so any one gives the same answer.</summary>
+    /// <summary>
+    /// A dry run. Updates have every language that activities have, so any one gives the same answer.
+    /// </summary>
     private async Task<Refusal?> CheckCanDraft(
         Caller by,
         OrganisationId owner,
@@ -134,7 +134,9 @@ internal sealed partial class UpdateGrain
         return Update.None.Draft(by, draft, hashes, context, Clock.Now()).Refusal;
     }
 
-    /// <summary>Fills a draft from another update, without networks that the owner has left, and without what was erased.</summary>
+    /// <summary>
+    /// Fills a draft from another update, without networks that the owner has left, and without what was erased.
+    /// </summary>
     private async Task<Outcome<UpdateDraft>> FillDraftFromOriginal(
         Caller by,
         UpdateId from,

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.UnsavedTexts;
 
@@ -39,7 +35,7 @@ internal sealed partial class UpdateGrain
     {
         var reason = WrittenText.FromBody(redaction.Reason);
         var context = await history.LoadRedactionContext(redaction.Revision, redaction.Languages, cancellation);
-        var before = Journal.DurableState.State;
+        var before = Committed;
         context = context with { OriginsToErase = before.OriginHashesErasedWith(context.Texts) };
         ImmutableArray<string> hashes =
         [
@@ -53,7 +49,9 @@ internal sealed partial class UpdateGrain
                 ErasedTexts.EraseStatement(Journal.Stream, hashes),
                 .. context.Pictures.SelectMany(it => StoredPictures.EraseUnlessUsedElsewhere(it, Id)),
                 .. FileTables.EraseUnlessUsedElsewhere(context.Files, Id),
-                .. before.State == UpdateState.Withdrawn ? new[] { UnsavedCopies.DeleteFormsStatement(Journal.Stream) } : [],
+                .. before.State == UpdateState.Withdrawn
+                    ? new[] { UnsavedCopies.DeleteFormsStatement(Journal.Stream) }
+                    : [],
             ]
         );
         var outcome = await RecordAndView(
@@ -62,7 +60,7 @@ internal sealed partial class UpdateGrain
             extras,
             cancellation
         );
-        var wasEdited = Journal.DurableState.State.Writings != context.SearchedWritingCount;
+        var wasEdited = Committed.Writings != context.SearchedWritingCount;
         return new(outcome, IsOutdated: wasEdited || outcome.Refusal == UpdateRefusals.WrittenMeanwhile);
     }
 
@@ -100,10 +98,13 @@ internal sealed partial class UpdateGrain
         }
     }
 
-    /// <summary>Merged copies have the same text and photographs, and the desk does not show them. They stay merged, so that their URLs still lead here. A caller who leaves does not stop this, and a repeated erasure completes it.</summary>
+    /// <summary>
+    /// Merged copies have the same text and photographs, and the desk does not show them. They stay merged, so that
+    /// their URLs still lead here. A caller who leaves does not stop this, and a repeated erasure completes it.
+    /// </summary>
     private async Task EraseMergedCopies()
     {
-        var update = Journal.DurableState.State;
+        var update = Committed;
         if (update.Published is null || update.Redactions.IsEmpty)
         {
             return;
@@ -162,7 +163,13 @@ internal sealed partial class UpdateGrain
                 Task.FromResult(
                     new ErasurePlan<UpdateEvent>(
                         Decision.AlreadySo,
-                        new AppendExtras([reason], ErasedTexts.DeleteReplacedStatements(Journal.Stream, events.IsEmpty ? [] : [before.ReasonHash!]))
+                        new AppendExtras(
+                            [reason],
+                            ErasedTexts.DeleteReplacedStatements(
+                                Journal.Stream,
+                                events.IsEmpty ? [] : [before.ReasonHash!]
+                            )
+                        )
                     )
                 ),
             it => it.ReasonHash!,

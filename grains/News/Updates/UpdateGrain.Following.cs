@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;

@@ -1,9 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Html;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -91,7 +87,15 @@ internal sealed partial class UpdateGrain
         if (into is { } copy)
         {
             UpdateMerged merged = new(copy, Clock.Now());
-            return RecordRemovedPostPlaceholder(editor, owner, source: null, externalId, merged, reason: null, cancellation);
+            return RecordRemovedPostPlaceholder(
+                editor,
+                owner,
+                source: null,
+                externalId,
+                merged,
+                reason: null,
+                cancellation
+            );
         }
 
         var reason = WrittenText.FromBody(WithdrawalReasons.OfCopy);
@@ -100,13 +104,18 @@ internal sealed partial class UpdateGrain
     }
 
     public Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation) =>
-        RecordAndView(command, (it, viewer) => it.MergeCopy(viewer, into, Clock.Now()), AppendExtras.SkipIfNoEvents, cancellation);
+        RecordAndView(
+            command,
+            (it, viewer) => it.MergeCopy(viewer, into, Clock.Now()),
+            AppendExtras.SkipIfNoEvents,
+            cancellation
+        );
 
     public async Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
         DeactivateSoonIfUnknown();
-        var durable = Journal.DurableState;
+        var durable = Journal.LastCommit;
         if (durable.State.CheckCanMirror(by) is { } refusal)
         {
             return refusal;
@@ -131,7 +140,12 @@ internal sealed partial class UpdateGrain
     private static ExternalPost WithAbsoluteLinks(ExternalPost post)
     {
         var content = post.Draft.Content;
-        var texts = content.Texts.Select(it => it with { Body = RelativeLinks.MakeAbsolute(it.Body, content.OriginalUrl) });
+        var texts = content.Texts.Select(it =>
+            it with
+            {
+                Body = RelativeLinks.MakeAbsolute(it.Body, content.OriginalUrl),
+            }
+        );
         return post with { Draft = post.Draft with { Content = content with { Texts = [.. texts] } } };
     }
 
@@ -167,7 +181,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var version = Journal.DurableState.Version;
+        var version = Journal.LastCommit.Version;
         var past = await lookup.LoadPostHistory(Id, cancellation);
         var before = past.Update;
         var isHeldBack = !post.Draft.Publish && !past.AcceptsChangesFromDraftPost;
@@ -202,6 +216,11 @@ internal sealed partial class UpdateGrain
         var files = await lookup.FindFiles(past.Update.Owner, past.Update.Hashes.AllFiles, cancellation);
         var sent = await lookup.FindFiles(past.Update.Owner, change.Files ?? [], cancellation);
         files = files.RemoveAll(file => sent.Any(it => it.Address == file.Address && it.Id != file.Id));
-        return await TryRevise(command, change, new PostRevision(past, stored with { Files = files }, by), cancellation);
+        return await TryRevise(
+            command,
+            change,
+            new PostRevision(past, stored with { Files = files }, by),
+            cancellation
+        );
     }
 }

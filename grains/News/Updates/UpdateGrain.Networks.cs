@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -26,7 +22,11 @@ internal sealed partial class UpdateGrain
             var extras = AppendExtras.SkipIfNoEvents with { Texts = [withdrawal, reason] };
             return Record(
                 command,
-                it => it.RemoveNetwork(new UpdateNetworkRemoved(removal.Network, reason.Hash), new UpdateWithdrawn(withdrawal.Hash, Clock.Now())),
+                it =>
+                    it.RemoveNetwork(
+                        new UpdateNetworkRemoved(removal.Network, reason.Hash),
+                        new UpdateWithdrawn(withdrawal.Hash, Clock.Now())
+                    ),
                 extras,
                 cancellation
             );
@@ -35,7 +35,7 @@ internal sealed partial class UpdateGrain
 
     public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)
     {
-        var reasons = Journal.DurableState.State.Comments.Where(it => it.Removed == network);
+        var reasons = Committed.Comments.Where(it => it.Removed == network);
         ImmutableArray<string> hashes = [.. reasons.Select(it => it.Hash)];
         var outcome = await RecordAndView(
             command,

@@ -1,18 +1,18 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>Keeps a post away that came and was removed after a restored backup, when its website sends it again.</summary>
+/// <summary>
+/// Keeps a post away that came and was removed after a restored backup, when its website sends it again.
+/// </summary>
 internal sealed partial class UpdateGrain
 {
-    /// <summary>Records a withdrawn update without the post's text in its place, which imports and mirrors leave alone.</summary>
+    /// <summary>
+    /// Records a withdrawn update without the post's text in its place, which imports and mirrors leave alone.
+    /// </summary>
     private async Task KeepRemovedPostAway(
         OrganisationId owner,
         ImmutableArray<UpdateText> sent,
@@ -76,7 +76,12 @@ internal sealed partial class UpdateGrain
             Imported = source is { } id ? new(id, LinkHash: null, content.Texts[0]) : null,
             OfMember = context.IsOwnedByMember ? true : null,
         };
-        ImmutableArray<UpdateEvent> events = [drafted, .. Update.RecordExternalIdIfGiven(identity?.Hash).Events, ending];
+        ImmutableArray<UpdateEvent> events =
+        [
+            drafted,
+            .. Update.RecordExternalIdIfGiven(identity?.Hash).Events,
+            ending,
+        ];
         texts = reason is null ? texts : texts.Add(reason);
 
         Command command = new(by, $"{Id}:keep-removed", Fingerprint: "");

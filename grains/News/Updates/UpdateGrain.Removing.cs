@@ -1,6 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -21,7 +18,7 @@ internal sealed partial class UpdateGrain
     {
         await Journal.WaitUntilSettled(cancellation);
         DeactivateSoonIfUnknown();
-        var durable = Journal.DurableState;
+        var durable = Journal.LastCommit;
         if (durable.State.CheckReadingDeleted(by) is { } refusal)
         {
             return refusal;

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Files;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -43,7 +39,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var before = Journal.DurableState.State;
+        var before = Committed;
         change = await ResolveConflictingPictures(change, before, cancellation);
         change = post?.MergeWithOthersParts(change) ?? change;
         ImmutableArray<AttachedFile>? files = change.Files is { } ids
@@ -55,7 +51,9 @@ internal sealed partial class UpdateGrain
         var erasesOnlyFiles = change is { ErasesOldFiles: true, ErasesEarlier: false };
         var invited = change.AskAgain.AddRange(change.Invite ?? []);
         var mayPublish = change.Then is not null || post is not null;
-        var altTexts = change.AltTexts.AddRange(AltTextChange.RequestedAltTexts(content.After.Picture, change.PictureAlt));
+        var altTexts = change.AltTexts.AddRange(
+            AltTextChange.RequestedAltTexts(content.After.Picture, change.PictureAlt)
+        );
         var centres = mayPublish ? invited.Add(before.Owner) : invited;
         var replaced = erasesOnlyFiles
             ? await history.FilesReplacedBy(content.ApplyTo(before.Hashes), fileReplaced.Hash, cancellation)
@@ -78,12 +76,19 @@ internal sealed partial class UpdateGrain
 
         return new(
             texts.Add(fileReplaced),
-            [ErasedTexts.EraseStatement(Journal.Stream, replaced.AttachmentHashes), .. FileTables.EraseUnlessUsedElsewhere(replaced.Files, Id)]
+            [
+                ErasedTexts.EraseStatement(Journal.Stream, replaced.AttachmentHashes),
+                .. FileTables.EraseUnlessUsedElsewhere(replaced.Files, Id),
+            ]
         );
     }
 
     /// <summary>A conflict that is ambiguous stays in the change, to be refused once the caller is checked.</summary>
-    private async Task<UpdateChange> ResolveConflictingPictures(UpdateChange change, Update before, CancellationToken cancellation)
+    private async Task<UpdateChange> ResolveConflictingPictures(
+        UpdateChange change,
+        Update before,
+        CancellationToken cancellation
+    )
     {
         if (change.Conflicting is not { } sent)
         {

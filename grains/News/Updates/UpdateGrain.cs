@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using Orleans.Concurrency;
@@ -15,8 +10,9 @@ namespace NetworkBackend.Updates;
 
 /// <summary>Holds an update: its revisions, its publication, and the consents of its co-publishers.</summary>
 /// <remarks>
-/// Reentrant, so that commands that arrive during a commit join the next one. Each decision is one synchronous step on immutable state.
-/// There are far more updates than other grains, and most are used once, so they leave the memory early.
+/// Reentrant, so that commands that arrive during a commit join the next one. Each decision is one synchronous step on
+/// immutable state. There are far more updates than other grains, and most are used once, so they leave the memory
+/// early.
 /// </remarks>
 [GrainType("update"), Reentrant, OnOldestSilo, CollectionAgeLimit(Minutes = 1.1)]
 internal sealed partial class UpdateGrain(
@@ -31,9 +27,12 @@ internal sealed partial class UpdateGrain(
 {
     private UpdateId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.NextDeadline;
+    protected override DateTimeOffset? NextDeadline => Committed.NextDeadline;
 
-    /// <summary>Nearly every draft has a new id, so reading its stream first would cost a round trip to the database for nothing.</summary>
+    /// <summary>
+    /// Nearly every draft has a new id, so reading its stream first would cost a round trip to the database for
+    /// nothing.
+    /// </summary>
     async Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context)
     {
         if (context.MethodName != nameof(Draft))
@@ -48,7 +47,7 @@ internal sealed partial class UpdateGrain(
     {
         await Journal.WaitUntilSettled(cancellation);
         var viewer = await LoadViewer(by, cancellation);
-        var durable = Journal.DurableState;
+        var durable = Journal.LastCommit;
         return CheckVisible(viewer) is { } hidden ? hidden : await history.ViewFor(Id, durable, by, cancellation);
     }
 
@@ -65,8 +64,8 @@ internal sealed partial class UpdateGrain(
             return hidden;
         }
 
-        var lastHidden = Journal.DurableState.State.OldestRevisionFor(by) - 1;
-        return Journal.DurableState.State.HidesTextsFrom(by)
+        var lastHidden = Committed.OldestRevisionFor(by) - 1;
+        return Committed.HidesTextsFrom(by)
             ? ImmutableArray<RevisionSummary>.Empty
             : await history.ListRevisions(by, Math.Max(after, lastHidden), limit, cancellation);
     }
@@ -79,19 +78,26 @@ internal sealed partial class UpdateGrain(
             return hidden;
         }
 
-        if (!Journal.DurableState.State.IsRevisionVisibleTo(by, number))
+        if (!Committed.IsRevisionVisibleTo(by, number))
         {
             return UpdateRefusals.NoRevision;
         }
 
-        return await history.FindRevision(by, number, cancellation) is { } revision ? revision : UpdateRefusals.NoRevision;
+        return await history.FindRevision(by, number, cancellation) is { } revision
+            ? revision
+            : UpdateRefusals.NoRevision;
     }
 
     public async Task<Outcome<UpdateView>> Publish(Command command, CancellationToken cancellation)
     {
         // Networks that a concurrent change adds are checked by that change.
-        var before = Journal.DurableState.State;
-        var context = await lookup.LoadPublisherContext(before.Owner, centres: [], before.Hashes.Networks, cancellation) with
+        var before = Committed;
+        var context = await lookup.LoadPublisherContext(
+            before.Owner,
+            centres: [],
+            before.Hashes.Networks,
+            cancellation
+        ) with
         {
             ClosedCentres = await OwnerIfClosed(command.By, cancellation),
         };
@@ -119,7 +125,7 @@ internal sealed partial class UpdateGrain(
 
     protected override async Task RecordDueEvents(CancellationToken cancellation)
     {
-        var update = Journal.DurableState.State;
+        var update = Committed;
         if (update.PublishAt is null)
         {
             await EraseDeletedDraft(update, cancellation);
@@ -128,7 +134,12 @@ internal sealed partial class UpdateGrain(
 
         var context = await lookup.LoadPublisherContext(update.Owner, [], update.Hashes.Networks, cancellation);
         Command command = new(update.SystemEditor, $"{Id}@{update.PublishAt:O}", "");
-        await RecordAndView(command, (it, _) => it.PublishAsScheduled(context, Clock.Now()), AppendExtras.None, cancellation);
+        await RecordAndView(
+            command,
+            (it, _) => it.PublishAsScheduled(context, Clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
     }
 
     protected override Task<Outcome<Versioned<Update>>> AppendDecision(
@@ -147,7 +158,7 @@ internal sealed partial class UpdateGrain(
     public Task<Outcome<UpdateView>> Withdraw(Command command, string reason, CancellationToken cancellation)
     {
         var stored = WrittenText.FromBody(reason);
-        if (Journal.DurableState.State.State == UpdateState.Withdrawn)
+        if (Committed.State == UpdateState.Withdrawn)
         {
             return CorrectWithdrawalReason(command, stored, cancellation);
         }
@@ -178,7 +189,7 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation)
     {
-        var outcome = Journal.DurableState.State.IsAlreadyWithdrawnFor(command)
+        var outcome = Committed.IsAlreadyWithdrawnFor(command)
             ? await Get(command.By, cancellation)
             : await WithdrawForErasure(command, reason, cancellation);
 
@@ -214,14 +225,21 @@ internal sealed partial class UpdateGrain(
     {
         await KeepRemovedPostAway(news.Owner, [news.Text], news.Source, externalId: null, cancellation);
         var (hashes, stored) = UpdateTexts.ToHashesAndTexts(
-            new UpdateContent([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture) { Media = news.Media }
+            new UpdateContent([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture)
+            {
+                Media = news.Media,
+            }
         );
         var link = news.Link is null ? null : WrittenText.FromBody(news.Link);
         ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);
         return await RecordAndView(
             command,
             (it, _) => it.Import(news, from, hashes, Clock.Now()),
-            new AppendExtras([.. stored, .. link is null ? [] : ImmutableArray.Create(link)], [], SkipsEmptyCommand: true),
+            new AppendExtras(
+                [.. stored, .. link is null ? [] : ImmutableArray.Create(link)],
+                [],
+                SkipsEmptyCommand: true
+            ),
             cancellation
         );
     }
@@ -229,7 +247,7 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Merge(Command command, UpdateId into, CancellationToken cancellation)
     {
         var twin = into == Id ? null : (await GrainFactory.Update(into).Get(Caller.Public, cancellation)).Value;
-        var owner = Journal.DurableState.State.Owner;
+        var owner = Committed.Owner;
         var isOfTheCentre =
             twin is { State: UpdateState.Published, Imported: null } && twin.Centres.Any(it => it.Id == owner);
         return await RecordAndView(
@@ -246,18 +264,21 @@ internal sealed partial class UpdateGrain(
     private Refusal? CheckVisible(UpdateViewer viewer)
     {
         DeactivateSoonIfUnknown();
-        return Journal.DurableState.State.CheckVisible(viewer);
+        return Committed.CheckVisible(viewer);
     }
 
-    /// <summary>Looks up the caller's relation to the update, again if the update changed meanwhile, because its audience may have changed.</summary>
+    /// <summary>
+    /// Looks up the caller's relation to the update, again if the update changed meanwhile, because its audience may
+    /// have changed.
+    /// </summary>
     private async Task<UpdateViewer> LoadViewer(Caller by, CancellationToken cancellation)
     {
         active.MarkUsed();
         while (true)
         {
-            var update = Journal.DurableState.State;
+            var update = Committed;
             var viewer = await lookup.LoadViewer(update, by, cancellation);
-            if (ReferenceEquals(update, Journal.DurableState.State))
+            if (ReferenceEquals(update, Committed))
             {
                 return viewer;
             }
@@ -265,7 +286,7 @@ internal sealed partial class UpdateGrain(
     }
 
     private Task<ImmutableArray<OrganisationId>> OwnerIfClosed(Caller by, CancellationToken cancellation) =>
-        GrainFactory.ClosedAmong([Journal.DurableState.State.Owner], by, cancellation);
+        GrainFactory.ClosedAmong([Committed.Owner], by, cancellation);
 
     private async Task<Outcome<UpdateView>> RecordAndView(
         Command command,

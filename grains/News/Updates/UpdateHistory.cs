@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -33,7 +28,7 @@ internal sealed class UpdateHistory(
 
     /// <summary>The current texts.</summary>
     public Task<UpdateContent> CurrentContent(CancellationToken cancellation) =>
-        UnredactedTexts().ReadContent(journal.Stream, journal.DurableState.State.Hashes, cancellation);
+        UnredactedTexts().ReadContent(journal.Stream, journal.LastCommit.State.Hashes, cancellation);
 
     /// <summary>Caches texts that will probably be needed next, except redacted ones.</summary>
     public void CacheTexts(ImmutableArray<StoredText> stored) => texts.AddToCache(stored);
@@ -92,8 +87,8 @@ internal sealed class UpdateHistory(
     }
 
     /// <summary>
-    /// All texts that a revision ever had in these languages, or in all, including edits before its publication; its pictures and files, where no language is
-    /// left and no later revision shows them; and the number of edits.
+    /// All texts that a revision ever had in these languages, or in all, including edits before its publication; its
+    /// pictures and files, where no language is left and no later revision shows them; and the number of edits.
     /// </summary>
     public async Task<RedactionContext> LoadRedactionContext(
         int revision,
@@ -143,10 +138,13 @@ internal sealed class UpdateHistory(
 
         bool IsRequested(TextHash text) => languages.IsEmpty || languages.Contains(text.Language);
 
-        bool IsKept(TextHash text) => !IsRequested(text) && !journal.DurableState.State.IsRedacted(text.Hash);
+        bool IsKept(TextHash text) => !IsRequested(text) && !journal.LastCommit.State.IsRedacted(text.Hash);
     }
 
-    /// <summary>The files that the update ever had, with their names, except those of a content; and the number of edits. Without erased ones.</summary>
+    /// <summary>
+    /// The files that the update ever had, with their names, except those of a content; and the number of edits.
+    /// Without erased ones.
+    /// </summary>
     public async Task<ReplacedFiles> FilesReplacedBy(
         ContentHashes current,
         string reasonHash,
@@ -163,19 +161,23 @@ internal sealed class UpdateHistory(
             files.UnionWith(state.Hashes.AllFiles);
         }
 
-        attached.RemoveWhere(it => it == current.Attached || journal.DurableState.State.IsRedacted(it));
-        files.ExceptWith(current.AllFiles.Concat(journal.DurableState.State.Redactions.SelectMany(it => it.Files ?? [])));
+        attached.RemoveWhere(it => it == current.Attached || journal.LastCommit.State.IsRedacted(it));
+        files.ExceptWith(current.AllFiles.Concat(journal.LastCommit.State.Redactions.SelectMany(it => it.Files ?? [])));
         return new(new ReplacedAttachments([.. attached], [.. files], reasonHash), writings);
     }
 
     /// <summary>The differences between a text and the current one, by language.</summary>
     /// <param name="writing">The number of the text.</param>
     /// <param name="cancellation">Stops reading.</param>
-    public async Task<ImmutableArray<TextChange>> TextChangesSinceWriting(int writing, CancellationToken cancellation) =>
-        UpdateTexts.DiffByLanguage(await ContentOfWriting(writing, cancellation), await CurrentContent(cancellation));
+    public async Task<ImmutableArray<TextChange>> TextChangesSinceWriting(
+        int writing,
+        CancellationToken cancellation
+    ) => UpdateTexts.DiffByLanguage(await ContentOfWriting(writing, cancellation), await CurrentContent(cancellation));
 
     /// <summary>The content of each writing with its revision, oldest first.</summary>
-    public async Task<ImmutableArray<(int Revision, ContentHashes Said)>> ListWritings(CancellationToken cancellation) =>
+    public async Task<ImmutableArray<(int Revision, ContentHashes Said)>> ListWritings(
+        CancellationToken cancellation
+    ) =>
         [
             .. await journal
                 .ReadHistory(cancellation)
@@ -254,7 +256,9 @@ internal sealed class UpdateHistory(
             if (recorded.Version > version)
             {
                 var by = recorded.ToAuthorship();
-                changes.Enqueue(new ChangeSince(recorded.Type, by.At, by.Person, by.Organisation, after.FieldsChangedSince(before)));
+                changes.Enqueue(
+                    new ChangeSince(recorded.Type, by.At, by.Person, by.Organisation, after.FieldsChangedSince(before))
+                );
             }
 
             if (changes.Count > MostChanges)
@@ -268,7 +272,9 @@ internal sealed class UpdateHistory(
         return [.. changes];
     }
 
-    /// <summary>The files of a writing whose list of names was erased. Those that are gone have only their ids.</summary>
+    /// <summary>
+    /// The files of a writing whose list of names was erased. Those that are gone have only their ids.
+    /// </summary>
     private async Task<ImmutableArray<AttachedFile>> FilesAfterErasure(
         ContentHashes contentHashes,
         CancellationToken cancellation
@@ -300,17 +306,19 @@ internal sealed class UpdateHistory(
     }
 
     /// <summary>
-    /// The texts without those that were redacted, from the moment when that is recorded. The command itself returns later, when no gateway shows them any
-    /// more.
+    /// The texts without those that were redacted, from the moment when that is recorded. The command itself returns
+    /// later, when no gateway shows them any more.
     /// </summary>
     private UpdateTexts UnredactedTexts()
     {
         texts.EvictFromCache(
-            journal.DurableState.State.Redactions.SelectMany(it => it.Hashes).Concat(journal.DurableState.State.ErasedDrafts)
+            journal
+                .LastCommit.State.Redactions.SelectMany(it => it.Hashes)
+                .Concat(journal.LastCommit.State.ErasedDrafts)
         );
         return texts;
     }
 
     private ImmutableArray<string> RedactedLanguagesOf(ContentHashes contentHashes) =>
-        [.. contentHashes.Texts.Where(it => journal.DurableState.State.IsRedacted(it.Hash)).Select(it => it.Language)];
+        [.. contentHashes.Texts.Where(it => journal.LastCommit.State.IsRedacted(it.Hash)).Select(it => it.Language)];
 }

@@ -1,6 +1,5 @@
 using NetworkBackend.Offerings;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
@@ -13,7 +12,10 @@ internal static class UpdateLabels
     /// <summary>The kind of label of what at least two centres publish.</summary>
     public const string Joint = "joint";
 
-    /// <summary>The prefix for the kind of a label that a published update has lost. It says which selections the update has left.</summary>
+    /// <summary>
+    /// The prefix for the kind of a label that a published update has lost. It says which selections the update has
+    /// left.
+    /// </summary>
     public const string Former = "former.";
 
     /// <summary>True for the kinds of labels that selections ask for.</summary>
@@ -102,7 +104,9 @@ internal static class UpdateLabels
             .. update.Hashes.Networks.Select(it => ("network", it.Value)),
         ];
 
-    /// <summary>The labels of materials, which have a list of their own. Those for nobody in particular are for everybody.</summary>
+    /// <summary>
+    /// The labels of materials, which have a list of their own. Those for nobody in particular are for everybody.
+    /// </summary>
     private static IEnumerable<(string Kind, string Value)> LabelsOf(Material material, Update update) =>
         [
             ("material", AnyMaterial),

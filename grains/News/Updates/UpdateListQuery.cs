@@ -1,13 +1,11 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
 /// <summary>
-/// Builds the query for a list: only what the caller may see, paginated by keyset, on an index in the order of the list. With labels as filters, that is the
-/// index of the first one, whose rows contain the update's time. If that has several values, a page of each is read, and these are merged.
+/// Builds the query for a list: only what the caller may see, paginated by keyset, on an index in the order of the
+/// list. With labels as filters, that is the index of the first one, whose rows contain the update's time. If that has
+/// several values, a page of each is read, and these are merged.
 /// </summary>
 internal sealed class UpdateListQuery
 {
@@ -165,7 +163,10 @@ internal sealed class UpdateListQuery
         }
     }
 
-    /// <summary>A key that answers invitations or manages sources sees these updates in addition to the public ones, and no others.</summary>
+    /// <summary>
+    /// A key that answers invitations or manages sources sees these updates in addition to the public ones, and no
+    /// others.
+    /// </summary>
     private void RestrictToScopes(Visibility visible, Caller by)
     {
         if (visible is Visibility.Public or Visibility.Nothing || by.MayReadUpdates())
@@ -193,7 +194,9 @@ internal sealed class UpdateListQuery
         _where.Add($"({string.Join(" OR ", readable)})");
     }
 
-    /// <summary>Leaves out what no centre publishes or co-publishes, unless the caller's organisation owns it or was invited.</summary>
+    /// <summary>
+    /// Leaves out what no centre publishes or co-publishes, unless the caller's organisation owns it or was invited.
+    /// </summary>
     private void RestrictToCentreNewsOrOwn(OrganisationId? caller)
     {
         var orParty = caller is { } own ? $"OR (b.kind = 'party' AND b.value = {_where.AddParameter(own.Value)})" : "";

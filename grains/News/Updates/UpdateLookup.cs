@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Files;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 

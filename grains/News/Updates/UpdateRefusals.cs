@@ -1,5 +1,4 @@
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Updates;
 

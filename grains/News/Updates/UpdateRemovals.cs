@@ -1,14 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>Withdrawn updates, deleted and unscheduled drafts, ended consents, and networks that an update has left.</summary>
+/// <summary>
+/// Withdrawn updates, deleted and unscheduled drafts, ended consents, and networks that an update has left.
+/// </summary>
 internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
 {
     public const string WithdrawnAtSource = "withdrawn-at-source";
@@ -42,8 +40,16 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             .. Removal.ForFlagChange(Withdrawn, before.IsPermanentlyWithdrawn, after.IsPermanentlyWithdrawn),
             .. Removal.ForFlagChange(WithdrawnAtSource, before.IsWithdrawnAtSource, after.IsWithdrawnAtSource),
             .. Removal.ForFlagChange(Deleted, before.State == UpdateState.Deleted, after.State == UpdateState.Deleted),
-            .. Removal.ForListChange(InvitationEnded, before.Others.Select(it => it.Id), after.Others.Select(it => it.Id)),
-            .. Removal.ForLostSubjects(ConsentEnded, before.Others.AcceptedOrInvitedIds, after.Others.AcceptedOrInvitedIds),
+            .. Removal.ForListChange(
+                InvitationEnded,
+                before.Others.Select(it => it.Id),
+                after.Others.Select(it => it.Id)
+            ),
+            .. Removal.ForLostSubjects(
+                ConsentEnded,
+                before.Others.AcceptedOrInvitedIds,
+                after.Others.AcceptedOrInvitedIds
+            ),
             .. Removal.ForRegainedSubjects(ConsentEnded, before.AcceptedCentres, after.AcceptedCentres),
             .. Removal.ForListChange(NetworkRemoved, before.Hashes.Networks, after.Hashes.Networks),
             .. after.State == UpdateState.Published
@@ -73,13 +79,14 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
                 state.CreateContentEvent(state.Hashes, context.Now),
             Deleted => state.Delete(state.SystemEditor, context.Now),
             Unscheduled => state.Unschedule(state.SystemEditor),
-            Delayed when state.PublishAt < removal.TimeInSubjectPart(0) => new PublicationScheduled(removal.TimeInSubjectPart(0)),
+            Delayed when state.PublishAt < removal.TimeInSubjectPart(0) => new PublicationScheduled(
+                removal.TimeInSubjectPart(0)
+            ),
 
             // Only a draft can change its audience. Its networks may be lost, so it waits for staff.
             MembersOnly when !state.IsForMembers => state.Unschedule(state.SystemEditor),
-            InvitationEnded when state.Others.ConsentOf(new OrganisationId(removal.Subject)) is not null => new InvitationTakenBack(
-                new OrganisationId(removal.Subject)
-            ),
+            InvitationEnded when state.Others.ConsentOf(new OrganisationId(removal.Subject)) is not null =>
+                new InvitationTakenBack(new OrganisationId(removal.Subject)),
             ConsentEnded => EndConsent(state, new OrganisationId(removal.Subject)),
             RemovedNetworks.Step => new UpdateNetworkRemoved(new(removal.Subject), CommentHash: null),
             NetworkRemoved => LeaveNetwork(state, new NetworkId(removal.Subject), context.Now),

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
@@ -67,7 +65,9 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
             OriginalDate = change.HasNoOriginalDate ? null : change.OriginalDate ?? before.OriginalDate,
         };
 
-    /// <summary>The differences between two contents, by language. All is new in a language that was not there.</summary>
+    /// <summary>
+    /// The differences between two contents, by language. All is new in a language that was not there.
+    /// </summary>
     public static ImmutableArray<TextChange> DiffByLanguage(UpdateContent before, UpdateContent after)
     {
         var earlier = before.Texts.ToDictionary(it => it.Language);
@@ -90,7 +90,11 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     public void EvictFromCache(IEnumerable<string> hashes) => _texts.MarkErased(hashes);
 
     /// <summary>The content with its texts, without the redacted ones.</summary>
-    public async Task<UpdateContent> ReadContent(string stream, ContentHashes contentHashes, CancellationToken cancellation)
+    public async Task<UpdateContent> ReadContent(
+        string stream,
+        ContentHashes contentHashes,
+        CancellationToken cancellation
+    )
     {
         var texts = await Read(stream, contentHashes, cancellation);
         var attachments = Attachments.Of(

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
@@ -27,8 +24,12 @@ internal static class UpdateViews
             ? new(Texts: [], Topics: [], Tags: [], Networks: [], update.Hashes.Audience)
             : await texts.ReadContent(stream, update.Hashes, cancellation);
         var invited = isFull ? await LoadConsents(update, by, stream, texts, cancellation) : update.Others;
-        var reason = update.ReasonHash is { } reasonHash ? await texts.ReadBodyText(stream, reasonHash, cancellation) : null;
-        var link = update.Imported?.LinkHash is { } linkHash ? await texts.ReadBodyText(stream, linkHash, cancellation) : null;
+        var reason = update.ReasonHash is { } reasonHash
+            ? await texts.ReadBodyText(stream, reasonHash, cancellation)
+            : null;
+        var link = update.Imported?.LinkHash is { } linkHash
+            ? await texts.ReadBodyText(stream, linkHash, cancellation)
+            : null;
         return new(
             Id: id,
             Version: versioned.Version,

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Centres;
@@ -13,7 +8,9 @@ namespace NetworkBackend.Centres;
 /// <summary>The facts that <see cref="Centre.Put"/> needs from other grains.</summary>
 /// <param name="IsPictureForeign">The profile's picture is unknown, or belongs to another organisation.</param>
 /// <param name="IsLogoForeign">The new logo is unknown, or the caller may not edit for its owner.</param>
-/// <param name="IsNameTaken">A member or a network has the name. Looked up only if <see cref="Centre.NeedsUnusedName"/>.</param>
+/// <param name="IsNameTaken">
+/// A member or a network has the name. Looked up only if <see cref="Centre.NeedsUnusedName"/>.
+/// </param>
 /// <param name="NewPictureAlt">The picture's new alternative text; null if it does not change.</param>
 internal readonly record struct CentreContext(
     bool IsPictureForeign,
@@ -39,9 +36,13 @@ internal sealed record Centre
     /// <summary>When the centre closed down, and its successor; null unless it has closed.</summary>
     public CentreClosing? Closing { get; init; }
 
-    /// <summary>Creates the centre or replaces its profile. Omitted contact details, picture, logo and language stay unchanged.</summary>
-    /// <remarks>The database adds one rule: a new centre cannot have the id of a member (<see cref="Organisations.ReserveId"/>).</remarks>
-    public Decision<CentreEvent> Put(Caller by, OrganisationId id, CentreProfile sent, CentreContext context = default)
+    /// <summary>
+    /// Creates the centre or replaces its profile. Omitted contact details, picture, logo and language stay unchanged.
+    /// </summary>
+    /// <remarks>
+    /// The database adds one rule: a new centre cannot have the id of a member (<see cref="Organisations.ReserveId"/>).
+    /// </remarks>
+    public Decision<CentreEvent> Put(Caller by, OrganisationId id, CentreProfile sent, CentreContext context)
     {
         var profile = FillOmittedFields(sent);
         return Profile switch
@@ -62,7 +63,9 @@ internal sealed record Centre
         };
     }
 
-    /// <summary>A centre shows only its own pictures. The grain checks this first, so it also refuses a repeated command.</summary>
+    /// <summary>
+    /// A centre shows only its own pictures. The grain checks this first, so it also refuses a repeated command.
+    /// </summary>
     public static Refusal? CheckPictureIsOwn(bool isForeign) => isForeign ? CentreRefusals.NoSuchPicture : null;
 
     /// <summary>
@@ -70,9 +73,13 @@ internal sealed record Centre
     /// Another centre may, as after a merger. Operators can choose any name.
     /// </summary>
     public bool NeedsUnusedName(Caller by, string name) =>
-        !by.IsOperator && Profile is not null && NetworkNames.ComparisonKeyOf(Profile.Name) != NetworkNames.ComparisonKeyOf(name);
+        !by.IsOperator
+        && Profile is not null
+        && NetworkNames.ComparisonKeyOf(Profile.Name) != NetworkNames.ComparisonKeyOf(name);
 
-    /// <summary>Changes the telephone number or the address. Null keeps a value, and an empty text removes it.</summary>
+    /// <summary>
+    /// Changes the telephone number or the address. Null keeps a value, and an empty text removes it.
+    /// </summary>
     public Decision<CentreEvent> ChangeContact(Caller by, OrganisationId id, ContactChange change)
     {
         var before = Profile?.Contact ?? CentreContact.None;
@@ -153,7 +160,10 @@ internal sealed record Centre
     private static Refusal? CheckAltText(string? alt) =>
         alt is null ? null : PictureCaptionFields.All.Check(new PictureCaption(alt));
 
-    /// <summary>Fills omitted fields from the stored profile. Empty contact details or an empty picture id remove the stored value.</summary>
+    /// <summary>
+    /// Fills omitted fields from the stored profile. Empty contact details or an empty picture id remove the stored
+    /// value.
+    /// </summary>
     private CentreProfile FillOmittedFields(CentreProfile sent)
     {
         var contact = sent.Contact ?? Profile?.Contact;

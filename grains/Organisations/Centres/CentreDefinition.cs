@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Centres;
@@ -21,7 +18,8 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
 
     public ImmutableArray<string> EditEventTypes { get; } = ["centre.created", "centre.changed"];
 
-    public EventTexts TextLocations { get; } = EventTexts.AtPaths([.. CentreProfileFields.All.ErasablePaths("profile"), "reason"]);
+    public EventTexts TextLocations { get; } =
+        EventTexts.AtPaths([.. CentreProfileFields.All.ErasablePaths("profile"), "reason"]);
 
     public int SnapshotFormatVersion => 1;
 
@@ -63,7 +61,9 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
         }
     }
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Centre, CentreEvent> applied) => [new(applied.Id)];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Centre, CentreEvent> applied) =>
+        [new(applied.Id)];
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Centre, CentreEvent> applied) => [.. CentreRows.StatementsFor(applied)];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Centre, CentreEvent> applied) =>
+        [.. CentreRows.StatementsFor(applied)];
 }

@@ -1,10 +1,11 @@
-using NetworkBackend.Members;
 using NetworkBackend.Changes;
 using NetworkBackend.OpenDoors;
 
 namespace NetworkBackend.Centres;
 
-/// <summary>The centres in exports. A centre whose name was erased later is left out; the change log has its corrected profile.</summary>
+/// <summary>
+/// The centres in exports. A centre whose name was erased later is left out; the change log has its corrected profile.
+/// </summary>
 internal sealed class CentreExport(
     HistoricalStates<Centre, CentreEvent> centres,
     IGrainFactory grains,

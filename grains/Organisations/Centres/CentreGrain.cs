@@ -1,18 +1,16 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources;
 
 namespace NetworkBackend.Centres;
 
 /// <summary>Holds a centre's profile and contact details, and whether it has closed down.</summary>
-/// <remarks>The rules are in <see cref="Centre"/>. It runs on the same silo as the update grains, which all ask whether their centre is closed.</remarks>
+/// <remarks>
+/// The rules are in <see cref="Centre"/>. It runs on the same silo as the update grains, which all ask whether their
+/// centre is closed.
+/// </remarks>
 [GrainType("centre"), OnOldestSilo]
 internal sealed class CentreGrain(
     IJournal<Centre, CentreEvent> journal,
@@ -36,16 +34,28 @@ internal sealed class CentreGrain(
         CancellationToken cancellation
     )
     {
-        var stored = Journal.DurableState.State.Profile?.Contact ?? CentreContact.None;
+        var stored = Committed.Profile?.Contact ?? CentreContact.None;
         var shown = (await GrainFactory.CentreQueries.Shown(Id, cancellation))?.Profile.Contact ?? CentreContact.None;
         var (contact, forHours) = HoursContact.ApplyEdit(profile.Contact ?? CentreContact.None, shown, stored);
-        var saved = await WriteProfile(command, profile with { Contact = contact }, pictureAlt, erasesEarlier, cancellation);
+        var saved = await WriteProfile(
+            command,
+            profile with
+            {
+                Contact = contact,
+            },
+            pictureAlt,
+            erasesEarlier,
+            cancellation
+        );
 
-        // Opening hours from an earlier release can have a number or address of their own. The outbox replaces that only
-        // if the profile changed, so tell them here too. A repeated command does so again, in case the first one crashed.
+        // Opening hours from an earlier release can have a number or address of their own. The outbox replaces that
+        // only if the profile changed, so notify the opening hours here too. A repeated command does so again, in case
+        // the first one crashed.
         if (saved.Succeeded && forHours != ContactChange.None)
         {
-            await GrainFactory.Hours(Id).FollowContact(forHours.ToContactChanged(saved.Value.Version), CancellationToken.None);
+            await GrainFactory
+                .Hours(Id)
+                .FollowContact(forHours.ToContactChanged(saved.Value.Version), CancellationToken.None);
         }
 
         return saved;
@@ -57,12 +67,7 @@ internal sealed class CentreGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(
-            command,
-            it => it.ChangeContact(command.By, Id, change),
-            AppendExtras.None,
-            cancellation
-        );
+        var outcome = await Record(command, it => it.ChangeContact(command.By, Id, change), cancellation);
 
         // Not awaited: the message goes to the hours grain, which is waiting for this call to return.
         outbox.DispatchSoon(Id, Journal, CancellationToken.None).Ignore();
@@ -99,7 +104,6 @@ internal sealed class CentreGrain(
         var outcome = await Record(
             command,
             it => it.Close(command.By, Id, successor, context, clock.GetUtcNow()),
-            AppendExtras.None,
             cancellation
         );
         await outbox.DispatchSoon(Id, Journal, cancellation);
@@ -107,7 +111,7 @@ internal sealed class CentreGrain(
     }
 
     public async Task<Outcome<CentreView>> Reopen(Command command, CancellationToken cancellation) =>
-        (await Record(command, it => it.Reopen(command.By), AppendExtras.None, cancellation)).Select(ToView);
+        (await Record(command, it => it.Reopen(command.By), cancellation)).Select(ToView);
 
     protected override void OnRecorded(AppendExtras extras)
     {
@@ -131,7 +135,7 @@ internal sealed class CentreGrain(
         }
 
         profile = await WithoutComputedHours(profile, cancellation);
-        var storedLogo = Journal.DurableState.State.Profile?.Logo;
+        var storedLogo = Committed.Profile?.Logo;
         var isLogoForeign = await GrainFactory.IsForeignLogo(by, profile.Logo, storedLogo, cancellation);
         var alt = await AltTextChange.Prepare(GrainFactory, by, profile.Picture, pictureAlt, cancellation);
         var isNameTaken = !isLogoForeign && await IsNameTaken(by, profile.Name, cancellation);
@@ -139,7 +143,7 @@ internal sealed class CentreGrain(
 
         var outcome = erasesEarlier
             ? await RecordAndEraseEarlierProfiles(command, Decide, ErasedTexts.AfterCorrection, cancellation)
-            : await Record(command, Decide, AppendExtras.None, cancellation);
+            : await Record(command, Decide, cancellation);
 
         await alt.AnnounceIfSaved(outcome.Succeeded);
         await outbox.DispatchSoon(Id, Journal, cancellation);
@@ -153,9 +157,12 @@ internal sealed class CentreGrain(
         picture is { Value.Length: > 0 } id && (await GrainFactory.Picture(id).Get(cancellation)).Value?.Owner != Id;
 
     private async Task<bool> IsNameTaken(Caller by, string name, CancellationToken cancellation) =>
-        Journal.DurableState.State.NeedsUnusedName(by, name) && await names.IsTakenByMemberOrNetwork(name, cancellation);
+        Committed.NeedsUnusedName(by, name) && await names.IsTakenByMemberOrNetwork(name, cancellation);
 
-    /// <summary>Clients send back what they read, including the computed summary of the opening hours. Stored as text, it would go stale.</summary>
+    /// <summary>
+    /// Clients send back what they read, including the computed summary of the opening hours. Stored as text, it would
+    /// go stale.
+    /// </summary>
     private async Task<CentreProfile> WithoutComputedHours(CentreProfile profile, CancellationToken cancellation)
     {
         if (profile.Contact?.OpeningHours is not { } text)
@@ -204,9 +211,13 @@ internal sealed class CentreGrain(
                 it => it is CentreCreated or CentreChanged,
                 cancellation
             );
-            return new(before.Redact(command.By, Id, replaced, reason), ErasedTexts.ExtrasForErasure(Journal.Stream, replaced));
+            return new(
+                before.Redact(command.By, Id, replaced, reason),
+                ErasedTexts.ExtrasForErasure(Journal.Stream, replaced)
+            );
         }
     }
 
-    private CentreView ToView(Versioned<Centre> current) => CentreQueries.ToView(Id, current.Version, current.State, clock);
+    private CentreView ToView(Versioned<Centre> current) =>
+        CentreQueries.ToView(Id, current.Version, current.State, clock);
 }

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Centres;
 
 /// <summary>Looks up the current names of organisations.</summary>

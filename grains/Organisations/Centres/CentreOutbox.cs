@@ -1,20 +1,25 @@
-using NetworkBackend.OpenDoors;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
+using NetworkBackend.OpenDoors;
 
 namespace NetworkBackend.Centres;
 
-/// <summary>The outbox message that says which of a centre's telephone number and address has changed, or who succeeds it.</summary>
+/// <summary>
+/// The outbox message that says which of a centre's telephone number and address has changed, or who succeeds it.
+/// </summary>
 internal sealed record CentreMessage(bool Telephone, bool Address, OrganisationId? Successor = null);
 
-/// <summary>Tells a centre's opening hours of a new telephone number or address, and its joint texts of a successor. One instance per activation.</summary>
+/// <summary>
+/// Notifies a centre's opening hours of a new telephone number or address, and its joint texts of a successor. One
+/// instance per activation.
+/// </summary>
 internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider clock, ILogger<CentreOutbox> log)
     : IScoped
 {
     private readonly OutboxDispatcher _dispatcher = new(clock);
 
-    /// <summary>The message for a change of the profile; null for none. A new centre has no opening hours yet.</summary>
+    /// <summary>
+    /// The message for a change of the profile; null for none. A new centre has no opening hours yet.
+    /// </summary>
     public static string? OutboxMessageForChange(CentreProfile? before, CentreProfile? after)
     {
         CentreMessage message = new(
@@ -30,7 +35,10 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
             ? JournalJson.Write(new CentreMessage(Telephone: false, Address: false, successor))
             : null;
 
-    /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest. Never throws.</summary>
+    /// <summary>
+    /// Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest. Never
+    /// throws.
+    /// </summary>
     public Task DispatchSoon(OrganisationId id, IJournal<Centre, CentreEvent> journal, CancellationToken cancellation)
     {
         if (journal.UndeliveredMessages.IsEmpty)
@@ -46,7 +54,10 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
         );
     }
 
-    /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
+    /// <summary>
+    /// Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is
+    /// left.
+    /// </summary>
     public Task<bool> DispatchAll(
         OrganisationId id,
         IJournal<Centre, CentreEvent> journal,
@@ -64,7 +75,9 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
         var changed = JournalJson.Read<CentreMessage>(message);
         return changed.Successor is { } successor
             ? PassLeadsToSuccessor(id, successor)
-            : grains.Hours(id).FollowContact(new ContactChanged(version, changed.Telephone, changed.Address), CancellationToken.None);
+            : grains
+                .Hours(id)
+                .FollowContact(new ContactChanged(version, changed.Telephone, changed.Address), CancellationToken.None);
     }
 
     private async Task PassLeadsToSuccessor(OrganisationId closed, OrganisationId successor)

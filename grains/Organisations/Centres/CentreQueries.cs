@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Centres;
@@ -82,7 +77,10 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
         CancellationToken cancellation
     ) =>
         readModel.Query(
-            Statements.WithInList("SELECT id FROM centre_row WHERE closing IS NOT NULL AND id IN", ids.Select(it => it.Value)),
+            Statements.WithInList(
+                "SELECT id FROM centre_row WHERE closing IS NOT NULL AND id IN",
+                ids.Select(it => it.Value)
+            ),
             row => new OrganisationId(row.Text("id")),
             cancellation
         );
@@ -133,7 +131,10 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
                 """
             ),
             row =>
-                ToView(row).WithShownContact(row.TextOrNull("hours") is { } hours ? JournalJson.Read<CentreHours>(hours) : null),
+                ToView(row)
+                    .WithShownContact(
+                        row.TextOrNull("hours") is { } hours ? JournalJson.Read<CentreHours>(hours) : null
+                    ),
             cancellation
         );
 

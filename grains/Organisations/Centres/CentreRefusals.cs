@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Centres;
 
 /// <summary>The refusals for centres. Their codes are public and never change.</summary>

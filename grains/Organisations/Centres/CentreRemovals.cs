@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Centres;
@@ -30,7 +27,8 @@ internal sealed class CentreRemovals : IRemovals<Centre, CentreEvent>
             _ => Decision.AlreadySo,
         };
 
-    public OrganisationId? RequiredOpenCentre(Removal removal) => removal.Kind == SucceededBy ? new(removal.Subject) : null;
+    public OrganisationId? RequiredOpenCentre(Removal removal) =>
+        removal.Kind == SucceededBy ? new(removal.Subject) : null;
 
     public OrganisationId? OwnerOfErased(Centre state, ImmutableArray<string> hashes, string id) =>
         state.Profile is { Name: "" } ? new(id) : null;

@@ -1,9 +1,7 @@
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Centres;

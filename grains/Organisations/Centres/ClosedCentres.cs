@@ -1,9 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Centres;
 
 /// <summary>A closed centre begins and joins nothing. It can still correct, end and leave what it has.</summary>
@@ -38,13 +32,17 @@ internal static class ClosedCentres
             _ when by is { IsOperator: true, Key: null, Person: null } => [],
             [] => [],
 
-            // The usual case needs no round trip to the database. For many, one query is cheaper than activating them all.
+            // The usual case needs no round trip to the database. For many, one query is cheaper than activating them
+            // all.
             { Length: <= MaxGrainCalls } => await FilterClosed(grains, named, cancellation),
             _ => await grains.CentreQueries.Closed(named, cancellation),
         };
     }
 
-    /// <summary>Refuses a decision with which a closed centre would begin or join something. Other refusals, and what is so already, come first.</summary>
+    /// <summary>
+    /// Refuses a decision with which a closed centre would begin or join something. Other refusals, and what is so
+    /// already, come first.
+    /// </summary>
     /// <param name="closed">The closed centres.</param>
     /// <param name="joining">The organisations that begin or join something with an event.</param>
     public static Decision<TEvent> RefuseIfCentreClosed<TEvent>(

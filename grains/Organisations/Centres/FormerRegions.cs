@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Centres;
 
-/// <summary>Keeps URLs with an old region name working: a region that no open centre has selects the centres that once had it.</summary>
+/// <summary>
+/// Keeps URLs with an old region name working: a region that no open centre has selects the centres that once had it.
+/// </summary>
 internal static class FormerRegions
 {
     public const string Table = "former_region";

@@ -1,11 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Keys;
@@ -16,11 +13,18 @@ namespace NetworkBackend.Keys;
 [JsonDerivedType(typeof(KeyRevoked), "key.revoked")]
 internal abstract record KeyEvent;
 
-/// <param name="Request">The key's permissions and expiry. The label is empty, because it can name people; events of releases before 0.4.0 have it.</param>
-/// <param name="Hash">SHA-256 of the whole key, in lower-case hexadecimal. A plain hash is enough for 160 random bits.</param>
+/// <param name="Request">
+/// The key's permissions and expiry. The label is empty, because it can name people; events of releases before 0.4.0
+/// have it.
+/// </param>
+/// <param name="Hash">
+/// SHA-256 of the whole key, in lower-case hexadecimal. A plain hash is enough for 160 random bits.
+/// </param>
 /// <param name="At">The time of issue.</param>
 /// <param name="Passkey">The public key that verifies a passkey's signatures; null for other keys.</param>
-/// <param name="First">The key from which it descends by rotation. Null before 0.6.0, so those keys keep their own idempotency keys.</param>
+/// <param name="First">
+/// The key from which it descends by rotation. Null before 0.6.0, so those keys keep their own idempotency keys.
+/// </param>
 internal sealed record KeyIssued(
     KeyRequest Request,
     string Hash,
@@ -41,7 +45,9 @@ internal sealed record ApiKey
     /// <summary>The maximum lifetime of an unused sign-in link.</summary>
     public static readonly TimeSpan LongestLink = TimeSpan.FromDays(7);
 
-    /// <summary>The lifetime of a session. Long enough for people who work a few days a month, short enough for a lost phone.</summary>
+    /// <summary>
+    /// The lifetime of a session. Long enough for people who work a few days a month, short enough for a lost phone.
+    /// </summary>
     public static readonly TimeSpan SessionLength = TimeSpan.FromDays(180);
 
     /// <summary>How long a session can also be presented to the API.</summary>
@@ -111,8 +117,8 @@ internal sealed record ApiKey
         Request is null ? new KeyIssued(WithoutLabel(request), hash, now, First: first) : KeyRefusals.Exists;
 
     /// <summary>
-    /// Replaces the key. The new one shows its person's earlier registrations only if they replaced it themselves. Leaders can make other keys for the same
-    /// person, so no key of a person replaces another one of theirs.
+    /// Replaces the key. The new one shows its person's earlier registrations only if they replaced it themselves.
+    /// Leaders can make other keys for the same person, so no key of a person replaces another one of theirs.
     /// </summary>
     public Decision<KeyEvent> Rotate(Caller by, KeyId id, KeyId successor, TimeSpan overlap, DateTimeOffset now) =>
         Request switch
@@ -132,11 +138,16 @@ internal sealed record ApiKey
     /// <param name="session">The id of the session's key.</param>
     /// <param name="personsRole">The person's current role; null if the link belongs to no person.</param>
     public Decision<KeyEvent> SignIn(string presented, KeyId session, Role? personsRole, DateTimeOffset now) =>
-        Request?.Purpose != KeyPurpose.SignInLink || !MatchesSecret(presented) || personsRole == Role.None || !IsValidAt(now)
+        Request?.Purpose != KeyPurpose.SignInLink
+        || !MatchesSecret(presented)
+        || personsRole == Role.None
+        || !IsValidAt(now)
             ? KeyRefusals.LinkEnded
             : new KeyRotated(session, now);
 
-    /// <summary>Where the link leads. Whoever has the complete link may know that, also when it no longer works.</summary>
+    /// <summary>
+    /// Where the link leads. Whoever has the complete link may know that, also when it no longer works.
+    /// </summary>
     public Outcome<SignInLinkTarget> LinkTarget(string presented, Role? personsRole, DateTimeOffset now) =>
         Request is { Purpose: KeyPurpose.SignInLink } request && MatchesSecret(presented)
             ? new SignInLinkTarget(request.Organisation, IsValidAt(now) && personsRole != Role.None)
@@ -145,7 +156,9 @@ internal sealed record ApiKey
             }
             : KeyRefusals.LinkEnded;
 
-    /// <summary>Registers a passkey of the caller, which signs them in with their current organisation and role.</summary>
+    /// <summary>
+    /// Registers a passkey of the caller, which signs them in with their current organisation and role.
+    /// </summary>
     public Decision<KeyEvent> AddPasskey(Caller by, KeyRequest request, string passkey, DateTimeOffset now) =>
         Request switch
         {
@@ -173,8 +186,8 @@ internal sealed record ApiKey
         Request is { } request && Revoked is null && !(request.Expires <= now) && !(Retires <= now);
 
     /// <summary>
-    /// True for the caller's own sessions and passkeys, which they can revoke themselves. Only those for the same organisation count, because a leader of one
-    /// organisation must not affect another.
+    /// True for the caller's own sessions and passkeys, which they can revoke themselves. Only those for the same
+    /// organisation count, because a leader of one organisation must not affect another.
     /// </summary>
     private bool IsOwnSignIn(Caller by) =>
         Request
@@ -194,7 +207,9 @@ internal sealed record ApiKey
             _ => new KeyRevoked(now),
         };
 
-    /// <summary>Authenticates the caller. The refusal is always the same, so that it reveals nothing about the key.</summary>
+    /// <summary>
+    /// Authenticates the caller. The refusal is always the same, so that it reveals nothing about the key.
+    /// </summary>
     public Outcome<Caller> Authenticate(KeyId id, string presented, Role? personsRole, DateTimeOffset now)
     {
         if (!MatchesSecret(presented) || Request is not { Purpose: not KeyPurpose.SignInLink } request)

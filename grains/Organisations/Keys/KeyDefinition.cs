@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Keys;
 

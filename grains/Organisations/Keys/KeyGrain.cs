@@ -1,13 +1,12 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Keys;
 
-/// <summary>Derives a key's secret from the command's id and a secret of the installation, so that a repeated request returns the same key.</summary>
+/// <summary>
+/// Derives a key's secret from the command's id and a secret of the installation, so that a repeated request returns
+/// the same key.
+/// </summary>
 internal interface IKeySecrets
 {
     /// <summary>The whole key: <c>rbs_{suffix of the id}_{32 characters of a-z 2-7}</c>, 160 bits.</summary>
@@ -15,7 +14,10 @@ internal interface IKeySecrets
 }
 
 /// <summary>Holds one API key, sign-in link, session or passkey, and authenticates requests with it.</summary>
-/// <remarks>Reentrant, because every request with this key is authenticated here, and must not wait while another looks up the person's role.</remarks>
+/// <remarks>
+/// Reentrant, because every request with this key is authenticated here, and must not wait while another looks up the
+/// person's role.
+/// </remarks>
 [GrainType("key"), Reentrant]
 internal sealed class KeyGrain(
     IJournal<ApiKey, KeyEvent> journal,
@@ -48,7 +50,7 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation)
     {
-        var outcome = await Record(command, it => it.Revoke(command.By, clock.Now()), AppendExtras.None, cancellation);
+        var outcome = await Record(command, it => it.Revoke(command.By, clock.Now()), cancellation);
         return outcome.Select(it => it.State.ToView(Id, secret: null, issuedBy: null));
     }
 
@@ -78,7 +80,7 @@ internal sealed class KeyGrain(
     )
     {
         // Checks the permission before the successor is issued. The decision itself follows below.
-        var key = Journal.DurableState.State;
+        var key = Committed;
         if (
             key.Successor != successor
             && key.Rotate(command.By, Id, successor, overlap, clock.Now()).Refusal is { } refusal
@@ -99,7 +101,6 @@ internal sealed class KeyGrain(
         var outcome = await Record(
             command,
             it => it.Rotate(command.By, Id, successor, overlap, clock.Now()),
-            AppendExtras.None,
             cancellation
         );
         if (!outcome.Succeeded)
@@ -130,7 +131,7 @@ internal sealed class KeyGrain(
         CancellationToken cancellation
     )
     {
-        var link = Journal.DurableState.State;
+        var link = Committed;
         DeactivateSoonIfUnknown();
 
         var role = await LoadPersonRole(link.Request, cancellation);
@@ -142,18 +143,20 @@ internal sealed class KeyGrain(
         command = command with { By = new(link.Request!.Person, link.Request.Organisation, link.Request.Role, [], Id) };
         var begun = await GrainFactory
             .ApiKey(session)
-            .Succeed(command with { Id = $"{command.Id}:session" }, link.SessionRequestFor(device, clock.Now()), cancellation);
+            .Succeed(
+                command with
+                {
+                    Id = $"{command.Id}:session",
+                },
+                link.SessionRequestFor(device, clock.Now()),
+                cancellation
+            );
         if (!begun.Succeeded)
         {
             return begun.Refusal;
         }
 
-        var outcome = await Record(
-            command,
-            it => it.SignIn(presented, session, role, clock.Now()),
-            AppendExtras.None,
-            cancellation
-        );
+        var outcome = await Record(command, it => it.SignIn(presented, session, role, clock.Now()), cancellation);
         if (outcome is { Succeeded: false, Refusal.Kind: not RefusalKind.InProgress })
         {
             // A concurrent request used the same link first.
@@ -167,7 +170,7 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<SignInLinkTarget>> LinkTarget(string presented, CancellationToken cancellation)
     {
-        var link = Journal.DurableState.State;
+        var link = Committed;
         DeactivateSoonIfUnknown();
 
         var role = await LoadPersonRole(link.Request, cancellation);
@@ -223,7 +226,7 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<string>> Passkey(CancellationToken cancellation)
     {
-        var key = Journal.DurableState.State;
+        var key = Committed;
         DeactivateSoonIfUnknown();
 
         var role = await LoadPersonRole(key.Request, cancellation);
@@ -237,7 +240,7 @@ internal sealed class KeyGrain(
         CancellationToken cancellation
     )
     {
-        var key = Journal.DurableState.State;
+        var key = Committed;
         DeactivateSoonIfUnknown();
 
         var role = await LoadPersonRole(key.Request, cancellation);
@@ -247,12 +250,14 @@ internal sealed class KeyGrain(
         }
 
         command = command with { By = new(key.Request!.Person, key.Request.Organisation, key.Request.Role, [], Id) };
-        return await GrainFactory.ApiKey(session).Succeed(command, key.SessionRequestFor(device, clock.Now()), cancellation);
+        return await GrainFactory
+            .ApiKey(session)
+            .Succeed(command, key.SessionRequestFor(device, clock.Now()), cancellation);
     }
 
     public async Task<Outcome<KeyView>> Current(Caller by, CancellationToken cancellation)
     {
-        var key = Journal.DurableState.State;
+        var key = Committed;
         DeactivateSoonIfUnknown();
 
         return key.Request is not null && by.Key == Id
@@ -262,7 +267,7 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<Caller>> Authenticate(string presented, CancellationToken cancellation)
     {
-        var key = Journal.DurableState.State;
+        var key = Committed;
         DeactivateSoonIfUnknown();
 
         var access = await LoadPersonAccess(key.Request, cancellation);
@@ -328,7 +333,7 @@ internal sealed class KeyGrain(
     ) =>
         outcome.Then(current =>
             WithLabel(
-                current.State.ToView(Id, Journal.DurableState.State.Revoked is null ? secret : null, command.By.Person),
+                current.State.ToView(Id, Committed.Revoked is null ? secret : null, command.By.Person),
                 cancellation
             )
         );

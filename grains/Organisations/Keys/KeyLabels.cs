@@ -1,10 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Keys;
 
-/// <summary>The labels of keys. They can name people, so they are in a table outside the event log, and are erased with the key's person.</summary>
+/// <summary>
+/// The labels of keys. They can name people, so they are in a table outside the event log, and are erased with the
+/// key's person.
+/// </summary>
 internal static class KeyLabels
 {
     /// <summary>Stores the label of a new key, unless its person was erased in the meantime.</summary>

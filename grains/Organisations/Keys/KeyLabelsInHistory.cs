@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using NetworkBackend.Audit;
 using NetworkBackend.Shared.Audit;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Keys;
 

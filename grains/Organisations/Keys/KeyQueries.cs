@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Keys;
@@ -173,7 +168,11 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
 
     private async Task<Role> RoleOfKey(KeyId id, CancellationToken cancellation)
     {
-        var keys = await readModel.Query(new Statement($"{Select} WHERE k.id = @p0", [id.Value]), ReadKey, cancellation);
+        var keys = await readModel.Query(
+            new Statement($"{Select} WHERE k.id = @p0", [id.Value]),
+            ReadKey,
+            cancellation
+        );
         return keys.SingleOrDefault() switch
         {
             { Request.Purpose: KeyPurpose.Session } session => session.Request.Role,

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Keys;
 
 /// <summary>The refusals for API keys. Their codes are public and never change.</summary>

@@ -1,10 +1,11 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Keys;
 
-/// <summary>Records the last use of each key, rounded to the hour. Precise enough to find unused keys, and cheap.</summary>
+/// <summary>
+/// Records the last use of each key, rounded to the hour. Precise enough to find unused keys, and cheap.
+/// </summary>
 internal sealed partial class KeyUsage(IEventStore store, TimeProvider clock, ILogger<KeyUsage> log) : ISingleton
 {
     private static readonly TimeSpan grain = TimeSpan.FromHours(1);

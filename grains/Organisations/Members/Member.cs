@@ -1,19 +1,20 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Members;
 
 /// <summary>The facts that <see cref="Member.Put"/> needs from other grains.</summary>
-/// <param name="IsNameTaken">An organisation or a network has the name. Looked up only if <see cref="Member.NeedsUnusedName"/>.</param>
+/// <param name="IsNameTaken">
+/// An organisation or a network has the name. Looked up only if <see cref="Member.NeedsUnusedName"/>.
+/// </param>
 /// <param name="IsLogoForeign">The new logo is unknown, or the caller may not edit for its owner.</param>
 internal readonly record struct MemberContext(bool IsNameTaken, bool IsLogoForeign);
 
-/// <summary>The state of a member organisation, and the rules for changing it. The first rule that applies decides.</summary>
+/// <summary>
+/// The state of a member organisation, and the rules for changing it. The first rule that applies decides.
+/// </summary>
 internal sealed record Member
 {
     public static Member None { get; } = new();
@@ -34,9 +35,13 @@ internal sealed record Member
     /// <summary>Null until the member is created.</summary>
     public MemberProfile? Profile { get; init; }
 
-    /// <summary>Creates the member or replaces its profile. Omitted optional texts and an omitted logo stay unchanged.</summary>
-    /// <remarks>The database adds two rules: the id and the organisation number are unique (<see cref="MemberRows"/>).</remarks>
-    public Decision<MemberEvent> Put(Caller by, OrganisationId id, MemberProfile sent, MemberContext context = default)
+    /// <summary>
+    /// Creates the member or replaces its profile. Omitted optional texts and an omitted logo stay unchanged.
+    /// </summary>
+    /// <remarks>
+    /// The database adds two rules: the id and the organisation number are unique (<see cref="MemberRows"/>).
+    /// </remarks>
+    public Decision<MemberEvent> Put(Caller by, OrganisationId id, MemberProfile sent, MemberContext context)
     {
         var profile = MemberProfileFields.All.KeepOmitted(sent, Profile) with
         {
@@ -64,9 +69,14 @@ internal sealed record Member
         };
     }
 
-    /// <summary>True if a leader gives it another name, not just another spelling. Operators may add two municipalities called Våler.</summary>
+    /// <summary>
+    /// True if a leader gives it another name, not just another spelling. Operators may add two municipalities called
+    /// Våler.
+    /// </summary>
     public bool NeedsUnusedName(Caller by, string name) =>
-        !by.IsOperator && Profile is not null && NetworkNames.ComparisonKeyOf(Profile.Name) != NetworkNames.ComparisonKeyOf(name);
+        !by.IsOperator
+        && Profile is not null
+        && NetworkNames.ComparisonKeyOf(Profile.Name) != NetworkNames.ComparisonKeyOf(name);
 
     public Member With(MemberEvent change) =>
         change switch

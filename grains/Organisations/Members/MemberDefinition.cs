@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Members;
 
@@ -19,7 +17,8 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
 
     public ImmutableArray<string> EditEventTypes { get; } = ["member.created", "member.changed"];
 
-    public EventTexts TextLocations { get; } = EventTexts.AtPaths([.. MemberProfileFields.All.ErasablePaths("profile")]);
+    public EventTexts TextLocations { get; } =
+        EventTexts.AtPaths([.. MemberProfileFields.All.ErasablePaths("profile")]);
 
     public int SnapshotFormatVersion => 1;
 
@@ -34,14 +33,19 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    /// <summary>Repeats an erasure after a restore. Erased texts are read as empty, so the profile is recorded again without them.</summary>
+    /// <summary>
+    /// Repeats an erasure after a restore. Erased texts are read as empty, so the profile is recorded again without
+    /// them.
+    /// </summary>
     public IEnumerable<MemberEvent> RepeatedErasureEvents(RepeatedErasure<Member, MemberEvent> erased) =>
         [
             new MemberRedacted(erased.ErasedTextHashes),
             new MemberChanged(MemberProfileFields.All.KeepOmitted(erased.CurrentState.Profile!, stored: null)),
         ];
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Member, MemberEvent> applied) => [new(applied.Id)];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Member, MemberEvent> applied) =>
+        [new(applied.Id)];
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Member, MemberEvent> applied) => [.. MemberRows.StatementsFor(applied)];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Member, MemberEvent> applied) =>
+        [.. MemberRows.StatementsFor(applied)];
 }

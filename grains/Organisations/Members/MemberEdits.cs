@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Members;
@@ -16,8 +14,11 @@ internal sealed class MemberEdits : IEditedTexts<Member, MemberEvent>
 
     public IEnumerable<MemberEvent> RedactionEvents(ImmutableArray<string> hashes) => [new MemberRedacted(hashes)];
 
-    public IEnumerable<FieldText> FieldTextsOf(Member state, ImmutableDictionary<string, StoredText> texts, DateOnly today) =>
-        FieldText.ListFrom(erasable, state.Profile!);
+    public IEnumerable<FieldText> FieldTextsOf(
+        Member state,
+        ImmutableDictionary<string, StoredText> texts,
+        DateOnly today
+    ) => FieldText.ListFrom(erasable, state.Profile!);
 
     public (MemberEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
         Member state,

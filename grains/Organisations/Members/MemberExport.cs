@@ -5,5 +5,10 @@ namespace NetworkBackend.Members;
 internal sealed class MemberExport(HistoricalStates<Member, MemberEvent> members) : IExportSource<MemberView>
 {
     public Task<ExportSlice<MemberView>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
-        members.ReadPublicSlice(range, _ => true, it => new MemberView(new OrganisationId(it.Id), it.Version, it.StateAtPosition.Profile!), cancellation);
+        members.ReadPublicSlice(
+            range,
+            _ => true,
+            it => new MemberView(new OrganisationId(it.Id), it.Version, it.StateAtPosition.Profile!),
+            cancellation
+        );
 }

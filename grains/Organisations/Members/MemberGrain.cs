@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Members;
@@ -23,9 +19,9 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         {
             OrganisationNumber = profile.OrganisationNumber is { } number ? OrganisationNumber.Normalise(number) : null,
         };
-        var storedLogo = Journal.DurableState.State.Profile?.Logo;
+        var storedLogo = Committed.Profile?.Logo;
         var isLogoForeign = await GrainFactory.IsForeignLogo(command.By, profile.Logo, storedLogo, cancellation);
-        var needsUnusedName = Journal.DurableState.State.NeedsUnusedName(command.By, profile.Name);
+        var needsUnusedName = Committed.NeedsUnusedName(command.By, profile.Name);
         var isNameTaken = needsUnusedName && await names.IsTaken(profile.Name, cancellation);
         MemberContext context = new(isNameTaken, isLogoForeign);
 
@@ -38,7 +34,9 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         );
 
         // If the transaction finds the name taken, answer with the same text as the decision.
-        return outcome.Refusal?.Code == MemberRefusals.NameTaken.Code ? MemberRefusals.NameTaken : outcome.Select(ToView);
+        return outcome.Refusal?.Code == MemberRefusals.NameTaken.Code
+            ? MemberRefusals.NameTaken
+            : outcome.Select(ToView);
 
         Decision<MemberEvent> Decide(Member member)
         {

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Members;

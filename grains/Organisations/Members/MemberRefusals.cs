@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Members;
 
 /// <summary>The refusals for member organisations. Their codes are public and never change.</summary>

@@ -1,7 +1,6 @@
 using NetworkBackend.Changes;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Members;
 
@@ -51,7 +50,9 @@ internal static class MemberRows
         Statement.Of(
             $"""
             INSERT INTO member_row (id, version, kind, profile, name_key)
-            VALUES ({id}, {version}, {profile.Kind}, {JournalJson.Write(profile)}, {NetworkNames.ComparisonKeyOf(profile.Name)})
+            VALUES ({id}, {version}, {profile.Kind}, {JournalJson.Write(profile)}, {NetworkNames.ComparisonKeyOf(
+                profile.Name
+            )})
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, profile = excluded.profile,
               name_key = excluded.name_key
             """

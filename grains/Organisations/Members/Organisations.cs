@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Members;
 
 /// <summary>The common id space of centres and members. The database enforces it.</summary>

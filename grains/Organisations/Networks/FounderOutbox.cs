@@ -1,8 +1,5 @@
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
@@ -19,7 +16,7 @@ internal sealed partial class FounderOutbox(IGrainFactory grains, TimeProvider c
     ) =>
         _dispatcher.DispatchAll(
             journal,
-            (_, _) => AppointCoordinator(id, journal.DurableState.State.Founder!.Value),
+            (_, _) => AppointCoordinator(id, journal.LastCommit.State.Founder!.Value),
             e => DeliveryFailed(e, id),
             cancellation
         );

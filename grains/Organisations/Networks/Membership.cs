@@ -1,19 +1,22 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
-/// <summary>Facts that a membership needs for a decision: the state of the network and the organisation, and the caller's permissions.</summary>
+/// <summary>
+/// Facts that a membership needs for a decision: the state of the network and the organisation, and the caller's
+/// permissions.
+/// </summary>
 /// <param name="IsNetworkClosed">The network's last day has passed.</param>
-/// <param name="MayActForNetwork">The caller may act for the network: a leader of one of its coordinators, or an operator.</param>
+/// <param name="MayActForNetwork">
+/// The caller may act for the network: a leader of one of its coordinators, or an operator.
+/// </param>
 /// <param name="MayActForMember">The caller may act for the organisation.</param>
 /// <param name="IsOperator">The caller is an operator, who may import past memberships.</param>
 /// <param name="ClosedCentre">The organisation, if it is a centre that has closed down.</param>
-/// <param name="HasNoEditorOrLeader">The organisation has no editor or leader. Loaded only for recording its yes.</param>
+/// <param name="HasNoEditorOrLeader">
+/// The organisation has no editor or leader. Loaded only for recording its acceptance of an invitation.
+/// </param>
 internal sealed record MembershipContext(
     bool NetworkExists,
     bool IsNetworkClosed,
@@ -47,7 +50,7 @@ internal sealed record Membership
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasRecordedYes { get; init; }
 
-    /// <summary>True once it has said no to an invitation. Nobody can record its yes after that.</summary>
+    /// <summary>True once it has declined an invitation. Nobody can record its acceptance after that.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasDeclined { get; init; }
 
@@ -81,7 +84,9 @@ internal sealed record Membership
             _ => new MemberApplied(role),
         };
 
-    /// <summary>The organisation accepts an invitation, or the network an application. Only operators can backdate it.</summary>
+    /// <summary>
+    /// The organisation accepts an invitation, or the network an application. Only operators can backdate it.
+    /// </summary>
     public Decision<MembershipEvent> Accept(MembershipContext context, DateOnly? since, DateOnly today) =>
         State switch
         {
@@ -99,8 +104,9 @@ internal sealed record Membership
         };
 
     /// <summary>
-    /// Sets the organisation's role for the network. The network decides the role, even if the application named another one. The membership itself needs the
-    /// consent of both sides, except when an operator imports an existing one.
+    /// Sets the organisation's role for the network. The network decides the role, even if the application named
+    /// another one. The membership itself needs the consent of both sides, except when an operator imports an existing
+    /// one.
     /// </summary>
     public Decision<MembershipEvent> Sync(MembershipContext context, string role, DateOnly? since, DateOnly today)
     {
@@ -114,7 +120,9 @@ internal sealed record Membership
         AssignRole(context, role, since: null, today)
             .UnlessRefused(State == MembershipState.Active ? null : MembershipRefusals.NotFound);
 
-    /// <summary>The network records the organisation's acceptance. It can take that back also after its last day.</summary>
+    /// <summary>
+    /// The network records the organisation's acceptance. It can take that back also after its last day.
+    /// </summary>
     public Decision<MembershipEvent> RecordYes(MembershipContext context, RecordedYes yes) =>
         yes.TakesPart switch
         {

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Networks;
 
 /// <summary>Tells the journal how to store the events of a membership, and how the audit log describes them.</summary>

@@ -26,5 +26,5 @@ internal sealed record MemberLeft(DateOnly Until) : MembershipEvent
 
 internal sealed record MembershipRoleChanged(string Role) : MembershipEvent;
 
-/// <summary>A coordinator recorded the yes of an invited organisation, or took it back.</summary>
+/// <summary>A coordinator recorded the acceptance of an invited organisation, or took it back.</summary>
 internal sealed record YesRecorded(bool TakesPart) : MembershipEvent;

@@ -1,4 +1,3 @@
-using NetworkBackend.Members;
 using NetworkBackend.Changes;
 
 namespace NetworkBackend.Networks;
@@ -12,7 +11,9 @@ internal sealed class MembershipExport(HistoricalStates<Membership, MembershipEv
             it => it.TookPartAs is not null,
             past =>
                 past.Id.Split('/') is [var network, var member]
-                    ? past.StateAtPosition.AsSeenByOutsiders().ToView(new NetworkId(network), new OrganisationId(member), past.Version)
+                    ? past
+                        .StateAtPosition.AsSeenByOutsiders()
+                        .ToView(new NetworkId(network), new OrganisationId(member), past.Version)
                     : throw new InvalidOperationException($"no membership is called {past.Id}"),
             cancellation
         );

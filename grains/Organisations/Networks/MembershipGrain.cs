@@ -1,9 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
@@ -39,7 +35,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         );
         var (result, after) = outcome switch
         {
-            { Succeeded: false } => (SyncResult.Refused, Journal.DurableState.State),
+            { Succeeded: false } => (SyncResult.Refused, Committed),
             { Position: 0 } => (SyncResult.Unchanged, outcome.Value!.State),
             _ => await FindSyncResultAt(outcome.Position, context.IsOperator, cancellation),
         };
@@ -56,10 +52,18 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         RecordAndView(command, (it, context) => it.Leave(context, Today), cancellation);
 
     public Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation) =>
-        RecordAndView(command, (it, context) => RequireRemainingCoordinator(it, it.Leave(context, Today)), cancellation);
+        RecordAndView(
+            command,
+            (it, context) => RequireRemainingCoordinator(it, it.Leave(context, Today)),
+            cancellation
+        );
 
     public Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation) =>
-        RecordAndView(command, (it, context) => RequireRemainingCoordinator(it, it.ChangeRole(context, role, Today)), cancellation);
+        RecordAndView(
+            command,
+            (it, context) => RequireRemainingCoordinator(it, it.ChangeRole(context, role, Today)),
+            cancellation
+        );
 
     public async Task<Outcome<MembershipView>> RecordYes(
         Command command,
@@ -75,7 +79,9 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         );
     }
 
-    /// <summary>Each membership is a grain of its own, so only the transaction can know that another coordinator stays.</summary>
+    /// <summary>
+    /// Each membership is a grain of its own, so only the transaction can know that another coordinator stays.
+    /// </summary>
     private Decision<MembershipEvent> RequireRemainingCoordinator(Membership before, Decision<MembershipEvent> decision)
     {
         var isCoordinator = before is { State: MembershipState.Active, Role: MembershipView.Coordinator };
@@ -97,11 +103,13 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     )
     {
         var context = await LoadContext(command.By, cancellation);
-        var outcome = await Record(command, it => decide(it, context), AppendExtras.None, cancellation);
+        var outcome = await Record(command, it => decide(it, context), cancellation);
         return outcome.Select(it => it.State.ToView(Network, Member, it.Version));
     }
 
-    /// <summary>The result recorded at a position and the state after it, so that a repeated request returns the same.</summary>
+    /// <summary>
+    /// The result recorded at a position and the state after it, so that a repeated request returns the same.
+    /// </summary>
     private async Task<(SyncResult Result, Membership After)> FindSyncResultAt(
         long position,
         bool isOperator,

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Networks;
 
 /// <summary>The refusals for memberships. Their codes are public and never change.</summary>

@@ -1,9 +1,11 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Networks;
 
-/// <summary>Ended memberships, invitations and applications, answers that were taken back, and coordinators that are so no longer.</summary>
+/// <summary>
+/// Ended memberships, invitations and applications, answers that were taken back, and coordinators that are so no
+/// longer.
+/// </summary>
 internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent>
 {
     private const string Ended = "ended";
@@ -28,7 +30,7 @@ internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent
             yield return new(YesTakenBack) { IsReversed = recorded.TakesPart };
         }
 
-        // Only joining takes a no back.
+        // Only joining reverses the decline of an invitation.
         if (change.Events is [MemberLeft { IsDeclined: true }])
         {
             yield return new(Declined);

@@ -1,6 +1,4 @@
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
@@ -26,7 +24,9 @@ internal static class MembershipRows
         return rows;
     }
 
-    /// <summary>Changes nothing, but refuses the whole command unless the network has another coordinator that is not closed.</summary>
+    /// <summary>
+    /// Changes nothing, but refuses the whole command unless the network has another coordinator that is not closed.
+    /// </summary>
     public static Statement RequireOtherCoordinator(NetworkId network, OrganisationId member) =>
         Statement.Of(
             $"""

@@ -1,13 +1,10 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Networks;
 
 /// <summary>Facts that a synchronisation needs for a decision.</summary>
 /// <param name="IsNetworkClosed">The network's last day has passed.</param>
-/// <param name="MayActForNetwork">The caller may act for the network: a leader of one of its coordinators, or an operator.</param>
+/// <param name="MayActForNetwork">
+/// The caller may act for the network: a leader of one of its coordinators, or an operator.
+/// </param>
 /// <param name="IsOperator">The caller is an operator.</param>
 /// <param name="UnknownOrganisations">The ids in the list that belong to no organisation.</param>
 internal sealed record SyncContext(
@@ -18,7 +15,10 @@ internal sealed record SyncContext(
     ImmutableArray<OrganisationId> UnknownOrganisations
 );
 
-/// <summary>A synchronisation of a network's memberships with a list. The list is validated as a whole and then applied entry by entry.</summary>
+/// <summary>
+/// A synchronisation of a network's memberships with a list. The list is validated as a whole and then applied entry by
+/// entry.
+/// </summary>
 internal sealed record MembershipSync
 {
     public static MembershipSync None { get; } = new();
@@ -72,7 +72,10 @@ internal sealed record MembershipSync
         return CheckEachEntry(entries, MembershipRefusals.ListedTwice, it => !seen.Add(it.Member));
     }
 
-    private static Refusal? CheckOrganisationsExist(ImmutableArray<SyncEntry> entries, ImmutableArray<OrganisationId> unknown)
+    private static Refusal? CheckOrganisationsExist(
+        ImmutableArray<SyncEntry> entries,
+        ImmutableArray<OrganisationId> unknown
+    )
     {
         var missing = unknown.ToHashSet();
         return CheckEachEntry(entries, MembershipRefusals.NoSuchOrganisation, it => missing.Contains(it.Member));

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Networks;
 
 internal sealed class MembershipSyncDefinition : IAggregateDefinition<MembershipSync, SyncEvent>

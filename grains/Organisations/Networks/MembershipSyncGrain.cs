@@ -1,14 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
 /// <summary>
-/// Applies a list to a network's memberships. The journal records the accepted list and the results. Each entry is a separate, idempotent command to its
-/// membership, so after a crash the whole list is applied again without repeating a change.
+/// Applies a list to a network's memberships. The journal records the accepted list and the results. Each entry is a
+/// separate, idempotent command to its membership, so after a crash the whole list is applied again without repeating a
+/// change.
 /// </summary>
 [GrainType("membership-sync")]
 internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> journal, TimeProvider clock)
@@ -38,7 +35,7 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
             return begun.Refusal;
         }
 
-        var results = journal.DurableState.State.Results ?? await ApplyToMemberships(command, entries, cancellation);
+        var results = journal.LastCommit.State.Results ?? await ApplyToMemberships(command, entries, cancellation);
         if (results.Any(it => it.Code == CommonRefusals.InProgress.Code))
         {
             return CommonRefusals.InProgress; // another activation is applying the list
@@ -49,7 +46,10 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
         return finished.Select(it => it.State.Results!.Value);
     }
 
-    /// <summary>Applies the caller's own organisation last, because that change can end the caller's permission to act for the network.</summary>
+    /// <summary>
+    /// Applies the caller's own organisation last, because that change can end the caller's permission to act for the
+    /// network.
+    /// </summary>
     private async Task<ImmutableArray<SyncedMember>> ApplyToMemberships(
         Command command,
         ImmutableArray<SyncEntry> entries,

@@ -1,10 +1,6 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
@@ -33,8 +29,11 @@ internal sealed record Network
     /// <summary>The organisation that started the network; null if an operator did.</summary>
     public OrganisationId? Founder { get; init; }
 
-    /// <summary>Creates the network or replaces its profile. Omitted purpose, contact, logo and <c>MembersPublish</c> stay unchanged.</summary>
-    public Decision<NetworkEvent> Put(Caller by, NetworkProfile sent, NetworkContext context = default)
+    /// <summary>
+    /// Creates the network or replaces its profile. Omitted purpose, contact, logo and <c>MembersPublish</c> stay
+    /// unchanged.
+    /// </summary>
+    public Decision<NetworkEvent> Put(Caller by, NetworkProfile sent, NetworkContext context)
     {
         var membersPublish = sent.MembersPublish ?? Profile?.MembersPublish;
         var profile = NetworkProfileFields.All.KeepOmitted(sent, Profile) with

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Networks;
@@ -11,7 +6,9 @@ namespace NetworkBackend.Networks;
 /// <summary>What callers may do for a network.</summary>
 internal static class NetworkAuthority
 {
-    /// <summary>True if the caller may act for the network: a leader of one of its coordinators, or an operator.</summary>
+    /// <summary>
+    /// True if the caller may act for the network: a leader of one of its coordinators, or an operator.
+    /// </summary>
     public static async Task<bool> MayActFor(
         this IGrainFactory grains,
         Caller by,
@@ -24,7 +21,10 @@ internal static class NetworkAuthority
             && await grains.NetworkQueries.Coordinates(network, organisation, cancellation)
         );
 
-    /// <summary>True if the caller may edit what all centres share: an editor of a coordinator of the national network, or an operator.</summary>
+    /// <summary>
+    /// True if the caller may edit what all centres share: an editor of a coordinator of the national network, or an
+    /// operator.
+    /// </summary>
     public static async Task<bool> MayEditForAll(this IGrainFactory grains, Caller by, CancellationToken cancellation)
     {
         if (by.IsOperator || by.Organisation is not { } organisation || !by.MayEditFor(organisation))

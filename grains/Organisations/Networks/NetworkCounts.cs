@@ -1,16 +1,18 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Networks;
 
 /// <summary>
-/// The number of organisations that ever took part in a network, by kind and by role. The counts are updated with each change, so reading them is cheap. An
-/// organisation counts once, with its current kind and its current or last role.
+/// The number of organisations that ever took part in a network, by kind and by role. The counts are updated with each
+/// change, so reading them is cheap. An organisation counts once, with its current kind and its current or last role.
 /// </summary>
 internal static class NetworkCounts
 {
     /// <summary>Counts an organisation that joins for the first time, or in another role than before.</summary>
-    public static ImmutableArray<Statement> CountRoleStatements(string network, string member, string? before, string role) =>
+    public static ImmutableArray<Statement> CountRoleStatements(
+        string network,
+        string member,
+        string? before,
+        string role
+    ) =>
         [
             before is null ? IncrementKindStatement(network, member) : DecrementRoleStatement(network, before),
             Statement.Of(

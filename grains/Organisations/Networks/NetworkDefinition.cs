@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Networks;
@@ -20,7 +17,8 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
 
     public ImmutableArray<string> EditEventTypes { get; } = ["network.created", "network.changed"];
 
-    public EventTexts TextLocations { get; } = EventTexts.AtPaths([.. NetworkProfileFields.All.ErasablePaths("profile")]);
+    public EventTexts TextLocations { get; } =
+        EventTexts.AtPaths([.. NetworkProfileFields.All.ErasablePaths("profile")]);
 
     public int SnapshotFormatVersion => 1;
 
@@ -40,7 +38,10 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    /// <summary>Repeats an erasure after a restore. Erased texts are read as empty, so the profile is recorded again without them.</summary>
+    /// <summary>
+    /// Repeats an erasure after a restore. Erased texts are read as empty, so the profile is recorded again without
+    /// them.
+    /// </summary>
     public IEnumerable<NetworkEvent> RepeatedErasureEvents(RepeatedErasure<Network, NetworkEvent> erased) =>
         [
             new NetworkRedacted(erased.ErasedTextHashes),
@@ -49,5 +50,6 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
 
     public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Network, NetworkEvent> applied) => [];
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Network, NetworkEvent> applied) => [.. NetworkRows.StatementsFor(applied)];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Network, NetworkEvent> applied) =>
+        [.. NetworkRows.StatementsFor(applied)];
 }

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Networks;

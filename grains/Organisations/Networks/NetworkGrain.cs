@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Networks;
@@ -44,7 +40,10 @@ internal sealed class NetworkGrain(
             var decision = network.Put(by, profile, context);
             if (by is { Role: Role.Leader, Organisation: { } caller } && network.IsRenamedBy(profile))
             {
-                return decision with { ExtraStatements = [NetworkNames.RequireUnusedNameStatement(profile.Name, Id, caller)] };
+                return decision with
+                {
+                    ExtraStatements = [NetworkNames.RequireUnusedNameStatement(profile.Name, Id, caller)],
+                };
             }
 
             return decision;
@@ -59,7 +58,7 @@ internal sealed class NetworkGrain(
     private async Task<NetworkContext> LoadContext(Caller by, NetworkProfile profile, CancellationToken cancellation)
     {
         var closed = await GrainFactory.ClosedAmong(by.Organisation is { } own ? [own] : [], by, cancellation);
-        var storedLogo = Journal.DurableState.State.Profile?.Logo;
+        var storedLogo = Committed.Profile?.Logo;
         return new(
             Today: Oslo.DayOf(clock.GetUtcNow()),
             LeadsCoordinator: await GrainFactory.MayActFor(by, Id, cancellation),

@@ -1,6 +1,4 @@
 using System.Text;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
@@ -16,8 +14,8 @@ internal sealed class NetworkNames(IReadModel readModel) : ISingleton
     }
 
     /// <summary>
-    /// Changes nothing, but refuses the whole command if the name is in use. Two grains can ask for one name at the same
-    /// time, so only the transaction can know.
+    /// Changes nothing, but refuses the whole command if the name is in use. Two grains can ask for one name at the
+    /// same time, so only the transaction can know.
     /// </summary>
     public static Statement RequireUnusedNameStatement(string name, NetworkId network, OrganisationId caller) =>
         Statement.Of(
@@ -36,7 +34,9 @@ internal sealed class NetworkNames(IReadModel readModel) : ISingleton
             $"""
             UPDATE organisation SET kind = kind WHERE id = {member.Value}
                 AND NOT EXISTS (SELECT 1 FROM network_row n WHERE n.name_key = {ComparisonKeyOf(name)})
-                AND NOT EXISTS (SELECT 1 FROM member_row m WHERE m.name_key = {ComparisonKeyOf(name)} AND m.id <> {member.Value})
+                AND NOT EXISTS (SELECT 1 FROM member_row m WHERE m.name_key = {ComparisonKeyOf(
+                name
+            )} AND m.id <> {member.Value})
             """,
             MemberRefusals.NameTaken.Code
         );

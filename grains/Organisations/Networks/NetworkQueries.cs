@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Networks;
@@ -61,7 +56,13 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     )
     {
         MembershipFilter any = new(State: null, Role: null) { SeenBy = by };
-        var found = await ListMemberships(network, any, new Conditions(("member =", member.Value)), limit: 1, cancellation);
+        var found = await ListMemberships(
+            network,
+            any,
+            new Conditions(("member =", member.Value)),
+            limit: 1,
+            cancellation
+        );
         return found is [var membership] ? membership : MembershipRefusals.NotFound;
     }
 
@@ -121,7 +122,10 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     )
     {
         var views = await readModel.Query(
-            Statements.WithInList("SELECT id, version, profile FROM network_row WHERE id IN", ids.Select(it => it.Value)),
+            Statements.WithInList(
+                "SELECT id, version, profile FROM network_row WHERE id IN",
+                ids.Select(it => it.Value)
+            ),
             ReadNetwork,
             cancellation
         );
@@ -187,7 +191,9 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     {
         var invited = await ListInvited(network, cancellation);
         var unanswered = invited
-            .Where(it => !it.Membership.HasRecordedYes && it.Membership.CheckCanRecordAcceptance(isUnattended: true) is null)
+            .Where(it =>
+                !it.Membership.HasRecordedYes && it.Membership.CheckCanRecordAcceptance(isUnattended: true) is null
+            )
             .Select(it => it.Participant.Organisation)
             .ToImmutableArray();
         return unanswered.IsEmpty ? [] : await GrainFactory.UpdateQueries.Unattended(unanswered, cancellation);
@@ -212,7 +218,13 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         static (Membership, Participant) Read(IRow row)
         {
             var (name, kind) = ReadNameAndKind(row);
-            Participant participant = new(new OrganisationId(row.Text("member")), name, kind, Role: "member", Periods: []);
+            Participant participant = new(
+                new OrganisationId(row.Text("member")),
+                name,
+                kind,
+                Role: "member",
+                Periods: []
+            );
             return (JournalJson.Read<Membership>(row.Text("membership")), participant);
         }
     }
@@ -245,7 +257,12 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             cancellation
         );
         var isCentre = (await GrainFactory.CentreQueries.Missing([organisation], cancellation)).IsEmpty;
-        return [.. joined.Where(it => PostingRule.PermissionFor(it, isCentre, isNews) == PostingPermission.Allowed).Select(it => it.Id)];
+        return
+        [
+            .. joined
+                .Where(it => PostingRule.PermissionFor(it, isCentre, isNews) == PostingPermission.Allowed)
+                .Select(it => it.Id),
+        ];
 
         NetworkStanding Standing(IRow row)
         {
@@ -256,7 +273,8 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     }
 
     /// <summary>
-    /// The networks, out of those given, in which the organisation is an active member. Looked up by key, so that its other memberships cost nothing.
+    /// The networks, out of those given, in which the organisation is an active member. Looked up by key, so that its
+    /// other memberships cost nothing.
     /// </summary>
     private Task<ImmutableArray<(string Network, string Role)>> ActiveRolesAmong(
         ImmutableArray<NetworkId> ids,
@@ -327,7 +345,10 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         }
     }
 
-    /// <summary>The public updates of a network. The nested query looks them up by key and keeps the planner from scanning all updates.</summary>
+    /// <summary>
+    /// The public updates of a network. The nested query looks them up by key and keeps the planner from scanning all
+    /// updates.
+    /// </summary>
     private static Statement SelectPublicUpdates(NetworkId network) =>
         Statement.Of(
             $"""
@@ -345,7 +366,12 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     }
 
     private NetworkView ReadNetwork(IRow row) =>
-        ToView(new NetworkId(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock);
+        ToView(
+            new NetworkId(row.Text("id")),
+            row.Long("version"),
+            JournalJson.Read<NetworkProfile>(row.Text("profile")),
+            clock
+        );
 
     private static (string Name, string Kind) ReadNameAndKind(IRow row)
     {

@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Networks;
@@ -14,7 +13,12 @@ internal sealed class NetworkRemovals : IRemovals<Network, NetworkEvent>
     public Decision<NetworkEvent> RepeatRemoval(Network state, Removal removal, RemovalContext context) =>
         removal.Kind switch
         {
-            CentresOnly when !IsForCentresOnly(state) => new NetworkChanged(state.Profile! with { MembersPublish = null }),
+            CentresOnly when !IsForCentresOnly(state) => new NetworkChanged(
+                state.Profile! with
+                {
+                    MembersPublish = null,
+                }
+            ),
             _ => Decision.AlreadySo,
         };
 

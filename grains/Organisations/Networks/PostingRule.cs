@@ -14,7 +14,9 @@ internal static class PostingRule
 {
     /// <param name="standing">The organisation's relation to the network.</param>
     /// <param name="isCentre">False for a member organisation.</param>
-    /// <param name="isNews">True for an update or an activity. A coordinator's final report or conference comes after the last day.</param>
+    /// <param name="isNews">
+    /// True for an update or an activity. A coordinator's final report or conference comes after the last day.
+    /// </param>
     public static PostingPermission PermissionFor(NetworkStanding standing, bool isCentre, bool isNews) =>
         standing switch
         {

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 
@@ -29,7 +26,9 @@ internal static class RemovedNetworks
         NetworkId network
     ) => [.. all.Select(it => it.Network == network ? it with { ReasonHash = null } : it)];
 
-    /// <summary>Records that the owner has read a reason, and erases it: it may name somebody, and has done its job.</summary>
+    /// <summary>
+    /// Records that the owner has read a reason, and erases it: it may name somebody, and has done its job.
+    /// </summary>
     public static Decision<TEvent> AcknowledgeReason<TEvent>(
         this ImmutableArray<RemovedNetwork> all,
         NetworkId network,
@@ -37,7 +36,10 @@ internal static class RemovedNetworks
         TEvent acknowledged
     )
     {
-        var erasure = ErasedTexts.DeleteReplacedStatements(stream, all.Where(it => it.Network == network).ReasonHashes());
+        var erasure = ErasedTexts.DeleteReplacedStatements(
+            stream,
+            all.Where(it => it.Network == network).ReasonHashes()
+        );
         if (erasure.IsEmpty)
         {
             return Decision.AlreadySo;

@@ -1,20 +1,22 @@
 using System.Collections.Concurrent;
 using System.Collections.Frozen;
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>Gives the centres with every acknowledged change. The agenda implements it, so that one query renews both.</summary>
+/// <summary>
+/// Gives the centres with every acknowledged change. The agenda implements it, so that one query renews both.
+/// </summary>
 internal interface ICentreDirectorySource
 {
     Task<CentreDirectory> CurrentDirectory(CancellationToken cancellation);
 }
 
-/// <summary>The centres that are not closed for good. Immutable, apart from the opening statuses that it caches. Thread-safe.</summary>
+/// <summary>
+/// The centres that are not closed for good. Immutable, apart from the opening statuses that it caches. Thread-safe.
+/// </summary>
 /// <param name="houses">The centres.</param>
-/// <param name="walkInsAt">What the agenda has in each house for the rest of a day.</param>
+/// <param name="walkInsAt">What the agenda has at each centre for the rest of a day.</param>
 internal sealed class CentreDirectory(
     IEnumerable<CentreWithHours> houses,
     Func<DateTimeOffset, ILookup<OrganisationId, WalkInItem>> walkInsAt
@@ -27,9 +29,12 @@ internal sealed class CentreDirectory(
 
     private OpenCentres? street;
 
-    public FrozenDictionary<OrganisationId, CentreWithHours> CentresById { get; } = houses.ToFrozenDictionary(it => it.Id);
+    public FrozenDictionary<OrganisationId, CentreWithHours> CentresById { get; } =
+        houses.ToFrozenDictionary(it => it.Id);
 
-    /// <summary>The opening statuses of all centres at a moment. They are computed again only when one of them changes.</summary>
+    /// <summary>
+    /// The opening statuses of all centres at a moment. They are computed again only when one of them changes.
+    /// </summary>
     public OpenCentres OpenCentresAt(DateTimeOffset now)
     {
         if (street is { } known && known.IsValidAt(now))
@@ -37,7 +42,11 @@ internal sealed class CentreDirectory(
             return known;
         }
 
-        OpenCentres computed = new(CentresById.Values.OrderBy(it => it.Id.Value, StringComparer.Ordinal), now, walkInsAt(now));
+        OpenCentres computed = new(
+            CentresById.Values.OrderBy(it => it.Id.Value, StringComparer.Ordinal),
+            now,
+            walkInsAt(now)
+        );
         street = computed;
         return computed;
     }

@@ -3,11 +3,13 @@ using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>The opening status of one centre at a moment, from its opening hours and the walk-in items on its premises. Pure.</summary>
+/// <summary>
+/// The opening status of one centre at a moment, from its opening hours and the walk-in items on its premises. Pure.
+/// </summary>
 internal static class CentreOpeningStatus
 {
     /// <param name="house">The centre.</param>
-    /// <param name="items">What people can just come to in the house for the rest of the day.</param>
+    /// <param name="items">What people can just come to at the centre for the rest of the day.</param>
     /// <param name="now">The moment.</param>
     public static Door ComputeAt(CentreWithHours house, IEnumerable<WalkInItem> items, DateTimeOffset now)
     {
@@ -56,7 +58,9 @@ internal static class CentreOpeningStatus
         };
     }
 
-    /// <summary>The first that people can come to. Among simultaneous items, the audience decides, and then the later end.</summary>
+    /// <summary>
+    /// The first that people can come to. Among simultaneous items, the audience decides, and then the later end.
+    /// </summary>
     private static WalkInItem? WalkInItemToShow(IEnumerable<WalkInItem> items, DateTimeOffset now) =>
         items
             .OrderBy(LastsForDays)
@@ -71,7 +75,10 @@ internal static class CentreOpeningStatus
     private static bool IsForPeopleWithLivedExperience(WalkInItem item) =>
         item.ForWhom.IsEmpty || item.ForWhom.Contains(ForWhom.Users);
 
-    /// <summary>An exhibition from Monday to Friday does not say when the centre is unlocked, and would show it as open all night.</summary>
+    /// <summary>
+    /// An exhibition from Monday to Friday does not say when the centre is unlocked, and would show it as open all
+    /// night.
+    /// </summary>
     private static bool LastsForDays(WalkInItem item) =>
         item.Activity is not null && item.Ends - item.Starts > TimeSpan.FromDays(1);
 

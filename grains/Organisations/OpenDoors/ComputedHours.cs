@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
 
 namespace NetworkBackend.OpenDoors;
@@ -6,7 +5,9 @@ namespace NetworkBackend.OpenDoors;
 /// <summary>Shows opening hours in the contact details of centres that have no text of their own there.</summary>
 internal static class ComputedHours
 {
-    /// <summary>The same centre with its opening hours as one line, from <see cref="IDoorQueries.Summaries"/>.</summary>
+    /// <summary>
+    /// The same centre with its opening hours as one line, from <see cref="IDoorQueries.Summaries"/>.
+    /// </summary>
     public static CentreView WithComputedHours(this CentreView centre, ImmutableArray<HoursLine> hours)
     {
         var contact = centre.Profile.Contact ?? CentreContact.None;

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Places;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.OpenDoors;
@@ -39,7 +36,13 @@ internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource c
         var today = Oslo.DayOf(now);
         var house = sources.CentresById[centre];
         CentreDoors doors = house.Hours is { } hours
-            ? new(door, OpeningDays.WeekFrom(hours, today), OpeningDays.UpcomingExceptions(hours, today), hours.FirstVisit, hours.Checked)
+            ? new(
+                door,
+                OpeningDays.WeekFrom(hours, today),
+                OpeningDays.UpcomingExceptions(hours, today),
+                hours.FirstVisit,
+                hours.Checked
+            )
             : new(door, Days: [], Exceptions: [], FirstVisit: null, Checked: null);
         return doors with { Answering = street.NearestAnsweredTelephone(house) };
     }

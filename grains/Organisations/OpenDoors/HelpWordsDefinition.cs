@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors.HelpWords;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>Maps the events of the help words to state. There is one list, so the read model has no table for it.</summary>
+/// <summary>
+/// Maps the events of the help words to state. There is one list, so the read model has no table for it.
+/// </summary>
 internal sealed class HelpWordsDefinition : IAggregateDefinition<HelpWordList, HelpWordsEvent>
 {
     public string GrainTypeName => "help-words";

@@ -3,9 +3,8 @@ using NetworkBackend.Centres;
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>
-/// A centre's one telephone number and one address, as its opening hours show and change them. The profile owns both. Hours from an earlier release may
-/// have their own, which are shown until somebody changes or confirms one.
-/// Pure.
+/// A centre's one telephone number and one address, as its opening hours show and change them. The profile owns both.
+/// Hours from an earlier release may have their own, which are shown until somebody changes or confirms one. Pure.
 /// </summary>
 /// <remarks>
 /// <para>A centre's profile and its opening hours are two API resources, and programs can write a telephone number and
@@ -46,7 +45,9 @@ internal static class HoursContact
             IsGivenAndDifferent(sent.Address, shown.Address ?? "") ? sent.Address : null
         );
 
-    /// <summary>What the profile stores after somebody edited what was shown, and which values of the hours' own that replaces.</summary>
+    /// <summary>
+    /// What the profile stores after somebody edited what was shown, and which values of the hours' own that replaces.
+    /// </summary>
     public static (CentreContact Profile, ContactChange Hours) ApplyEdit(
         CentreContact typed,
         CentreContact shown,
@@ -87,7 +88,10 @@ internal static class HoursContact
     public static ContactChanged ToContactChanged(this ContactChange change, long centreVersion) =>
         new(centreVersion, Telephone: change.Telephone is not null, Address: change.Address is not null);
 
-    /// <summary>The centre as pages show it. A text about its opening hours could contradict the weekly times, which somebody checks.</summary>
+    /// <summary>
+    /// The centre as pages show it. A text about its opening hours could contradict the weekly times, which somebody
+    /// checks.
+    /// </summary>
     public static CentreView WithShownContact(this CentreView centre, CentreHours? hours)
     {
         var hasTimes = hours is { Week.Times.IsEmpty: false };
@@ -113,5 +117,6 @@ internal static class HoursContact
     private static string? ProfileValueIfDifferent(string? inProfile, string? inHours) =>
         !string.IsNullOrWhiteSpace(inProfile) && IsGivenAndDifferent(inHours, inProfile) ? inProfile : null;
 
-    private static bool IsGivenAndDifferent(string? text, string other) => text is not null && text.Trim() != other.Trim();
+    private static bool IsGivenAndDifferent(string? text, string other) =>
+        text is not null && text.Trim() != other.Trim();
 }

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.OpenDoors;
@@ -34,7 +31,8 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<OpeningHours, HoursEvent> applied) => [new(applied.Id)];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<OpeningHours, HoursEvent> applied) =>
+        [new(applied.Id)];
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<OpeningHours, HoursEvent> applied) =>
         [
@@ -45,7 +43,8 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
                 ON CONFLICT (centre) DO UPDATE SET version = excluded.version, hours = excluded.hours
                 """
             ),
-            // The centre's contact details show the hours, so the centre has changed, although its own revision is the same.
+            // The centre's contact details show the hours, so the centre has changed, although its own revision is the
+            // same.
             PublicChanges.InsertPublic("hours.changed", "centre", applied.Id, applied.Version, applied.At),
             Statement.Of(
                 $"UPDATE change SET revision = (SELECT version FROM centre_row WHERE id = {applied.Id}) WHERE seq = {EventPosition.OfThisEvent}"

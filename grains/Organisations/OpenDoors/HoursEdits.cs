@@ -1,8 +1,5 @@
-using NetworkBackend.Members;
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Weekly;
 
@@ -16,7 +13,8 @@ internal sealed class HoursEdits : IEditedTexts<OpeningHours, HoursEvent>
     public Statement AddEmptiedFieldTask(OpeningHours state, RemovalContext context, string field) =>
         RemovalRows.AddStaffTask(new OrganisationId(context.ResourceId), RestoreTaskTypes.Texts, context.Stream, field);
 
-    public IEnumerable<string> TextHashesOf(OpeningHours state) => state.Hours is { } hours ? HoursTexts.HashesIn(hours) : [];
+    public IEnumerable<string> TextHashesOf(OpeningHours state) =>
+        state.Hours is { } hours ? HoursTexts.HashesIn(hours) : [];
 
     public IEnumerable<FieldText> FieldTextsOf(
         OpeningHours state,
@@ -40,7 +38,10 @@ internal sealed class HoursEdits : IEditedTexts<OpeningHours, HoursEvent>
     )
     {
         var hours = HoursTexts.WithTexts(state.Hours!, texts.GetValueOrDefault);
-        var left = FieldText.WithFieldEmptied(field, erasable, hours) with { Week = FieldText.WithFieldEmptied(field, hours.Week) };
+        var left = FieldText.WithFieldEmptied(field, erasable, hours) with
+        {
+            Week = FieldText.WithFieldEmptied(field, hours.Week),
+        };
         return (new HoursWritten(HoursTexts.WithHashes(left)), HoursTexts.ToStoredTexts(left));
     }
 }

@@ -1,9 +1,10 @@
 using NetworkBackend.Changes;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>The opening hours in exports. They are the current ones, because the texts of earlier ones are erased.</summary>
+/// <summary>
+/// The opening hours in exports. They are the current ones, because the texts of earlier ones are erased.
+/// </summary>
 internal sealed class HoursExport(HistoricalStates<OpeningHours, HoursEvent> hours, IGrainFactory grains)
     : IExportSource<ExportedHours>
 {

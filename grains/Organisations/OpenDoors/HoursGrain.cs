@@ -1,10 +1,6 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
@@ -21,7 +17,7 @@ internal sealed class HoursGrain(
 {
     private OrganisationId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.Hours?.Week.NextForgetTime;
+    protected override DateTimeOffset? NextDeadline => Committed.Hours?.Week.NextForgetTime;
 
     private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
 
@@ -73,7 +69,7 @@ internal sealed class HoursGrain(
     public async Task<Refusal?> Validate(Caller by, CentreHours hours, CancellationToken cancellation)
     {
         HoursContext context = new(hours, await LoadStoredHours(cancellation));
-        return Journal.DurableState.State.Put(by, Id, HoursTexts.WithHashes(hours), Today, context).Refusal;
+        return Committed.Put(by, Id, HoursTexts.WithHashes(hours), Today, context).Refusal;
     }
 
     public async Task<Outcome<HoursView>> AddException(
@@ -113,13 +109,18 @@ internal sealed class HoursGrain(
     {
         // One version of the centre can bring two messages: what the profile has anew, and what staff have confirmed.
         var id = $"hours:{Id}:follow@{changed.CentreVersion}:{changed.Telephone}:{changed.Address}";
-        return Record(new Command(Caller.System, id, ""), it => it.FollowContact(changed), AppendExtras.SkipIfNoEvents, cancellation);
+        return Record(
+            new Command(Caller.System, id, ""),
+            it => it.FollowContact(changed),
+            AppendExtras.SkipIfNoEvents,
+            cancellation
+        );
     }
 
     public async Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation)
     {
         var today = Today;
-        var outcome = await Record(command, it => it.ConfirmHours(command.By, Id, today), AppendExtras.None, cancellation);
+        var outcome = await Record(command, it => it.ConfirmHours(command.By, Id, today), cancellation);
         return await outcome.Then(it => LoadView(it, cancellation));
     }
 
@@ -143,8 +144,8 @@ internal sealed class HoursGrain(
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>
     protected override async Task RecordDueEvents(CancellationToken cancellation)
     {
-        var version = Journal.DurableState.Version;
-        var hours = Journal.DurableState.State.Hours!;
+        var version = Journal.LastCommit.Version;
+        var hours = Committed.Hours!;
         var today = Today;
         var kept = HoursTexts.HashesIn(hours with { Week = hours.Week.WithoutExpiredExceptions(today) });
         await Record(
@@ -159,8 +160,9 @@ internal sealed class HoursGrain(
     }
 
     /// <summary>
-    /// Writes a new telephone number or address into the centre's profile, unless the hours that come with it will be refused. Null if there is none, or if
-    /// the command was carried out before: repeating it must not undo a later change.
+    /// Writes a new telephone number or address into the centre's profile, unless the hours that come with it will be
+    /// refused. Null if there is none, or if the command was carried out before: repeating it must not undo a later
+    /// change.
     /// </summary>
     private async Task<Outcome<ContactChanged>?> ChangeProfileContact(
         Command command,
@@ -175,8 +177,11 @@ internal sealed class HoursGrain(
         }
 
         await Journal.ReadNewEvents(cancellation);
-        var (state, version) = Journal.DurableState;
-        var change = HoursContact.ContactChangeIn(sent, HoursContact.ShownContact(state.Hours, await LoadProfileContact(cancellation)));
+        var (state, version) = Journal.LastCommit;
+        var change = HoursContact.ContactChangeIn(
+            sent,
+            HoursContact.ShownContact(state.Hours, await LoadProfileContact(cancellation))
+        );
         if (change == ContactChange.None || await store.FindCommand(command.Id, cancellation) is not null)
         {
             return null;

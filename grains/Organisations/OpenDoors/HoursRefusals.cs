@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>The refusals for opening hours. Their codes are public and never change.</summary>

@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Weekly;
 

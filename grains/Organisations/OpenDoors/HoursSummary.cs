@@ -1,10 +1,12 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>Writes opening hours as one line in Bokmål, for programs that show the centre's contact details: <c>Mandag til fredag kl. 8–15.30</c>.</summary>
+/// <summary>
+/// Writes opening hours as one line in Bokmål, for programs that show the centre's contact details:
+/// <c>Mandag til fredag kl. 8–15.30</c>.
+/// </summary>
 internal static class HoursSummary
 {
     private const string RingFirst = "Ring før du kommer";

@@ -4,7 +4,10 @@ using NetworkBackend.Waiting;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>What a centre has to say about its opening hours. The titles are the same in Bokmål and Nynorsk, because they are also in e-mails.</summary>
+/// <summary>
+/// What a centre has to say about its opening hours. The titles are the same in Bokmål and Nynorsk, because they are
+/// also in e-mails.
+/// </summary>
 internal static class HoursTasks
 {
     private const string Unchecked = "Stemmer tidene?";

@@ -1,12 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.OpenDoors;
 
 /// <summary>
-/// Keeps what people wrote about visits out of the event log: it may name somebody ("Kari er syk"), and must be erasable. Events have the hash of each text.
+/// Keeps what people wrote about visits out of the event log: it may name somebody ("Kari er syk"), and must be
+/// erasable. Events have the hash of each text.
 /// </summary>
 internal static class HoursTexts
 {

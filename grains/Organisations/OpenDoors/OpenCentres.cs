@@ -1,14 +1,12 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Places;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>A centre with what it says about its door.</summary>
+/// <summary>A centre with its opening hours.</summary>
 /// <param name="Id">The centre.</param>
 /// <param name="Hours">Its opening hours; null if nobody has written them.</param>
 internal sealed record CentreWithHours(OrganisationId Id, CentreProfile Profile, CentreHours? Hours)
@@ -38,10 +36,15 @@ internal sealed record CentreWithHours(OrganisationId Id, CentreProfile Profile,
     }
 }
 
-/// <summary>All centres' doors at a moment, each computed once: which are open, and which are near. Immutable.</summary>
+/// <summary>
+/// All centres' opening statuses at a moment, each computed once: which centres are open, and which are near.
+/// Immutable.
+/// </summary>
 internal sealed class OpenCentres
 {
-    /// <summary>The order in which people want to see them: where they can go now, then later, then whom they can ring.</summary>
+    /// <summary>
+    /// The order in which people want to see them: where they can go now, then later, then whom they can ring.
+    /// </summary>
     private static readonly ImmutableArray<DoorState> order =
     [
         DoorState.Open,
@@ -64,13 +67,23 @@ internal sealed class OpenCentres
 
     /// <param name="houses">The centres. Those that are equally near stay in this order.</param>
     /// <param name="now">The moment.</param>
-    /// <param name="walkIns">What people can just come to in each house for the rest of the day.</param>
-    public OpenCentres(IEnumerable<CentreWithHours> houses, DateTimeOffset now, ILookup<OrganisationId, WalkInItem>? walkIns = null)
+    /// <param name="walkIns">What people can just come to at each centre for the rest of the day.</param>
+    public OpenCentres(
+        IEnumerable<CentreWithHours> houses,
+        DateTimeOffset now,
+        ILookup<OrganisationId, WalkInItem>? walkIns = null
+    )
     {
-        (CentreWithHours House, Door Door)[] doors = [.. houses.Select(it => (it, CentreOpeningStatus.ComputeAt(it, walkIns?[it.Id] ?? [], now)))];
+        (CentreWithHours House, Door Door)[] doors =
+        [
+            .. houses.Select(it => (it, CentreOpeningStatus.ComputeAt(it, walkIns?[it.Id] ?? [], now))),
+        ];
         answering = [.. doors.Where(it => IsOpenWithRealTelephone(it.Door)).Select(it => it.House)];
         var towns = doors.ToLookup(it => it.Door.Town, StringComparer.OrdinalIgnoreCase);
-        (CentreWithHours House, Door Door)[] all = [.. doors.Select(it => (it.House, WithNeighbours(it.House, it.Door)))];
+        (CentreWithHours House, Door Door)[] all =
+        [
+            .. doors.Select(it => (it.House, WithNeighbours(it.House, it.Door))),
+        ];
         byState =
         [
             .. all.OrderByDescending(it => it.Door.CanWalkIn)
@@ -98,7 +111,9 @@ internal sealed class OpenCentres
             };
     }
 
-    /// <summary>First the centres to go to now, then later today, and last those that say "ring first" and have no number.</summary>
+    /// <summary>
+    /// First the centres to go to now, then later today, and last those that say "ring first" and have no number.
+    /// </summary>
     public ImmutableArray<Door> InDisplayOrder { get; }
 
     /// <summary>When the first centre opens or closes; midnight at the latest.</summary>
@@ -108,9 +123,16 @@ internal sealed class OpenCentres
 
     /// <summary>The opening statuses of some centres, in display order.</summary>
     public IEnumerable<Door> StatusesOf(IEnumerable<OrganisationId> centres) =>
-        centres.Where(positions.ContainsKey).Select(it => positions[it]).Distinct().Order().Select(it => InDisplayOrder[it]);
+        centres
+            .Where(positions.ContainsKey)
+            .Select(it => positions[it])
+            .Distinct()
+            .Order()
+            .Select(it => InDisplayOrder[it]);
 
-    /// <summary>The centres that people can go to: open ones if there are any, and among them the preferred centres first.</summary>
+    /// <summary>
+    /// The centres that people can go to: open ones if there are any, and among them the preferred centres first.
+    /// </summary>
     public IEnumerable<Door> CentresToVisit(IEnumerable<OrganisationId> preferred)
     {
         var isAnyOpen = InDisplayOrder is [{ CanWalkIn: true }, ..];
@@ -120,10 +142,14 @@ internal sealed class OpenCentres
             .DistinctBy(it => it.Centre);
     }
 
-    /// <summary>All centres by their distance from a place, nearest first. Those of which nobody knows where they are come last.</summary>
+    /// <summary>
+    /// All centres by their distance from a place, nearest first. Those of which nobody knows where they are come last.
+    /// </summary>
     public ImmutableArray<Door> ByDistanceFrom(Place here) => NearestCentres.SortByDistanceFrom(here, byState);
 
-    /// <summary>The nearest centre that is open by its hours and has a telephone number; null if there is none.</summary>
+    /// <summary>
+    /// The nearest centre that is open by its hours and has a telephone number; null if there is none.
+    /// </summary>
     public OtherTelephone? NearestAnsweredTelephone(CentreWithHours house) =>
         answering.MinBy(house.DistanceTo) is { Telephone: { } number } nearest ? new(nearest.Id, number) : null;
 

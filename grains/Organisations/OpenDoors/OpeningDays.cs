@@ -1,11 +1,13 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>Computes when a centre is open, from the opening hours that it states. Pure. In doubt, people should ring before they come.</summary>
+/// <summary>
+/// Computes when a centre is open, from the opening hours that it states. Pure. In doubt, people should ring before
+/// they come.
+/// </summary>
 internal static class OpeningDays
 {
     /// <summary>Hours that nobody has checked for so many days are no longer shown.</summary>
@@ -18,7 +20,10 @@ internal static class OpeningDays
     private const int DaysOfExceptions = 60;
     private const int DaysOfWeek = 7;
 
-    /// <summary>The opening state of a centre at a moment, with the opening that it is about, the next one after today, and when the state changes.</summary>
+    /// <summary>
+    /// The opening state of a centre at a moment, with the opening that it is about, the next one after today, and when
+    /// the state changes.
+    /// </summary>
     public static (DoorState State, Opening? Opening, Opening? Next, DateTimeOffset ChangesAt) StateAt(
         CentreHours? hours,
         DateTimeOffset now
@@ -64,7 +69,10 @@ internal static class OpeningDays
             : (DoorState.HasClosed, opening, next, midnight);
     }
 
-    /// <summary>The current or next opening by checked hours, also of a centre that wants a call first; null if two weeks have none.</summary>
+    /// <summary>
+    /// The current or next opening by checked hours, also of a centre that wants a call first; null if two weeks have
+    /// none.
+    /// </summary>
     public static Opening? CurrentOrNextOpening(CentreHours? hours, DateTimeOffset now) =>
         hours is null ? null : UpcomingOpenings(hours, Oslo.DayOf(now)).FirstOrDefault(it => it.Closes > now);
 
@@ -77,8 +85,8 @@ internal static class OpeningDays
         [.. Enumerable.Range(0, DaysOfWeek).Select(it => CheckedHoursOn(hours, from.AddDays(it)))];
 
     /// <summary>
-    /// The days within two months that differ from other weeks, whenever somebody last checked the hours. A closing is whole, with its weekends and its later
-    /// days: people would come on the day after the last one that they read.
+    /// The days within two months that differ from other weeks, whenever somebody last checked the hours. A closing is
+    /// whole, with its weekends and its later days: people would come on the day after the last one that they read.
     /// </summary>
     public static ImmutableArray<DoorDay> UpcomingExceptions(CentreHours hours, DateOnly today)
     {
@@ -102,17 +110,25 @@ internal static class OpeningDays
         ];
     }
 
-    /// <summary>True if somebody should check the hours, because the site will soon say that people should ring first, or already does.</summary>
+    /// <summary>
+    /// True if somebody should check the hours, because the site will soon say that people should ring first, or
+    /// already does.
+    /// </summary>
     public static bool AreHoursDueForCheck(CentreHours hours, DateOnly today) =>
         hours.Visits != Visits.NoVisits
         && !hours.Week.Times.IsEmpty
         && !(hours.Checked is { } on && today.DayNumber - on.DayNumber < DaysUntilUnchecked - DaysToCheck);
 
-    /// <summary>True for 24 and 31 December and Easter Saturday if the centre is open on that weekday, and has not said whether it is then.</summary>
+    /// <summary>
+    /// True for 24 and 31 December and Easter Saturday if the centre is open on that weekday, and has not said whether
+    /// it is then.
+    /// </summary>
     public static bool IsUnansweredEve(WeeklyTimes week, DateOnly date) =>
         PublicHolidays.EveOn(date) is not null && week.ScheduleOn(date) is { Exception: null, Times.IsEmpty: false };
 
-    /// <summary>Today's first opening that is not over, or else its last one; and the first opening after today.</summary>
+    /// <summary>
+    /// Today's first opening that is not over, or else its last one; and the first opening after today.
+    /// </summary>
     private static (Opening? Todays, Opening? Next) TodaysAndNextOpening(CentreHours hours, DateTimeOffset now)
     {
         var today = Oslo.DayOf(now);
@@ -136,7 +152,10 @@ internal static class OpeningDays
 
     private static DateTimeOffset EarlierOf(DateTimeOffset one, DateTimeOffset other) => one < other ? one : other;
 
-    /// <summary>The openings of two weeks from the start of a day, with one that lasts from the day before. A centre that stays open from one day into the next has one opening.</summary>
+    /// <summary>
+    /// The openings of two weeks from the start of a day, with one that lasts from the day before. A centre that stays
+    /// open from one day into the next has one opening.
+    /// </summary>
     private static IEnumerable<Opening> UpcomingOpenings(CentreHours hours, DateOnly today)
     {
         var dayStarts = Oslo.EndOfDay(today.AddDays(-1));
@@ -167,11 +186,16 @@ internal static class OpeningDays
         }
     }
 
-    /// <summary>When the centre would close on an eve that nobody has answered for, such as the night of 31 December; null on other days.</summary>
+    /// <summary>
+    /// When the centre would close on an eve that nobody has answered for, such as the night of 31 December; null on
+    /// other days.
+    /// </summary>
     private static DateTimeOffset? ClosingTimeOnUnansweredEve(WeeklyTimes week, DateOnly date) =>
         IsUnansweredEve(week, date) ? OpeningOf(date, week.ScheduleOn(date).Times[^1]).Closes : null;
 
-    /// <summary>The opening hours of a day, if somebody has checked them recently enough for it. A closing needs no check.</summary>
+    /// <summary>
+    /// The opening hours of a day, if somebody has checked them recently enough for it. A closing needs no check.
+    /// </summary>
     private static DoorDay CheckedHoursOn(CentreHours hours, DateOnly date) =>
         (hours.Checked is { } on && date.DayNumber - on.DayNumber < DaysUntilUnchecked)
         || hours.Week.ScheduleOn(date).Exception is { IsClosing: true }

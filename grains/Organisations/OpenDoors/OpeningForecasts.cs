@@ -1,4 +1,3 @@
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.OpenDoors;
@@ -21,7 +20,9 @@ internal static class OpeningForecasts
         );
     }
 
-    /// <summary>An opening status that stays the same is the same object in the next moment, so that it is sent and kept once.</summary>
+    /// <summary>
+    /// An opening status that stays the same is the same object in the next moment, so that it is sent and kept once.
+    /// </summary>
     private static IEnumerable<DoorsFromMoment> StatusesByMoment(CentreWithHours[] houses, DateTimeOffset now)
     {
         Dictionary<OrganisationId, Door> last = [];

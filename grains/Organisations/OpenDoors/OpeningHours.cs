@@ -1,10 +1,6 @@
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.OpenDoors;
@@ -16,8 +12,12 @@ namespace NetworkBackend.OpenDoors;
 [JsonDerivedType(typeof(HoursFollowed), "hours.followed")]
 internal abstract record HoursEvent;
 
-/// <param name="Hours">The hours, with the hashes of texts that people wrote instead of these texts; see <see cref="HoursTexts"/>.</param>
-/// <param name="CentreVersion">The version of the centre that got a telephone number or address with these hours; null if they changed neither.</param>
+/// <param name="Hours">
+/// The hours, with the hashes of texts that people wrote instead of these texts; see <see cref="HoursTexts"/>.
+/// </param>
+/// <param name="CentreVersion">
+/// The version of the centre that got a telephone number or address with these hours; null if they changed neither.
+/// </param>
 internal sealed record HoursWritten(CentreHours Hours, long? CentreVersion = null) : HoursEvent;
 
 /// <param name="Changed">What the centre's profile has anew. The hours show it from now on.</param>
@@ -29,11 +29,17 @@ internal sealed record HoursChecked(DateOnly On) : HoursEvent;
 /// <param name="On">The day on which days that differed long ago were forgotten.</param>
 internal sealed record HoursTidied(DateOnly On) : HoursEvent;
 
-/// <summary>The facts that <see cref="OpeningHours.Put"/> needs. The state has only hashes, so the texts come from here.</summary>
+/// <summary>
+/// The facts that <see cref="OpeningHours.Put"/> needs. The state has only hashes, so the texts come from here.
+/// </summary>
 /// <param name="SentHours">The new hours with their texts.</param>
 /// <param name="StoredHours">The current hours with their texts; null if there are none.</param>
 /// <param name="ContactChanges">What the new hours have changed in the centre's profile; null for nothing.</param>
-internal readonly record struct HoursContext(CentreHours? SentHours, CentreHours? StoredHours, ContactChanged? ContactChanges = null);
+internal readonly record struct HoursContext(
+    CentreHours? SentHours,
+    CentreHours? StoredHours,
+    ContactChanged? ContactChanges = null
+);
 
 /// <summary>The state of a centre's opening hours.</summary>
 internal sealed record OpeningHours
@@ -43,13 +49,17 @@ internal sealed record OpeningHours
     /// <summary>The hours, with hashes instead of texts; null if nobody has written them.</summary>
     public CentreHours? Hours { get; init; }
 
-    /// <summary>The latest version of the centre whose new telephone number or address the version of the hours accounts for.</summary>
+    /// <summary>
+    /// The latest version of the centre whose new telephone number or address the version of the hours accounts for.
+    /// </summary>
     public long CentreVersion { get; init; }
 
     /// <summary>Only centres have opening hours.</summary>
     public static Refusal? CheckOwner(bool isCentre) => isCentre ? null : CentreRefusals.NotFound;
 
-    /// <summary>Replaces the hours. Changing them is not checking them: the date stays, unless a newer one is given.</summary>
+    /// <summary>
+    /// Replaces the hours. Changing them is not checking them: the date stays, unless a newer one is given.
+    /// </summary>
     /// <param name="hours">The hours. Their telephone number and address are not stored here.</param>
     /// <remarks><see cref="CheckOwner"/> comes first, before the journal looks for a repeated command.</remarks>
     public Decision<HoursEvent> Put(
@@ -57,7 +67,7 @@ internal sealed record OpeningHours
         OrganisationId centre,
         CentreHours hours,
         DateOnly today,
-        HoursContext context = default
+        HoursContext context
     )
     {
         var contact = context.ContactChanges;
@@ -96,7 +106,9 @@ internal sealed record OpeningHours
             : new HoursWritten(complete, contact?.CentreVersion);
     }
 
-    /// <summary>Shows what the centre's profile has anew. This is a new version, so that entity tags and the change log say so.</summary>
+    /// <summary>
+    /// Shows what the centre's profile has anew. This is a new version, so that entity tags and the change log say so.
+    /// </summary>
     public Decision<HoursEvent> FollowContact(ContactChanged changed) =>
         Hours is null || (changed.CentreVersion <= CentreVersion && Hours.WithoutReplacedContact(changed) == Hours)
             ? Decision.AlreadySo
@@ -114,7 +126,9 @@ internal sealed record OpeningHours
 
     /// <summary>Forgets days that differed long ago.</summary>
     public Decision<HoursEvent> ForgetPastExceptions(DateOnly today) =>
-        Hours is null || Hours.Week.WithoutExpiredExceptions(today) == Hours.Week ? Decision.AlreadySo : new HoursTidied(today);
+        Hours is null || Hours.Week.WithoutExpiredExceptions(today) == Hours.Week
+            ? Decision.AlreadySo
+            : new HoursTidied(today);
 
     public OpeningHours With(HoursEvent change) =>
         change switch
@@ -130,7 +144,10 @@ internal sealed record OpeningHours
                 CentreVersion = Math.Max(CentreVersion, followed.Changed.CentreVersion),
             },
             HoursChecked hoursChecked => this with { Hours = Hours! with { Checked = hoursChecked.On } },
-            HoursTidied tidied => this with { Hours = Hours! with { Week = Hours.Week.WithoutExpiredExceptions(tidied.On) } },
+            HoursTidied tidied => this with
+            {
+                Hours = Hours! with { Week = Hours.Week.WithoutExpiredExceptions(tidied.On) },
+            },
             _ => this,
         };
 }

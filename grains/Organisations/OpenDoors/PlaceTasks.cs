@@ -4,7 +4,10 @@ using NetworkBackend.Waiting;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>Asks a centre for its postcode if what it wrote does not say where it is. Until then it has no distance, or that of another place.</summary>
+/// <summary>
+/// Asks a centre for its postcode if what it wrote does not say where it is. Until then it has no distance, or that of
+/// another place.
+/// </summary>
 internal static class PlaceTasks
 {
     /// <summary>The same in Bokmål and Nynorsk, because it is also in e-mails.</summary>

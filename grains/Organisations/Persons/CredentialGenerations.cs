@@ -1,17 +1,19 @@
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Persons;
 
 /// <summary>Says which of a person's credentials still count in one organisation.</summary>
 /// <remarks>
 /// Each credential carries the generation in which it was made, so one event ends them all, whatever the clocks say.
-/// A restore repeats that event. A session inherits the generation of its link or passkey, so a sign-in that is under way ends too.
-/// Revoking each key would not be enough: an intruder could make a new one meanwhile, and a crash would leave some working.
+/// A restore repeats that event. A session inherits the generation of its link or passkey, so a sign-in that is under
+/// way ends too. Revoking each key would not be enough: an intruder could make a new one meanwhile, and a crash would
+/// leave some working.
 /// </remarks>
 internal sealed record CredentialGenerations(OrganisationId Organisation)
 {
-    /// <summary>The generation of new credentials. Sessions, passkeys and sign-in links count only in this one.</summary>
+    /// <summary>
+    /// The generation of new credentials. Sessions, passkeys and sign-in links count only in this one.
+    /// </summary>
     public int Current { get; init; }
 
     /// <summary>The oldest generation whose API keys and door links count.</summary>
@@ -20,7 +22,8 @@ internal sealed record CredentialGenerations(OrganisationId Organisation)
     /// <summary>The session that ended all others. It outlasts its generation and its sign-in address.</summary>
     public KeyId? KeptSession { get; init; }
 
-    public bool KeepsSession(KeyId key, KeyRequest request) => key == KeptSession && request.Purpose == KeyPurpose.Session;
+    public bool KeepsSession(KeyId key, KeyRequest request) =>
+        key == KeptSession && request.Purpose == KeyPurpose.Session;
 
     public bool HasEndedCredential(KeyRequest request)
     {

@@ -1,15 +1,13 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Outbound;
 
 namespace NetworkBackend.Persons;
 
 /// <summary>
-/// Links the identities in an issuer's tokens to persons, in an erasable table outside the journal. A token's subject can be a national identity number. These
-/// are so few that a plain hash could be reversed, so the table holds hashes keyed with a secret outside the database.
+/// Links the identities in an issuer's tokens to persons, in an erasable table outside the journal. A token's subject
+/// can be a national identity number. These are so few that a plain hash could be reversed, so the table holds hashes
+/// keyed with a secret outside the database.
 /// </summary>
 internal sealed class Identities(IReadModel readModel, IEventStore store, ISealingKey key, TimeProvider clock)
     : ISingleton
@@ -49,7 +47,9 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
             PersonRefusals.IdentityTaken.Code
         );
 
-    /// <summary>Lets an identity count for another organisation, or for all. Fails if it is not linked any more.</summary>
+    /// <summary>
+    /// Lets an identity count for another organisation, or for all. Fails if it is not linked any more.
+    /// </summary>
     public Statement MoveToOrganisation(string identity, OrganisationId? organisation) =>
         Statement.Of(
             $"UPDATE identity SET organisation = {organisation?.Value} WHERE identity = {KeyedHashOf(identity)} OR identity = {identity}",
@@ -73,7 +73,10 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
             cancellation
         );
 
-    /// <summary>Replaces the plain hashes of earlier releases by keyed ones. Safe to repeat, and to run in several processes at once.</summary>
+    /// <summary>
+    /// Replaces the plain hashes of earlier releases by keyed ones. Safe to repeat, and to run in several processes at
+    /// once.
+    /// </summary>
     public async Task RehashPlainIdentities(CancellationToken cancellation)
     {
         while (true)

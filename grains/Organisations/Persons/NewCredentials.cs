@@ -1,12 +1,13 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Persons;
 
 internal static class NewCredentials
 {
-    /// <summary>The generation of a credential that the caller makes for a person; null unless it is for a member of staff.</summary>
-    /// <remarks>The caller's own carry the caller's, so a request that is under way cannot outlast signing out everywhere.</remarks>
+    /// <summary>
+    /// The generation of a credential that the caller makes for a person; null unless it is for a member of staff.
+    /// </summary>
+    /// <remarks>
+    /// The caller's own carry the caller's, so a request that is under way cannot outlast signing out everywhere.
+    /// </remarks>
     public static async Task<int?> GenerationForNewCredential(
         this IGrainFactory grains,
         Caller by,

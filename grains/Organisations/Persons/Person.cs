@@ -1,16 +1,13 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Persons;
 
-/// <summary>The events of a person, without any personal data. Their names are stored in the journal permanently.</summary>
+/// <summary>
+/// The events of a person, without any personal data. Their names are stored in the journal permanently.
+/// </summary>
 [JsonDerivedType(typeof(PersonRegistered), "person.registered")]
 [JsonDerivedType(typeof(AuthorityGranted), "person.authority_granted")]
 [JsonDerivedType(typeof(AuthorityRevoked), "person.authority_revoked")]
@@ -108,7 +105,9 @@ internal sealed record Person
         };
     }
 
-    /// <summary>The role for a link or a session that comes from a sign-in address. The option ends links, but no sessions.</summary>
+    /// <summary>
+    /// The role for a link or a session that comes from a sign-in address. The option ends links, but no sessions.
+    /// </summary>
     public Role RoleByMail(KeyId key, KeyRequest request, MailSignInOption option)
     {
         var address = SignInAddresses.FirstOrDefault(it => it.CoversCredential(key, request));
@@ -117,8 +116,8 @@ internal sealed record Person
     }
 
     /// <summary>
-    /// True for operators, and for a credential of the person if all their roles are in its organisation. Leaders can make such credentials for their staff, so
-    /// one must never count as the person anywhere else.
+    /// True for operators, and for a credential of the person if all their roles are in its organisation. Leaders can
+    /// make such credentials for their staff, so one must never count as the person anywhere else.
     /// </summary>
     /// <param name="id">The person's id.</param>
     /// <param name="operates">The person has an operator's key.</param>
@@ -126,7 +125,8 @@ internal sealed record Person
         IsRegistered && (by.IsOperator || (by.Person == id && !ActsElsewhere(by.Organisation, operates)));
 
     /// <summary>
-    /// Why the caller may not see the person's details; null if they may. The organisation that registered the person may until they act elsewhere.
+    /// Why the caller may not see the person's details; null if they may. The organisation that registered the person
+    /// may until they act elsewhere.
     /// </summary>
     public Refusal? CheckVisible(Caller by, PersonId id, bool operates) =>
         by.Organisation switch
@@ -166,8 +166,8 @@ internal sealed record Person
             .Then(events => With(events.Single()).GrantRole(by, authority.Organisation, authority.Role, facts));
 
     /// <summary>
-    /// Corrects the person's details. Leaders may do it too, because a person without an API key cannot, but not while the person acts for
-    /// another organisation.
+    /// Corrects the person's details. Leaders may do it too, because a person without an API key cannot, but not while
+    /// the person acts for another organisation.
     /// </summary>
     public Decision<PersonEvent> CorrectDetails(Caller by, PersonId id, PersonCorrection correction, bool operates) =>
         CheckVisible(by, id, operates) switch
@@ -177,14 +177,15 @@ internal sealed record Person
             _ when IsErased => PersonRefusals.Erased,
             _ when correction.Name is not null && string.IsNullOrWhiteSpace(correction.Name) => PersonRefusals.NoName,
             _ when correction is { Name: null, Email: null } => Decision.AlreadySo,
-            _ when PersonDetailsFields.All.Check(new PersonDetails(correction.Name ?? "", correction.Email)) is { } tooLong =>
-                tooLong,
+            _ when PersonDetailsFields.All.Check(new PersonDetails(correction.Name ?? "", correction.Email))
+                    is { } tooLong => tooLong,
             _ => new PersonCorrected(),
         };
 
     /// <summary>
-    /// Gives the person a role, or another one. Leaders do this for people whom their organisation registered and who act nowhere else. They can make keys for
-    /// their staff, so otherwise they could act as somebody else's colleague. A lower role is always possible.
+    /// Gives the person a role, or another one. Leaders do this for people whom their organisation registered and who
+    /// act nowhere else. They can make keys for their staff, so otherwise they could act as somebody else's colleague.
+    /// A lower role is always possible.
     /// </summary>
     /// <param name="facts">What the person does not know.</param>
     public Decision<PersonEvent> GrantRole(Caller by, OrganisationId organisation, Role role, GrantContext facts) =>
@@ -192,8 +193,12 @@ internal sealed record Person
         {
             _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
             false => PersonRefusals.NotFound,
-            _ when !by.IsOperator && role > RoleFor(organisation) && NeedsOperatorToGrantRole(organisation, facts.HasOperatorKey) =>
-                RoleFor(organisation) == Role.None ? PersonRefusals.NotFound : PersonRefusals.NeedsAnOperator,
+            _ when !by.IsOperator
+                    && role > RoleFor(organisation)
+                    && NeedsOperatorToGrantRole(organisation, facts.HasOperatorKey) => RoleFor(organisation)
+            == Role.None
+                ? PersonRefusals.NotFound
+                : PersonRefusals.NeedsAnOperator,
             _ when IsErased => PersonRefusals.Erased,
             _ when !facts.OrganisationExists => CentreRefusals.NotFound,
             _ when role is not (Role.Reader or Role.Editor or Role.Leader) => PersonRefusals.UnknownRole,
@@ -215,9 +220,10 @@ internal sealed record Person
         };
 
     /// <summary>
-    /// Links an issuer's identity. Requires the person's own API key, which proves that the token is theirs. For people who act for several organisations, only
-    /// an operator does it: a leader of one could have made the key. An issuer may use another <c>sub</c> at each site (pairwise), so a person can link several
-    /// of its identities. A key links one, so that nobody can use an invitation again. Linking an identity again lets it count where it did not.
+    /// Links an issuer's identity. Requires the person's own API key, which proves that the token is theirs. For people
+    /// who act for several organisations, only an operator does it: a leader of one could have made the key. An issuer
+    /// may use another <c>sub</c> at each site (pairwise), so a person can link several of its identities. A key links
+    /// one, so that nobody can use an invitation again. Linking an identity again lets it count where it did not.
     /// </summary>
     /// <param name="id">The person's id.</param>
     /// <param name="linked">To whom the identity is linked already; null for nobody.</param>
@@ -327,7 +333,9 @@ internal sealed record Person
         return signedOut with { ExtraStatements = [address, Persons.Identities.UnlinkStatement(account)] };
     }
 
-    /// <summary>The organisation and role for which the person acts. They must choose one if they act for several.</summary>
+    /// <summary>
+    /// The organisation and role for which the person acts. They must choose one if they act for several.
+    /// </summary>
     public Outcome<Authority> ChooseAuthority(OrganisationId? chosen) =>
         Authorities switch
         {
@@ -341,7 +349,9 @@ internal sealed record Person
                 : PersonRefusals.DoesNotActThere,
         };
 
-    /// <summary>Also for leaders of the organisation that registered the person, if the person acts for no organisation.</summary>
+    /// <summary>
+    /// Also for leaders of the organisation that registered the person, if the person acts for no organisation.
+    /// </summary>
     public Decision<PersonEvent> Erase(Caller by, PersonId id, bool operates) =>
         CheckVisible(by, id, operates) switch
         {
@@ -383,11 +393,19 @@ internal sealed record Person
             {
                 SignInAddresses = SignInAddressesOutside(confirmed.Address.Organisation).Add(confirmed.Address),
             },
-            SignInAddressRevoked revoked => this with { SignInAddresses = SignInAddressesOutside(revoked.Organisation) },
-            SignInsEnded ended => this with { Generations = GenerationsWith(CredentialGenerationsAt(ended.Organisation).EndSignIns()) },
+            SignInAddressRevoked revoked => this with
+            {
+                SignInAddresses = SignInAddressesOutside(revoked.Organisation),
+            },
+            SignInsEnded ended => this with
+            {
+                Generations = GenerationsWith(CredentialGenerationsAt(ended.Organisation).EndSignIns()),
+            },
             SignedOutEverywhere signedOut => this with
             {
-                Generations = GenerationsWith(CredentialGenerationsAt(signedOut.Organisation).EndAll(signedOut.KeptSession)),
+                Generations = GenerationsWith(
+                    CredentialGenerationsAt(signedOut.Organisation).EndAll(signedOut.KeptSession)
+                ),
                 SignInAddresses = SignInAddressesOutside(signedOut.Organisation),
             },
             _ => this,
@@ -395,7 +413,9 @@ internal sealed record Person
 
     /// <summary>True for a request of the person that was already authenticated when their credentials ended.</summary>
     private bool WasSignedOutMeanwhile(Caller by, PersonId id) =>
-        by.Person == id && by.Organisation is { } organisation && by.Generation < CredentialGenerationsAt(organisation).Oldest;
+        by.Person == id
+        && by.Organisation is { } organisation
+        && by.Generation < CredentialGenerationsAt(organisation).Oldest;
 
     private CredentialGenerations CredentialGenerationsAt(OrganisationId organisation) =>
         Generations.FirstOrDefault(it => it.Organisation == organisation) ?? new(organisation);

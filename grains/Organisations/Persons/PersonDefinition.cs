@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Persons;
 
 internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEvent>

@@ -1,16 +1,13 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Persons;
 
-/// <summary>Holds a person's roles and ways to sign in. Name and e-mail address are stored outside the event log.</summary>
+/// <summary>
+/// Holds a person's roles and ways to sign in. Name and e-mail address are stored outside the event log.
+/// </summary>
 [GrainType("person")]
 internal sealed class PersonGrain(
     IJournal<Person, PersonEvent> journal,
@@ -90,8 +87,7 @@ internal sealed class PersonGrain(
     )
     {
         await Journal.WaitUntilSettled(cancellation);
-        var stepsDown =
-            authority.Role != Role.Leader && Journal.DurableState.State.RoleFor(authority.Organisation) == Role.Leader;
+        var stepsDown = authority.Role != Role.Leader && Committed.RoleFor(authority.Organisation) == Role.Leader;
         ImmutableArray<Statement> rules = keepsLeader && stepsDown ? [RequireOtherLeader(authority.Organisation)] : [];
         return authority.Role == Role.None
             ? await Revoke(command, authority.Organisation, rules, cancellation)
@@ -103,15 +99,15 @@ internal sealed class PersonGrain(
         DeactivateSoonIfUnknown();
 
         var operates = await HasOperatorKey(by, cancellation);
-        return Journal.DurableState.State.CheckVisible(by, Id, operates) is { } refusal
+        return Committed.CheckVisible(by, Id, operates) is { } refusal
             ? refusal
-            : await LoadView(Journal.DurableState, by, cancellation);
+            : await LoadView(Journal.LastCommit, by, cancellation);
     }
 
     public async Task<Outcome<PersonExport>> Export(Caller by, long before, int limit, CancellationToken cancellation)
     {
         var operates = await HasOperatorKey(by, cancellation);
-        var durable = Journal.DurableState;
+        var durable = Journal.LastCommit;
         if (durable.State.CheckExport(by, Id, operates) is { } refusal)
         {
             return refusal;
@@ -160,7 +156,12 @@ internal sealed class PersonGrain(
             .. Registrants.Erase(Id),
         ];
         var operates = await HasOperatorKey(command.By, cancellation);
-        var outcome = await Record(command, it => it.Erase(command.By, Id, operates), new AppendExtras([], personal), cancellation);
+        var outcome = await Record(
+            command,
+            it => it.Erase(command.By, Id, operates),
+            new AppendExtras([], personal),
+            cancellation
+        );
         return await LoadView(outcome, command.By, cancellation);
     }
 
@@ -176,7 +177,10 @@ internal sealed class PersonGrain(
         ImmutableArray<Statement> link = linked switch
         {
             null => [identities.LinkStatement(identity, Id, issuer, organisation)],
-            _ when linked.Person == Id && !linked.CountsFor(organisation) => [identities.MoveToOrganisation(identity, organisation)],
+            _ when linked.Person == Id && !linked.CountsFor(organisation) =>
+            [
+                identities.MoveToOrganisation(identity, organisation),
+            ],
             _ => [],
         };
         var operates = await KeyQueries.HasOperatorKey(readModel, Id, clock.GetUtcNow(), cancellation); // an operator needs to know it, too
@@ -215,7 +219,6 @@ internal sealed class PersonGrain(
         var outcome = await Record(
             command,
             it => it.ConfirmSignInAddress(command.By, Id, address, clock.Now()),
-            AppendExtras.None,
             cancellation
         );
         return await LoadView(outcome, command.By, cancellation);
@@ -227,12 +230,7 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(
-            command,
-            it => it.RevokeSignInAddress(command.By, Id, organisation),
-            AppendExtras.None,
-            cancellation
-        );
+        var outcome = await Record(command, it => it.RevokeSignInAddress(command.By, Id, organisation), cancellation);
         return await LoadView(outcome, command.By, cancellation);
     }
 
@@ -244,35 +242,30 @@ internal sealed class PersonGrain(
     {
         StaffAccount account = new(Id, organisation);
         var issuers = await identities.IssuersLostByUnlinking(account, cancellation);
-        var outcome = await Record(
-            command,
-            it => it.SignOutEverywhere(command.By, account, issuers),
-            AppendExtras.None,
-            cancellation
-        );
+        var outcome = await Record(command, it => it.SignOutEverywhere(command.By, account, issuers), cancellation);
         return outcome.Refusal;
     }
 
     public Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation) =>
-        Task.FromResult(Journal.DurableState.State.ChooseAuthority(chosen));
+        Task.FromResult(Committed.ChooseAuthority(chosen));
 
     public Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation) =>
-        Task.FromResult(Journal.DurableState.State.RoleFor(organisation));
+        Task.FromResult(Committed.RoleFor(organisation));
 
     public Task<Role> RoleByMail(KeyId key, KeyRequest request, CancellationToken cancellation) =>
-        Task.FromResult(Journal.DurableState.State.RoleByMail(key, request, mailSignIn));
+        Task.FromResult(Committed.RoleByMail(key, request, mailSignIn));
 
     public Task<PersonAccess> AccessTo(OrganisationId organisation, CancellationToken cancellation) =>
-        Task.FromResult(Journal.DurableState.State.AccessTo(organisation));
+        Task.FromResult(Committed.AccessTo(organisation));
 
     public Task<PersonAccess> AccessWith(KeyId key, KeyRequest request, CancellationToken cancellation) =>
-        Task.FromResult(Journal.DurableState.State.AccessWithKey(key, request, mailSignIn));
+        Task.FromResult(Committed.AccessWithKey(key, request, mailSignIn));
 
     public Task<bool> IsKnown(CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
 
-        return Task.FromResult(Journal.DurableState.State is { IsRegistered: true, IsErased: false });
+        return Task.FromResult(Committed is { IsRegistered: true, IsErased: false });
     }
 
     private async Task<Outcome<PersonView>> Register(
@@ -287,7 +280,11 @@ internal sealed class PersonGrain(
             INSERT INTO person (id, name, email) VALUES ({Id.Value}, {details.Name}, {details.Email}) ON CONFLICT (id) DO NOTHING
             """
         );
-        return await LoadView(await Record(command, decide, new AppendExtras([], [personal]), cancellation), command.By, cancellation);
+        return await LoadView(
+            await Record(command, decide, new AppendExtras([], [personal]), cancellation),
+            command.By,
+            cancellation
+        );
     }
 
     private async Task<Outcome<PersonView>> Grant(
@@ -336,7 +333,9 @@ internal sealed class PersonGrain(
             "staff.last_leader"
         );
 
-    /// <summary>True if the person has an operator's key. Not looked up for operators, who may do everything anyway.</summary>
+    /// <summary>
+    /// True if the person has an operator's key. Not looked up for operators, who may do everything anyway.
+    /// </summary>
     private async ValueTask<bool> HasOperatorKey(Caller by, CancellationToken cancellation) =>
         !by.IsOperator && await KeyQueries.HasOperatorKey(readModel, Id, clock.GetUtcNow(), cancellation);
 

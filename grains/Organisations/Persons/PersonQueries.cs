@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Persons;
@@ -82,7 +77,10 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
     }
 
     /// <summary>The staff who have an operator's key.</summary>
-    private async Task<ImmutableArray<string>> StaffWithOperatorKeys(OrganisationId organisation, CancellationToken cancellation)
+    private async Task<ImmutableArray<string>> StaffWithOperatorKeys(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         var now = clock.GetUtcNow();
         var keys = await readModel.Query(

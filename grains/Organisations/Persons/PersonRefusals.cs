@@ -1,6 +1,3 @@
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Persons;
 
 /// <summary>The refusals for persons. Their codes are public and never change.</summary>

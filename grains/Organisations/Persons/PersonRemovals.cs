@@ -1,14 +1,13 @@
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Persons;
 
-/// <summary>Removed and lowered roles, unlinked sign-ins, and ended credentials. An erased person is in the log as an erasure.</summary>
+/// <summary>
+/// Removed and lowered roles, unlinked sign-ins, and ended credentials. An erased person is in the log as an erasure.
+/// </summary>
 internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
 {
     private const string RoleRemoved = "role-removed";
@@ -42,7 +41,10 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
     public Decision<PersonEvent> RepeatRemoval(Person state, Removal removal, RemovalContext context) =>
         removal.Kind switch
         {
-            RoleRemoved when RoleSubjectsOf(state).Contains(removal.Subject) => LowerRole(removal, new PersonId(context.ResourceId)),
+            RoleRemoved when RoleSubjectsOf(state).Contains(removal.Subject) => LowerRole(
+                removal,
+                new PersonId(context.ResourceId)
+            ),
             SignInUnlinked when state.Identities.Any(it => it.Issuer == removal.Subject) => UnlinkIdentity(
                 removal.Subject,
                 context.ResourceId
@@ -53,7 +55,9 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
             _ => Decision.AlreadySo,
         };
 
-    /// <summary>A role includes the lower ones, so a former leader who returns as a reader gets only that back.</summary>
+    /// <summary>
+    /// A role includes the lower ones, so a former leader who returns as a reader gets only that back.
+    /// </summary>
     private static IEnumerable<string> RoleSubjectsOf(Person person) =>
         from authority in person.Authorities
         from role in new[] { Role.Reader, Role.Editor, Role.Leader }
@@ -88,7 +92,8 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         return Person.EndCredentials(account, keptSession);
     }
 
-    private static IEnumerable<SignInAddressId> SignInAddressIds(Person person) => person.SignInAddresses.Select(it => it.Id);
+    private static IEnumerable<SignInAddressId> SignInAddressIds(Person person) =>
+        person.SignInAddresses.Select(it => it.Id);
 
     private static Decision<PersonEvent> EndSignInAddress(Person person, SignInAddressId id)
     {

@@ -1,14 +1,17 @@
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Persons;
 
-/// <summary>A confirmed sign-in address. Its text is outside the event log, in <see cref="SignInAddressRows"/>.</summary>
+/// <summary>
+/// A confirmed sign-in address. Its text is outside the event log, in <see cref="SignInAddressRows"/>.
+/// </summary>
 /// <param name="Organisation">The only organisation for which it counts.</param>
 /// <param name="Session">The session that confirmed it.</param>
 internal sealed record SignInAddress(SignInAddressId Id, OrganisationId Organisation, KeyId Session)
 {
-    /// <summary>The confirming session can come from the replaced address. It then continues, and ends with this one.</summary>
+    /// <summary>
+    /// The confirming session can come from the replaced address. It then continues, and ends with this one.
+    /// </summary>
     public bool CoversCredential(KeyId key, KeyRequest request) =>
         request.Organisation == Organisation && (request.SignInAddress == Id || key == Session);
 }

@@ -1,15 +1,18 @@
-using System.Collections.Immutable;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Persons;
 
-/// <summary>Keeps the erasable texts of sign-in addresses in step with a person's events, in the same transaction.</summary>
+/// <summary>
+/// Keeps the erasable texts of sign-in addresses in step with a person's events, in the same transaction.
+/// </summary>
 internal static class SignInAddressRows
 {
     /// <summary>Fails if the address was withdrawn meanwhile, or a colleague has just confirmed the same one.</summary>
-    public static ImmutableArray<Statement> ConfirmStatements(PersonId person, SignInAddress address, DateTimeOffset now) =>
+    public static ImmutableArray<Statement> ConfirmStatements(
+        PersonId person,
+        SignInAddress address,
+        DateTimeOffset now
+    ) =>
         [
             Statement.Of(
                 $"""
@@ -28,16 +31,21 @@ internal static class SignInAddressRows
             ),
         ];
 
-    /// <summary>A replaced address stays until it has been notified, so that an intruder cannot suppress the warning.</summary>
+    /// <summary>
+    /// A replaced address stays until it has been notified, so that an intruder cannot suppress the warning.
+    /// </summary>
     public static Statement RevokeStatement(PersonId person, OrganisationId organisation) =>
         ErasingStatement(
             $"DELETE FROM sign_in_address WHERE organisation = {organisation.Value} AND person = {person.Value} AND state <> 'replaced'"
         );
 
-    public static Statement DeleteStatement(SignInAddressId id) => ErasingStatement($"DELETE FROM sign_in_address WHERE id = {id.Value}");
+    public static Statement DeleteStatement(SignInAddressId id) =>
+        ErasingStatement($"DELETE FROM sign_in_address WHERE id = {id.Value}");
 
     public static Statement EraseForPerson(PersonId person, OrganisationId organisation) =>
-        ErasingStatement($"DELETE FROM sign_in_address WHERE organisation = {organisation.Value} AND person = {person.Value}");
+        ErasingStatement(
+            $"DELETE FROM sign_in_address WHERE organisation = {organisation.Value} AND person = {person.Value}"
+        );
 
     public static Statement EraseForPerson(PersonId person) =>
         ErasingStatement($"DELETE FROM sign_in_address WHERE person = {person.Value}");

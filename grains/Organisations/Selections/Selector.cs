@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Selections;
 
@@ -23,7 +20,11 @@ internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel
 
         var closed = await readModel.Query(
             $"SELECT id, profile FROM centre_row WHERE closing IS NOT NULL",
-            row => new CentreWithHours(new OrganisationId(row.Text("id")), JournalJson.Read<CentreProfile>(row.Text("profile")), Hours: null),
+            row => new CentreWithHours(
+                new OrganisationId(row.Text("id")),
+                JournalJson.Read<CentreProfile>(row.Text("profile")),
+                Hours: null
+            ),
             cancellation
         );
         var houses = (await copy.CurrentDirectory(cancellation)).CentresById.Values.AddRange(closed);
@@ -34,7 +35,9 @@ internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel
         ];
     }
 
-    /// <summary>The centres that were in those regions of a selection which have been renamed or merged since.</summary>
+    /// <summary>
+    /// The centres that were in those regions of a selection which have been renamed or merged since.
+    /// </summary>
     public async Task<ImmutableArray<OrganisationId>> CentresInFormerRegions(
         Selection selection,
         CancellationToken cancellation
@@ -52,7 +55,12 @@ internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel
     ) =>
         selection.Regions.IsEmpty
             ? []
-            : [CentreCriterionOf(houses.Where(it => HasRegion(selection, it.Profile.Region) || former.Contains(it.Id)))];
+            :
+            [
+                CentreCriterionOf(
+                    houses.Where(it => HasRegion(selection, it.Profile.Region) || former.Contains(it.Id))
+                ),
+            ];
 
     private static bool HasRegion(Selection selection, string? region) =>
         selection.Regions.Any(it => Selection.IsSameRegion(region, it));

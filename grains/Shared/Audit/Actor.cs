@@ -1,5 +1,3 @@
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Shared.Audit;
 
 /// <summary>Describes the caller who caused an event.</summary>
@@ -12,7 +10,8 @@ internal static class Actor
             ("operator", _, null) => "An operator, or the installation itself,",
             ("none", _, { } person) => $"Somebody without a role ({person})",
             ("none", _, null) => "Somebody who is not named",
-            (var role, var organisation, { } person) => $"{IndefiniteArticleFor(role)} {role} of {organisation} ({person})",
+            (var role, var organisation, { } person) =>
+                $"{IndefiniteArticleFor(role)} {role} of {organisation} ({person})",
             (var role, var organisation, null) => $"A machine client of {organisation}, as {role},",
         };
 
@@ -25,5 +24,6 @@ internal static class Actor
             [.. var first, var last] => $"{string.Join(", ", first)} and {last}",
         };
 
-    private static string IndefiniteArticleFor(string role) => role is ['a' or 'e' or 'i' or 'o' or 'u', ..] ? "An" : "A";
+    private static string IndefiniteArticleFor(string role) =>
+        role is ['a' or 'e' or 'i' or 'o' or 'u', ..] ? "An" : "A";
 }

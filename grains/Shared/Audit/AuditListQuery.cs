@@ -1,22 +1,27 @@
 using System.Globalization;
 using NetworkBackend.Audit;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Shared.Audit;
 
 /// <summary>
-/// Builds the query for the audit log. It uses the index that is likely to be the most selective, and scans a limited number of events, newest first. The other
-/// filters apply to those.
+/// Builds the query for the audit log. It uses the index that is likely to be the most selective, and scans a limited
+/// number of events, newest first. The other filters apply to those.
 /// </summary>
 internal sealed class AuditListQuery
 {
     /// <summary>The maximum number of events to scan for one request.</summary>
     public const int Window = 1000;
 
-    /// <summary>Leaves out feeds, whose events follow from those of updates. They are shown only if the feed itself is requested.</summary>
+    /// <summary>
+    /// Leaves out feeds, whose events follow from those of updates. They are shown only if the feed itself is
+    /// requested.
+    /// </summary>
     private const string NoFeeds = "type NOT LIKE 'feed.%'";
 
-    /// <summary>Includes pinned entries, which are set by users. Both conditions must match those of the partial indexes exactly.</summary>
+    /// <summary>
+    /// Includes pinned entries, which are set by users. Both conditions must match those of the partial indexes
+    /// exactly.
+    /// </summary>
     private const string Pins = "type IN ('feed.entry_pinned', 'feed.entry_unpinned')";
 
     private readonly Conditions _where = new();
@@ -24,7 +29,9 @@ internal sealed class AuditListQuery
     /// <param name="filter">The filter, with the stream's name in the journal.</param>
     /// <param name="after">A lower bound for the position, exclusive. Used where it narrows the scan.</param>
     /// <param name="until">An upper bound for the position, exclusive. Used where it narrows the scan.</param>
-    /// <param name="page">The position before which the page begins: that of the last event returned or scanned, or the largest number.</param>
+    /// <param name="page">
+    /// The position before which the page begins: that of the last event returned or scanned, or the largest number.
+    /// </param>
     /// <param name="limit">The maximum number of events to return.</param>
     public AuditListQuery(AuditFilter filter, long after, long until, long page, int limit)
     {
@@ -90,7 +97,9 @@ internal sealed class AuditListQuery
     /// <summary>Selects the page of events.</summary>
     public Statement EventPageQuery { get; }
 
-    /// <summary>Selects the number of scanned events, and the position of the oldest one that the caller may see.</summary>
+    /// <summary>
+    /// Selects the number of scanned events, and the position of the oldest one that the caller may see.
+    /// </summary>
     public Statement ScanExtentQuery { get; }
 
     /// <summary>True if the filter matches all scanned events, so that an incomplete page is the last one.</summary>
@@ -103,7 +112,8 @@ internal sealed class AuditListQuery
             : $"s.position < {_where.AddParameter(before)}";
 
     /// <summary>
-    /// The condition on a stream, which is ordered by version: only versions before the last event returned. A position in another stream matches nothing.
+    /// The condition on a stream, which is ordered by version: only versions before the last event returned. A position
+    /// in another stream matches nothing.
     /// </summary>
     private string EarlierVersionsCondition(long before, string stream) =>
         before == long.MaxValue

@@ -1,10 +1,6 @@
 using System.Collections.Frozen;
 using NetworkBackend.Audit;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Audit;
@@ -55,7 +51,10 @@ internal sealed class AuditQueries(
             before,
             limit + 1
         );
-        var found = await details.AddDetailsTo(await readModel.Query(query.EventPageQuery, ReadAuditEntry, cancellation), cancellation);
+        var found = await details.AddDetailsTo(
+            await readModel.Query(query.EventPageQuery, ReadAuditEntry, cancellation),
+            cancellation
+        );
         found = await AuditVisibility.HideOthersUnpublishedTexts(GrainFactory, by, found, cancellation);
         return found.Length > limit
             ? new AuditPage(found[..limit], found[limit - 1].Position)
@@ -111,10 +110,14 @@ internal sealed class AuditQueries(
             long.MaxValue,
             1
         );
-        return await readModel.Query(query.ScanExtentQuery, row => row.LongOrNull("oldest"), cancellation) is [not null];
+        return await readModel.Query(query.ScanExtentQuery, row => row.LongOrNull("oldest"), cancellation)
+            is [not null];
     }
 
-    /// <summary>The position from which to continue after an incomplete page; null at the end. Never reveals an event that the caller may not see.</summary>
+    /// <summary>
+    /// The position from which to continue after an incomplete page; null at the end. Never reveals an event that the
+    /// caller may not see.
+    /// </summary>
     private async Task<long?> ContinuationPosition(AuditListQuery query, CancellationToken cancellation)
     {
         var seen = await readModel.Query(
@@ -185,8 +188,8 @@ internal sealed class AuditQueries(
 }
 
 /// <summary>
-/// Finds the journal positions of a point in time by binary search, without an index on time. Times increase with positions, except for the difference between
-/// the clocks of two processes, which is assumed to be less than a minute.
+/// Finds the journal positions of a point in time by binary search, without an index on time. Times increase with
+/// positions, except for the difference between the clocks of two processes, which is assumed to be less than a minute.
 /// </summary>
 internal sealed class JournalTimes(IReadModel readModel)
 {
@@ -197,7 +200,8 @@ internal sealed class JournalTimes(IReadModel readModel)
         await FirstPositionAt(SubtractClockSkew(time), cancellation) - 1;
 
     /// <summary>A position after all events before a time.</summary>
-    public Task<long> PositionAfter(DateTimeOffset time, CancellationToken cancellation) => FirstPositionAt(AddClockSkew(time), cancellation);
+    public Task<long> PositionAfter(DateTimeOffset time, CancellationToken cancellation) =>
+        FirstPositionAt(AddClockSkew(time), cancellation);
 
     private async Task<long> FirstPositionAt(DateTimeOffset time, CancellationToken cancellation)
     {

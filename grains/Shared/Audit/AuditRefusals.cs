@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Shared.Audit;
 
 /// <summary>The refusals for the audit log. Their codes are public and never change.</summary>

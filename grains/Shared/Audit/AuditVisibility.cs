@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Audit;
-using NetworkBackend.Callers;
 
 namespace NetworkBackend.Shared.Audit;
 

@@ -7,7 +7,9 @@ internal interface IEventLogVerifier
 {
     /// <summary>Continues until the time limit of a request, or until the first error.</summary>
     /// <param name="stream">The name of the only stream to verify; null for all.</param>
-    /// <param name="place">The cursor returned by the previous call; null or an invalid one to start from the beginning.</param>
+    /// <param name="place">
+    /// The cursor returned by the previous call; null or an invalid one to start from the beginning.
+    /// </param>
     /// <param name="cancellation">Stops the verification.</param>
     /// <exception cref="NetworkBackend.Journals.StorageException">The database is unavailable.</exception>
     Task<VerifiedSlice> Verify(string? stream, string? place, CancellationToken cancellation);

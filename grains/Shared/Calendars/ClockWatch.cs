@@ -1,19 +1,23 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Shared.Installations;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Shared.Calendars;
 
 /// <summary>When the server doubts its clock, and when it counts as having been down.</summary>
 /// <param name="JumpThreshold">A clock that is further ahead of the last trusted time is doubted.</param>
-/// <param name="DowntimeThreshold">A longer gap is downtime. A running server notes the time several times within it.</param>
+/// <param name="DowntimeThreshold">
+/// A longer gap is downtime. A running server notes the time several times within it.
+/// </param>
 internal sealed record ClockLimits(TimeSpan JumpThreshold, TimeSpan DowntimeThreshold)
 {
     public static ClockLimits Default { get; } = new(TimeSpan.FromDays(30), TimeSpan.FromMinutes(3));
 }
 
-/// <summary>Compares this silo's clock with the last trusted time, which is in the database. A doubted time is never stored there.</summary>
+/// <summary>
+/// Compares this silo's clock with the last trusted time, which is in the database. A doubted time is never stored
+/// there.
+/// </summary>
 /// <remarks>
 /// <para>A wrong system clock could trigger deadlines and erase data too early. So each silo stores the current time in
 /// the database every minute, and compares its clock with that time before it acts on a deadline or deletes old data.
@@ -47,7 +51,9 @@ internal sealed partial class ClockWatch(
     private volatile ClockReading? _trusted;
     private volatile ClockReading? _firstDoubted;
 
-    /// <summary>True if the clock is too far ahead of what the last <see cref="VerifyClock"/> found. It needs no query.</summary>
+    /// <summary>
+    /// True if the clock is too far ahead of what the last <see cref="VerifyClock"/> found. It needs no query.
+    /// </summary>
     public bool IsDoubted => clock.GetUtcNow() - _trusted?.Time > limits.JumpThreshold;
 
     /// <summary>The time for deletion by age: it stands still while the clock is doubted.</summary>

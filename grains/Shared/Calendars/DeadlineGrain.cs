@@ -1,12 +1,13 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Calendars;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Calendars;
 
-/// <summary>Activates the grains that have a deadline before the next sweep, so that their timers are on time.</summary>
+/// <summary>
+/// Activates the grains that have a deadline before the next sweep, so that their timers are on time.
+/// </summary>
 /// <remarks>
 /// <para>Reentrant, so that a second start during a long sweep does not wait.</para>
 /// <para>Many things must happen at a certain time: a scheduled update is published, the offer of a seat to somebody on

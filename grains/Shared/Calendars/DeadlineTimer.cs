@@ -2,7 +2,9 @@ using NetworkBackend.Calendars;
 
 namespace NetworkBackend.Shared.Calendars;
 
-/// <summary>The timer of a grain with deadlines. It handles those before the next deadline sweep, which handles the later ones.</summary>
+/// <summary>
+/// The timer of a grain with deadlines. It handles those before the next deadline sweep, which handles the later ones.
+/// </summary>
 internal static class DeadlineTimer
 {
     /// <summary>Replaces the previous timer; null if nothing is due soon.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Shared.Calendars;
 
 /// <summary>The next deadline of each stream, as rows of the read model.</summary>
@@ -9,7 +6,11 @@ internal static class Deadlines
     public const string Table = "due";
 
     /// <summary>The deadline row after an event; nothing if it stays the same.</summary>
-    public static ImmutableArray<Statement> RowsForChange(string stream, DateTimeOffset? before, DateTimeOffset? after) =>
+    public static ImmutableArray<Statement> RowsForChange(
+        string stream,
+        DateTimeOffset? before,
+        DateTimeOffset? after
+    ) =>
         (before == after, after) switch
         {
             (true, _) => [],

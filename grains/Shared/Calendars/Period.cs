@@ -37,7 +37,10 @@ internal readonly record struct Period(DateOnly FirstDay, DateOnly LastDay)
                 period = new(day, day);
                 break;
             case { Length: 21 }
-                when text[10] == '/' && ParseDay(text[..10]) is { } first && ParseDay(text[11..]) is { } last && first <= last:
+                when text[10] == '/'
+                    && ParseDay(text[..10]) is { } first
+                    && ParseDay(text[11..]) is { } last
+                    && first <= last:
                 period = new(first, last);
                 break;
         }
@@ -45,7 +48,9 @@ internal readonly record struct Period(DateOnly FirstDay, DateOnly LastDay)
         return period != default;
     }
 
-    /// <summary>Years near the limits of <see cref="DateOnly"/> are refused, because time zone conversions would overflow.</summary>
+    /// <summary>
+    /// Years near the limits of <see cref="DateOnly"/> are refused, because time zone conversions would overflow.
+    /// </summary>
     private static DateOnly? ParseDay(string text) =>
         DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
         && day.Year is >= 1900 and < 9000

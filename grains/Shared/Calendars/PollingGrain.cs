@@ -3,7 +3,10 @@ using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Shared.Calendars;
 
-/// <summary>A singleton grain that polls for work. A reminder starts it every minute, also after a crash. A timer polls more often where needed.</summary>
+/// <summary>
+/// A singleton grain that polls for work. A reminder starts it every minute, also after a crash. A timer polls more
+/// often where needed.
+/// </summary>
 internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
 {
     /// <summary>The reminder's name in the database.</summary>

@@ -1,11 +1,13 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Shared.Calendars;
 
-/// <summary>An event-sourced grain with deadlines in its state. A timer handles them on time, and <see cref="IAlarmGrain"/> where no timer runs.</summary>
+/// <summary>
+/// An event-sourced grain with deadlines in its state. A timer handles them on time, and <see cref="IAlarmGrain"/>
+/// where no timer runs.
+/// </summary>
 internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> journal, TimeProvider clock)
     : EventSourcedGrain<TState, TEvent>(journal),
         IActsWhenDue
@@ -44,15 +46,21 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     /// <summary>Records what is due. Two calls at the same version must use the same command id.</summary>
     protected abstract Task RecordDueEvents(CancellationToken cancellation);
 
-    /// <summary>Called first if a deadline passed before the server resumed its work. Most deadlines hold all the same.</summary>
-    protected virtual Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation) => Task.CompletedTask;
+    /// <summary>
+    /// Called first if a deadline passed before the server resumed its work. Most deadlines hold all the same.
+    /// </summary>
+    protected virtual Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation) =>
+        Task.CompletedTask;
 
     protected override void OnRecorded(AppendExtras extras) => SetTimer();
 
     /// <summary>Returns false while deadlines have to wait.</summary>
     private async Task<bool> PrepareForDeadlines(CancellationToken cancellation)
     {
-        if (ServiceProvider.GetRequiredService<LastRestore>().IsUnfinished || !await ClockWatch.VerifyClock(cancellation))
+        if (
+            ServiceProvider.GetRequiredService<LastRestore>().IsUnfinished
+            || !await ClockWatch.VerifyClock(cancellation)
+        )
         {
             return false;
         }

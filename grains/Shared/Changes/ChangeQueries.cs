@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Changes;
@@ -18,7 +16,9 @@ internal sealed class ChangeQueries(IReadModel readModel) : Grain, IChangeQuerie
         return newest.SingleOrDefault();
     }
 
-    /// <remarks>One look into the index for each type. With <c>IN</c>, the databases would read all changes of these types.</remarks>
+    /// <remarks>
+    /// One look into the index for each type. With <c>IN</c>, the databases would read all changes of these types.
+    /// </remarks>
     public async Task<long> LastOf(ImmutableArray<string> types, CancellationToken cancellation)
     {
         var each = types.Select(

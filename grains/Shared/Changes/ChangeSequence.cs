@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Changes;
 
@@ -21,7 +19,10 @@ internal static class ChangeSequence
         return [.. changes.OrderBy(it => it.Seq).Take(selection.Limit)];
     }
 
-    /// <summary>Combines the first changes of each type in one query, which uses the index on types and reads a consistent state.</summary>
+    /// <summary>
+    /// Combines the first changes of each type in one query, which uses the index on types and reads a consistent
+    /// state.
+    /// </summary>
     private static Statement BuildQuery(ChangeSelection selection)
     {
         string[] types = [.. selection.Types.Distinct()];
@@ -37,7 +38,8 @@ internal static class ChangeSequence
             .. types.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"@p{values.Length + i}")),
         ];
         string InNetwork(char row) => selection.MembersOf is null ? "" : $"{row}.network = @p2 AND ";
-        var isOfType = types.Length == 0 ? "TRUE" : Conditions.WithoutIndex($"l.type IN ({string.Join(", ", parameters)})");
+        var isOfType =
+            types.Length == 0 ? "TRUE" : Conditions.WithoutIndex($"l.type IN ({string.Join(", ", parameters)})");
         var latest = !selection.IsCoalesced
             ? ""
             : $"""

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Changes;
 
@@ -11,9 +9,19 @@ namespace NetworkBackend.Changes;
 /// <param name="StateAtPosition">Its state at the position.</param>
 /// <param name="CurrentState">Its current state.</param>
 /// <param name="EventsLength">The total length of its events up to the position, in characters.</param>
-internal sealed record HistoricalState<TState>(string Stream, string Id, long Version, TState StateAtPosition, TState CurrentState, int EventsLength);
+internal sealed record HistoricalState<TState>(
+    string Stream,
+    string Id,
+    long Version,
+    TState StateAtPosition,
+    TState CurrentState,
+    int EventsLength
+);
 
-/// <summary>Replays the journal to get the state of all resources of a type at a position. The journal is append-only, so the result never changes.</summary>
+/// <summary>
+/// Replays the journal to get the state of all resources of a type at a position. The journal is append-only, so the
+/// result never changes.
+/// </summary>
 internal sealed class HistoricalStates<TState, TEvent>(
     IAggregateDefinition<TState, TEvent> definition,
     IReadModel readModel
@@ -22,7 +30,10 @@ internal sealed class HistoricalStates<TState, TEvent>(
 {
     private const int Page = 1000;
 
-    /// <summary>The maximum number of resources in a part of an export. A client that loses its connection has to repeat at most one part.</summary>
+    /// <summary>
+    /// The maximum number of resources in a part of an export. A client that loses its connection has to repeat at most
+    /// one part.
+    /// </summary>
     private const int MostInPart = 1000;
 
     /// <summary>The size of a part, in characters, after which it ends.</summary>
@@ -118,8 +129,8 @@ internal sealed class HistoricalStates<TState, TEvent>(
     ) => ReadPublicSlice(range, isPublic, it => Task.FromResult(view(it)), _ => 0, cancellation);
 
     /// <summary>
-    /// Returns the resources that were public at the position and still are. Ends when the part is large enough, even before the requested last id: anybody can
-    /// construct such a URL, and listed parts are never larger.
+    /// Returns the resources that were public at the position and still are. Ends when the part is large enough, even
+    /// before the requested last id: anybody can construct such a URL, and listed parts are never larger.
     /// </summary>
     public async Task<ExportSlice<TView>> ReadPublicSlice<TView>(
         ExportRange range,

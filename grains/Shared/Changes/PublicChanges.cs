@@ -1,8 +1,8 @@
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Changes;
 
-/// <summary>Writes to the public change log, and to those for members of networks. Sequence numbers are journal positions.</summary>
+/// <summary>
+/// Writes to the public change log, and to those for members of networks. Sequence numbers are journal positions.
+/// </summary>
 internal static class PublicChanges
 {
     /// <summary>Records a public change.</summary>

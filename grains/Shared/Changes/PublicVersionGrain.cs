@@ -1,10 +1,11 @@
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Changes;
 
-/// <summary>Holds the version of the public data, and tells gateways when their cached responses are outdated.</summary>
+/// <summary>
+/// Holds the version of the public data, and notifies gateways when their cached responses are outdated.
+/// </summary>
 /// <remarks>
 /// Reentrant, because nearly every call waits for another one. No call reads the database, so that cached responses
 /// outlast its outage. It stays in memory, because a new activation does not know the leases of the last one.

@@ -1,10 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Shared.Consents;
 
-/// <summary>The centres and members that were asked to co-publish or co-organise something together with its owner, and what they answered.</summary>
+/// <summary>
+/// The centres and members that were asked to co-publish or co-organise something together with its owner, and what
+/// they answered.
+/// </summary>
 internal static class CentreConsents
 {
     extension(ImmutableArray<CentreConsent> others)
@@ -21,7 +22,10 @@ internal static class CentreConsents
         public ConsentState? ConsentOf(OrganisationId centre) => others.FirstOrDefault(it => it.Id == centre)?.Consent;
 
         /// <summary>After an invitation. A centre that had answered is asked anew.</summary>
-        public ImmutableArray<CentreConsent> WithInvited(ImmutableArray<OrganisationId> centres, bool areMembers = false) =>
+        public ImmutableArray<CentreConsent> WithInvited(
+            ImmutableArray<OrganisationId> centres,
+            bool areMembers = false
+        ) =>
             [
                 .. others.Where(it => !centres.Contains(it.Id)),
                 .. centres.Select(it => new CentreConsent(it, ConsentState.Invited) { IsMember = areMembers }),

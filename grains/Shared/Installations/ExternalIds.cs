@@ -1,8 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Installations;

@@ -1,7 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Callers;
 using NetworkBackend.Installations;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
 
@@ -13,11 +11,14 @@ internal sealed class Installation(IReadModel readModel, LastRestore restore) : 
 {
     public Task Present(CancellationToken cancellation) => Task.CompletedTask;
 
-    /// <summary>The read model is written in the same transaction as the events, so a reached position is complete.</summary>
+    /// <summary>
+    /// The read model is written in the same transaction as the events, so a reached position is complete.
+    /// </summary>
     public async Task<bool> Reached(Caller by, long position, CancellationToken cancellation) =>
         await LatestPositionFor(by, cancellation) >= position;
 
-    public Task<DateTimeOffset?> RestoredAt(CancellationToken cancellation) => Task.FromResult(restore.PeriodLost?.Until);
+    public Task<DateTimeOffset?> RestoredAt(CancellationToken cancellation) =>
+        Task.FromResult(restore.PeriodLost?.Until);
 
     public async Task<long> Epoch(CancellationToken cancellation)
     {

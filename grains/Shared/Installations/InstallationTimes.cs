@@ -1,5 +1,4 @@
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Shared.Installations;
 
@@ -14,7 +13,8 @@ internal static class InstallationTimes
             """
         );
 
-    public static Statement ClearStatement(string name) => Statement.Of($"DELETE FROM installation WHERE name = {name}");
+    public static Statement ClearStatement(string name) =>
+        Statement.Of($"DELETE FROM installation WHERE name = {name}");
 
     public static async Task<DateTimeOffset?> Read(IReadModel readModel, string name, CancellationToken cancellation)
     {

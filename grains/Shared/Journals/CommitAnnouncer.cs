@@ -3,11 +3,13 @@ using NetworkBackend.Changes;
 
 namespace NetworkBackend.Shared.Journals;
 
-/// <summary>Makes a commit visible on all gateways before anybody is told of it. Thread-safe.</summary>
+/// <summary>Makes a commit visible on all gateways before anybody is notified of it. Thread-safe.</summary>
 internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider clock, ILogger<CommitAnnouncer> log)
     : ISingleton
 {
-    /// <summary>By then, a grain that only gateways can reach has found the commit, and all earlier leases are over.</summary>
+    /// <summary>
+    /// By then, a grain that only gateways can reach has found the commit, and all earlier leases are over.
+    /// </summary>
     private static readonly TimeSpan longestWait = IPublicVersionGrain.PollInterval + IPublicVersionGrain.Lease;
 
     private readonly Lock _gate = new();
@@ -31,7 +33,9 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
         }
     }
 
-    /// <summary>One call runs at a time, so that the writers of a commit share it. Null if the position is visible.</summary>
+    /// <summary>
+    /// One call runs at a time, so that the writers of a commit share it. Null if the position is visible.
+    /// </summary>
     private Task? SharedCallFor(long position)
     {
         lock (_gate)

@@ -1,6 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>Refusals that every aggregate can return.</summary>
@@ -31,7 +28,9 @@ internal static class CommonRefusals
     public static Refusal AlreadyExists(long current) => new(
         RefusalKind.Stale, "precondition.exists", "It exists already. Read it, and send its `ETag` as `If-Match` to change it.", current);
 
-    /// <summary>The command is based on another version than the current one, or on one of something that does not exist (0).</summary>
+    /// <summary>
+    /// The command is based on another version than the current one, or on one of something that does not exist (0).
+    /// </summary>
     public static Refusal StaleVersion(long current) => new(
         RefusalKind.Stale, "precondition.failed",
         "The resource has changed since you read it, or does not exist. Read it again, and repeat your change on the current version. "

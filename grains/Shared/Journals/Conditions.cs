@@ -8,7 +8,9 @@ internal sealed class Conditions
     private readonly List<string> _all = [];
     private readonly List<object?> _values = [];
 
-    /// <param name="given">Conditions without their values, such as <c>state =</c>. Those with null are left out.</param>
+    /// <param name="given">
+    /// Conditions without their values, such as <c>state =</c>. Those with null are left out.
+    /// </param>
     public Conditions(params ReadOnlySpan<(string Condition, object? Value)> given)
     {
         foreach (var (condition, value) in given)

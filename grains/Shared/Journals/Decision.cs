@@ -1,17 +1,16 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>The result of a pure decision: events, nothing because the state is as requested, or a refusal.</summary>
 internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, Refusal? Refusal)
 {
-    /// <summary>Events of shared streams that follow from these, given the version and time of the last one; null for none.</summary>
+    /// <summary>
+    /// Events of shared streams that follow from these, given the version and time of the last one; null for none.
+    /// </summary>
     public Func<long, DateTimeOffset, ImmutableArray<SharedEvent>>? SharedEvents { get; init; }
 
     /// <summary>
-    /// Statements on data outside the event log; null for none. They are written also without events, unless the command
-    /// has <see cref="AppendExtras.SkipsEmptyCommand"/>.
+    /// Statements on data outside the event log; null for none. They are written also without events, unless the
+    /// command has <see cref="AppendExtras.SkipsEmptyCommand"/>.
     /// </summary>
     public ImmutableArray<Statement>? ExtraStatements { get; init; }
 
@@ -23,7 +22,9 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
 
     public static implicit operator Decision<TEvent>(ImmutableArray<TEvent> changes) => new(changes, null);
 
-    /// <summary>Continues with a decision that follows these events, in the same transaction. A refusal of either refuses both.</summary>
+    /// <summary>
+    /// Continues with a decision that follows these events, in the same transaction. A refusal of either refuses both.
+    /// </summary>
     public Decision<TEvent> Then(Func<ImmutableArray<TEvent>, Decision<TEvent>> next)
     {
         if (Refusal is not null)
@@ -41,7 +42,9 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
         return this with { Events = Events.AddRange(second.Events), ExtraStatements = statements };
     }
 
-    /// <summary>Adds a reason to refuse. The decision's own comes first, because it says whether the caller may ask at all.</summary>
+    /// <summary>
+    /// Adds a reason to refuse. The decision's own comes first, because it says whether the caller may ask at all.
+    /// </summary>
     public Decision<TEvent> UnlessRefused(Refusal? refusal) => Refusal is null && refusal is not null ? refusal : this;
 }
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Shared.Journals;
 
@@ -85,7 +84,12 @@ internal sealed class Diagnostics : IDisposable
                 { Replayed: true } => "replayed",
                 _ => "done",
             };
-            _decisions.Add(1, new KeyValuePair<string, object?>("concept", concept), new KeyValuePair<string, object?>("outcome", result), new KeyValuePair<string, object?>("code", outcome.Refusal?.Code));
+            _decisions.Add(
+                1,
+                new KeyValuePair<string, object?>("concept", concept),
+                new KeyValuePair<string, object?>("outcome", result),
+                new KeyValuePair<string, object?>("code", outcome.Refusal?.Code)
+            );
         }
     }
 
@@ -98,8 +102,8 @@ internal sealed class Diagnostics : IDisposable
     }
 
     /// <summary>
-    /// Starts a commit's span, with links to the writes that share it. It belongs to the trace of the first sampled write. Without one it begins a trace,
-    /// because a request can still join it.
+    /// Starts a commit's span, with links to the writes that share it. It belongs to the trace of the first sampled
+    /// write. Without one it begins a trace, because a request can still join it.
     /// </summary>
     public Activity? BeginCommit(IEnumerable<ActivityContext> writes)
     {
@@ -136,7 +140,12 @@ internal sealed class Diagnostics : IDisposable
     /// <summary>Counts a call to a server that users have named.</summary>
     /// <param name="as">source, subscriber or webhook.</param>
     /// <param name="result">ok, or an error code.</param>
-    public void CountOutboundCall(string @as, string result) => _calls.Add(1, new KeyValuePair<string, object?>("as", @as), new KeyValuePair<string, object?>("result", result));
+    public void CountOutboundCall(string @as, string result) =>
+        _calls.Add(
+            1,
+            new KeyValuePair<string, object?>("as", @as),
+            new KeyValuePair<string, object?>("result", result)
+        );
 
     public void Dispose()
     {

@@ -5,7 +5,10 @@ using System.Text.Json.Serialization;
 
 namespace NetworkBackend.Shared.Journals;
 
-/// <summary>Names the events of an aggregate. The name is stored in the event log and never changes, whatever the type is called.</summary>
+/// <summary>
+/// Names the events of an aggregate. The name is stored in the event log and never changes, whatever the type is
+/// called.
+/// </summary>
 internal static class EventJson<TEvent>
     where TEvent : class
 {

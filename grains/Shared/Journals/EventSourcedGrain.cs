@@ -1,16 +1,13 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
-/// The base of grains whose state follows from their events. A grain without events is deactivated soon, so that requests for invented ids cost almost no
-/// memory.
+/// The base of grains whose state follows from their events. A grain without events is deactivated soon, so that
+/// requests for invented ids cost almost no memory.
 /// </summary>
 internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEvent> journal) : Grain, IErasesAgain
     where TEvent : class
@@ -22,11 +19,14 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
 
     protected IJournal<TState, TEvent> Journal => journal;
 
+    /// <summary>The state after the last committed event. Events that are still being written are not in it.</summary>
+    protected TState Committed => journal.LastCommit.State;
+
     /// <summary>The id in the grain's key, as text for the id types.</summary>
     protected string IdText => GrainAccess.IdOf(this.GetPrimaryKeyString());
 
     /// <summary>False if nothing was recorded for this id.</summary>
-    protected virtual bool Exists => journal.DurableState.Version > 0;
+    protected virtual bool Exists => journal.LastCommit.Version > 0;
 
     /// <summary>Not a parameter of each grain's constructor, so that none can leave it out.</summary>
     private RemovalLog<TState, TEvent> RemovalLog =>
@@ -53,9 +53,17 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     public async Task<bool> RemoveAgain(Command command, string removal, CancellationToken cancellation)
     {
         await journal.WaitUntilSettled(cancellation);
-        var version = journal.DurableState.Version;
+        var version = journal.LastCommit.Version;
         var plan = await RemovalLog.PlanRepetition(journal, Removal.Parse(removal), cancellation);
-        var outcome = await AppendDecision(command with { Expected = version }, _ => plan.Decision, plan.Extras, cancellation);
+        var outcome = await AppendDecision(
+            command with
+            {
+                Expected = version,
+            },
+            _ => plan.Decision,
+            plan.Extras,
+            cancellation
+        );
         if (outcome.Refusal?.Kind is RefusalKind.Stale or RefusalKind.InProgress)
         {
             // Another silo repeats the same steps.
@@ -70,19 +78,23 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     {
         await journal.WaitUntilSettled(cancellation);
         DeactivateSoonIfUnknown();
-        return Exists ? journal.DurableState : null;
+        return Exists ? journal.LastCommit : null;
     }
 
     /// <summary>
-    /// Deactivates a grain without events one second after the last request. Immediately would be too early: waiting requests would be forwarded to a new
-    /// activation, which deactivates again, and Orleans rejects a request that is forwarded twice.
+    /// Deactivates a grain without events one second after the last request. Immediately would be too early: waiting
+    /// requests would be forwarded to a new activation, which deactivates again, and Orleans rejects a request that is
+    /// forwarded twice.
     /// </summary>
     protected void DeactivateSoonIfUnknown()
     {
         if (!Exists)
         {
             leaving?.Dispose();
-            leaving = this.RegisterGrainTimer(DeactivateIfUnknown, new GrainTimerCreationOptions() { DueTime = leaveDelay, Period = Timeout.InfiniteTimeSpan });
+            leaving = this.RegisterGrainTimer(
+                DeactivateIfUnknown,
+                new GrainTimerCreationOptions { DueTime = leaveDelay, Period = Timeout.InfiniteTimeSpan }
+            );
         }
     }
 
@@ -95,6 +107,13 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
 
         return Task.CompletedTask;
     }
+
+    /// <summary>Carries out a command that writes nothing but its events.</summary>
+    protected Task<Outcome<Versioned<TState>>> Record(
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        CancellationToken cancellation
+    ) => Record(command, decide, AppendExtras.None, cancellation);
 
     /// <summary>Carries out a command. The decision is durable when this returns.</summary>
     /// <param name="command">Id, caller and expected version. A repeated id returns the first result.</param>
@@ -122,7 +141,9 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     /// <summary>Carries out a command, and erases in the same transaction what it leaves behind.</summary>
     /// <param name="command">Id, caller and expected version.</param>
     /// <param name="decide">The pure decision.</param>
-    /// <param name="plan">Reads what to erase, given the state and the decided events. Not called after a refusal.</param>
+    /// <param name="plan">
+    /// Reads what to erase, given the state and the decided events. Not called after a refusal.
+    /// </param>
     /// <param name="revisionOf">What changes when somebody writes meanwhile. The plan is then made again.</param>
     /// <param name="cancellation">Stops waiting.</param>
     /// <param name="contended">The refusal if others keep writing; null to report the storage as busy.</param>
@@ -138,13 +159,16 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         for (var attempt = 0; attempt < ErasureAttempts; attempt++)
         {
             await journal.WaitUntilSettled(cancellation);
-            var (before, version) = journal.DurableState;
+            var (before, version) = journal.LastCommit;
             var expected = decide(before);
             var erasure = expected.Refusal is null
                 ? await plan(before, expected.Events)
                 : new(expected, AppendExtras.None);
             var isOutdated = false;
-            var extras = erasure.Extras with { RemainingPayloads = [.. expected.Events.Select(EventJson<TEvent>.Write)] };
+            var extras = erasure.Extras with
+            {
+                RemainingPayloads = [.. expected.Events.Select(EventJson<TEvent>.Write)],
+            };
             var outcome = await Record(command, Decide, extras, cancellation);
             if (outcome.Succeeded || !isOutdated)
             {

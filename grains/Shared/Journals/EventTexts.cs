@@ -4,9 +4,9 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
-/// The texts that people wrote, in the events of an aggregate. They are stored beside the event log, so that they can be erased while the hash chain stays
-/// valid (docs/design/privacy.md#texts-beside-events). Whoever reads events gets them with their texts, or with empty
-/// ones if they were erased.
+/// The texts that people wrote, in the events of an aggregate. They are stored beside the event log, so that they can
+/// be erased while the hash chain stays valid (docs/design/privacy.md#texts-beside-events). Whoever reads events gets
+/// them with their texts, or with empty ones if they were erased.
 /// </summary>
 /// <remarks>
 /// <para>Rejected alternative: Declaring an explicit hash field for each text in every type of event, even for items
@@ -31,8 +31,8 @@ internal sealed class EventTexts
     /// <summary>No texts.</summary>
     public static EventTexts None { get; } = new();
 
-    /// <summary>The texts at these places in the payloads, e.g. <c>facts.programme.title</c>. A place that has a list or an object means every string in
-    /// it.</summary>
+    /// <summary>The texts at these places in the payloads, e.g. <c>facts.programme.title</c>. A place that has a list
+    /// or an object means every string in it.</summary>
     public static EventTexts AtPaths(params ReadOnlySpan<string> places)
     {
         EventTexts all = new();
@@ -53,12 +53,18 @@ internal sealed class EventTexts
         return all;
     }
 
-    /// <summary>An expression for queries on events: the stored texts, for WithTexts; null for an event without texts, and if they were erased. One query then reads a whole page of events, and looks only for texts that exist.</summary>
+    /// <summary>
+    /// An expression for queries on events: the stored texts, for WithTexts; null for an event without texts, and if
+    /// they were erased. One query then reads a whole page of events, and looks only for texts that exist.
+    /// </summary>
     /// <param name="events">The table <c>journal</c>, or its alias.</param>
     public static string StoredTextsSql(string events) =>
         $"CASE WHEN {events}.payload LIKE '{Start}%' THEN (SELECT t.body FROM content t WHERE t.hash = {TextsHashSql(events)} AND t.stream = {events}.stream AND NOT t.redacted) END";
 
-    /// <summary>A condition for queries on events: true for those whose texts are gone without a trace, also without the row that an erasure leaves.</summary>
+    /// <summary>
+    /// A condition for queries on events: true for those whose texts are gone without a trace, also without the row
+    /// that an erasure leaves.
+    /// </summary>
     /// <param name="events">The table <c>journal</c>, or its alias.</param>
     public static string LacksTextsSql(string events) =>
         $"({events}.payload LIKE '{Start}%' AND NOT EXISTS (SELECT 1 FROM content t WHERE t.hash = {TextsHashSql(events)} AND t.stream = {events}.stream))";
@@ -105,7 +111,9 @@ internal sealed class EventTexts
         return ($"{Start}{texts.Hash}\",{rest.ToJsonString(JournalJson.Options)[1..]}", texts);
     }
 
-    /// <summary>An expression for queries on events: the hash of the event's texts. Means nothing for an event without texts.</summary>
+    /// <summary>
+    /// An expression for queries on events: the hash of the event's texts. Means nothing for an event without texts.
+    /// </summary>
     /// <param name="events">The table <c>journal</c>, or its alias.</param>
     public static string TextsHashSql(string events) => $"substr({events}.payload, {Start.Length + 1}, {HashLength})";
 

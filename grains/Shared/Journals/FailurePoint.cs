@@ -7,7 +7,8 @@ namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
 /// Named places where a test build can crash, wait or fail. <c>NETWORK_FAILURE_POINT</c> selects one:
-/// <c>name:kill[:n]</c> at the n-th visit, <c>name:wait:milliseconds</c>, or <c>name:throw</c>. Release builds do not contain them.
+/// <c>name:kill[:n]</c> at the n-th visit, <c>name:wait:milliseconds</c>, or <c>name:throw</c>. Release builds do not
+/// contain them.
 /// </summary>
 internal static class FailurePoint
 {
@@ -25,7 +26,9 @@ internal static class FailurePoint
     }
 #if FAILURE_POINTS
 
-    private static readonly PlannedFailure? plan = PlannedFailure.Parse(Environment.GetEnvironmentVariable("NETWORK_FAILURE_POINT"));
+    private static readonly PlannedFailure? plan = PlannedFailure.Parse(
+        Environment.GetEnvironmentVariable("NETWORK_FAILURE_POINT")
+    );
 
     /// <summary>The selected place and action.</summary>
     internal sealed class PlannedFailure(string name, string action, int number)

@@ -1,11 +1,11 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using Orleans.Storage;
 
 namespace NetworkBackend.Shared.Journals;
 
-/// <summary>A grain that loads its journal itself, before every call but those with <see cref="AppendExtras.BeginsStream"/>.</summary>
+/// <summary>
+/// A grain that loads its journal itself, before every call but those with <see cref="AppendExtras.BeginsStream"/>.
+/// </summary>
 internal interface ILoadsOnDemand : IIncomingGrainCallFilter;
 
 /// <summary>A grain's journal: loaded when the grain is activated, with snapshots in grain storage.</summary>
@@ -16,7 +16,9 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
     private readonly CommitAnnouncer _announcer;
     private readonly IAggregateDefinition<TState, TEvent> _definition;
 
-    /// <summary>The last write that waited for gateways. A command that finds it done already waits for it too.</summary>
+    /// <summary>
+    /// The last write that waited for gateways. A command that finds it done already waits for it too.
+    /// </summary>
     private long _announced;
 
     public GrainJournal(
@@ -79,7 +81,9 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
         }
     }
 
-    /// <summary>Reads snapshots on demand. Persistent state would be read at every activation, and few grains have a snapshot.</summary>
+    /// <summary>
+    /// Reads snapshots on demand. Persistent state would be read at every activation, and few grains have a snapshot.
+    /// </summary>
     private sealed class GrainStorageSnapshots(IGrainStorage storage, string name, GrainId grain) : ISnapshots
     {
         private readonly GrainState<Snapshot> _state = new();

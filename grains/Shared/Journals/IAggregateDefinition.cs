@@ -1,15 +1,17 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Shared.Journals;
 
-/// <summary>Defines how the events of one kind of grain become its state, read model rows and outbox messages. Pure.</summary>
+/// <summary>
+/// Defines how the events of one kind of grain become its state, read model rows and outbox messages. Pure.
+/// </summary>
 /// <typeparam name="TState">An immutable state.</typeparam>
-/// <typeparam name="TEvent">The base of its events; each event is named by a <c>[JsonDerivedType]</c> on it.</typeparam>
+/// <typeparam name="TEvent">
+/// The base of its events; each event is named by a <c>[JsonDerivedType]</c> on it.
+/// </typeparam>
 internal interface IAggregateDefinition<TState, TEvent>
 {
-    /// <summary>Its grain type, which is also its state's name in grain storage and the first part of its streams.</summary>
+    /// <summary>
+    /// Its grain type, which is also its state's name in grain storage and the first part of its streams.
+    /// </summary>
     string GrainTypeName { get; }
 
     /// <summary>The letter before the colon in the keys of its grains; see <see cref="GrainAccess"/>.</summary>
@@ -21,17 +23,22 @@ internal interface IAggregateDefinition<TState, TEvent>
     /// <summary>The read model's tables that it writes; some are written by several concepts.</summary>
     ImmutableArray<string> Tables { get; }
 
-    /// <summary>The types of events with which people write it. Whoever edits it at the same time sees who did so last.</summary>
+    /// <summary>
+    /// The types of events with which people write it. Whoever edits it at the same time sees who did so last.
+    /// </summary>
     ImmutableArray<string> EditEventTypes => [];
 
-    /// <summary>Where its events have texts that people wrote. They are stored beside the event log, so that they can be erased.</summary>
+    /// <summary>
+    /// Where its events have texts that people wrote. They are stored beside the event log, so that they can be erased.
+    /// </summary>
     EventTexts TextLocations => EventTexts.None;
 
     /// <summary>Raised when older snapshots can no longer be read. They are then ignored.</summary>
     int SnapshotFormatVersion { get; }
 
     /// <summary>
-    /// How many events a snapshot may be behind: 100 or more. States that grow without limit return more, so that the cost for each event stays constant.
+    /// How many events a snapshot may be behind: 100 or more. States that grow without limit return more, so that the
+    /// cost for each event stays constant.
     /// </summary>
     int EventsBetweenSnapshots(TState state) => 100;
 
@@ -42,11 +49,14 @@ internal interface IAggregateDefinition<TState, TEvent>
     ImmutableArray<Statement> ReadModelRows(AppliedEvent<TState, TEvent> happened);
 
     /// <summary>
-    /// The events that list texts which a restore has erased again. The type of those that do ends in <c>.redacted</c>. Empty where nobody can erase texts.
+    /// The events that list texts which a restore has erased again. The type of those that do ends in <c>.redacted</c>.
+    /// Empty where nobody can erase texts.
     /// </summary>
     IEnumerable<TEvent> RepeatedErasureEvents(RepeatedErasure<TState, TEvent> erased) => [];
 
-    /// <summary>The event as the end of an English sentence, after who did it: past tense, ids only, no full stop.</summary>
+    /// <summary>
+    /// The event as the end of an English sentence, after who did it: past tense, ids only, no full stop.
+    /// </summary>
     string AuditSentence(string id, TEvent change);
 
     /// <summary>The event as authorised users may see it, without data that only helps attackers.</summary>

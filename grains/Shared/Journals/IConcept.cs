@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Audit;
 
 namespace NetworkBackend.Shared.Journals;
@@ -15,7 +14,10 @@ internal interface IConcept
     /// <inheritdoc cref="IAggregateDefinition{TState, TEvent}.EditEventTypes"/>
     ImmutableArray<string> EventTypesOfEdits { get; }
 
-    /// <summary>Describes an event in a sentence for the audit log, and returns its content as JSON; null for an event of a newer version.</summary>
+    /// <summary>
+    /// Describes an event in a sentence for the audit log, and returns its content as JSON; null for an event of a
+    /// newer version.
+    /// </summary>
     (string Sentence, string Data)? DescribeEvent(string id, RecordedEvent recorded);
 }
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Versions;
 
@@ -13,8 +11,8 @@ internal interface IEventStore
     Task<ImmutableArray<RecordedEvent>> Read(string stream, long after, int limit, CancellationToken cancellation);
 
     /// <summary>
-    /// Appends events, shared events of other streams, read model rows, texts, an outbox message and the command in one transaction. Requests of one
-    /// process are written in the order of the calls, and waiting requests share a commit.
+    /// Appends events, shared events of other streams, read model rows, texts, an outbox message and the command in one
+    /// transaction. Requests of one process are written in the order of the calls, and waiting requests share a commit.
     /// </summary>
     /// <exception cref="StorageException">The result is unknown: read the stream again.</exception>
     Task<AppendResult> Append(AppendRequest request, CancellationToken cancellation);
@@ -48,11 +46,15 @@ internal sealed record OutboxMessage(long Version, string Json);
 /// <param name="Stream">The stream that it was carried out on.</param>
 /// <param name="Fingerprint">A digest of the request.</param>
 /// <param name="Version">The stream's version after it.</param>
-/// <param name="Position">The position of its last event, or of the last event in the stream if it had none; 0 for an empty stream.</param>
+/// <param name="Position">
+/// The position of its last event, or of the last event in the stream if it had none; 0 for an empty stream.
+/// </param>
 internal sealed record RecordedCommand(string Id, string Stream, string Fingerprint, long Version, long Position);
 
 /// <summary>A recorded event.</summary>
-/// <param name="Position">Its position in the whole event log. No event is ever inserted below a visible position.</param>
+/// <param name="Position">
+/// Its position in the whole event log. No event is ever inserted below a visible position.
+/// </param>
 /// <param name="Version">Its version in the stream, from 1.</param>
 /// <param name="Type">Its public name.</param>
 /// <param name="Payload">Its content as JSON.</param>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Shared.Journals;
 
@@ -12,14 +9,15 @@ internal interface IJournal<TState, TEvent>
     string Stream { get; }
 
     /// <summary>The state that is durable, with its version.</summary>
-    Versioned<TState> DurableState { get; }
+    Versioned<TState> LastCommit { get; }
 
     /// <summary>Outbox messages that are durable but not delivered yet, by version, oldest first.</summary>
     ImmutableSortedDictionary<long, string> UndeliveredMessages { get; }
 
     /// <summary>
-    /// Decides a command, appends its events and returns the new state when they are durable. A command that was carried out before returns the state of
-    /// that time. Commands that arrive during a commit build on the ones before them and share the next commit.
+    /// Decides a command, appends its events and returns the new state when they are durable. A command that was
+    /// carried out before returns the state of that time. Commands that arrive during a commit build on the ones before
+    /// them and share the next commit.
     /// </summary>
     /// <param name="command">Id, caller and expected version.</param>
     /// <param name="decide">The pure decision. It may be called several times.</param>
@@ -39,19 +37,24 @@ internal interface IJournal<TState, TEvent>
     /// <summary>Every event so far with the state after it, oldest first.</summary>
     IAsyncEnumerable<(RecordedEvent Event, TState After)> ReadHistory(CancellationToken cancellation);
 
-    /// <summary>The events that list texts as erased, after a restore has erased them again. Empty if events list all of them already.</summary>
+    /// <summary>
+    /// The events that list texts as erased, after a restore has erased them again. Empty if events list all of them
+    /// already.
+    /// </summary>
     Task<ImmutableArray<TEvent>> RepeatedErasureEvents(
         ImmutableArray<string> hashes,
         StoredText reason,
         CancellationToken cancellation
     );
 
-    /// <summary>Marks the message of a version as delivered: immediately in memory, and in the database when the task completes.</summary>
+    /// <summary>
+    /// Marks the message of a version as delivered: immediately in memory, and in the database when the task completes.
+    /// </summary>
     Task MarkDelivered(long version, CancellationToken cancellation);
 
     /// <summary>
-    /// Waits until <see cref="DurableState"/> includes every append of this activation that is committed. Readers of the change log see a commit at once, and
-    /// may ask for the resource before this activation knows the result.
+    /// Waits until <see cref="LastCommit"/> includes every append of this activation that is committed. Readers of
+    /// the change log see a commit at once, and may ask for the resource before this activation knows the result.
     /// </summary>
     Task WaitUntilSettled(CancellationToken cancellation);
 
@@ -68,24 +71,33 @@ internal sealed record Versioned<TState>(TState State, long Version);
 /// <summary>What is written in the same transaction as a decision.</summary>
 /// <param name="Texts">Texts that its events refer to by hash.</param>
 /// <param name="ExtraStatements">Statements on personal data, which is never in the event log.</param>
-/// <param name="SkipsEmptyCommand">True if a command without events need not be remembered, because repeating it gives the same result.</param>
+/// <param name="SkipsEmptyCommand">
+/// True if a command without events need not be remembered, because repeating it gives the same result.
+/// </param>
 internal sealed record AppendExtras(
     ImmutableArray<StoredText> Texts,
     ImmutableArray<Statement> ExtraStatements,
     bool SkipsEmptyCommand = false
 )
 {
-    /// <summary>True if texts of events are erased in the same transaction. The snapshot can have them, and is removed first.</summary>
+    /// <summary>
+    /// True if texts of events are erased in the same transaction. The snapshot can have them, and is removed first.
+    /// </summary>
     public bool ErasesTexts { get; init; }
 
-    /// <summary>The payloads of events that are recorded with an erasure. Unsaved forms keep the words that these still have.</summary>
+    /// <summary>
+    /// The payloads of events that are recorded with an erasure. Unsaved forms keep the words that these still have.
+    /// </summary>
     public ImmutableArray<string> RemainingPayloads { get; init; } = [];
 
-    /// <summary>True if a repeated command may return the current state, so that a long stream need not be replayed.</summary>
+    /// <summary>
+    /// True if a repeated command may return the current state, so that a long stream need not be replayed.
+    /// </summary>
     public bool NeedsNoHistory { get; init; }
 
     /// <summary>
-    /// True if the command usually begins its stream. A journal that is not loaded then tries it without a read: the append fails if there are events.
+    /// True if the command usually begins its stream. A journal that is not loaded then tries it without a read: the
+    /// append fails if there are events.
     /// </summary>
     public bool BeginsStream { get; init; }
 

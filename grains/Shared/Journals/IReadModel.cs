@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Versions;
 
@@ -17,7 +15,9 @@ namespace NetworkBackend.Shared.Journals;
 /// </remarks>
 internal interface IReadModel
 {
-    /// <summary>Returns the rows of a query, mapped by <paramref name="view"/>. Interpolated values become parameters.</summary>
+    /// <summary>
+    /// Returns the rows of a query, mapped by <paramref name="view"/>. Interpolated values become parameters.
+    /// </summary>
     Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation);
 
     /// <summary>The same for a query that is built from parts.</summary>
@@ -51,7 +51,10 @@ internal static class RowExtensions
     public static string LowerCaseName<TEnum>(this TEnum value)
         where TEnum : struct, Enum => value.ToString().ToLowerInvariant();
 
-    /// <summary>Who caused an event, from a row with the columns <c>at</c>, <c>person</c> and <c>organisation</c> of the journal.</summary>
+    /// <summary>
+    /// Who caused an event, from a row with the columns <c>at</c>, <c>person</c> and <c>organisation</c> of the
+    /// journal.
+    /// </summary>
     public static Authorship ReadAuthorship(this IRow row) =>
         new(row.Time("at"), row.IdOrNull<PersonId>("person"), row.IdOrNull<OrganisationId>("organisation"));
 }

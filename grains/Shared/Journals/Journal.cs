@@ -1,17 +1,15 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
-/// The journal of one activation. It decides each command on the latest decided state, which may not be durable yet, and sends the append to the store at
-/// once, so that the commands of a busy grain share commits. Nobody gets a response before everything that it rests on is durable. If an append fails,
-/// all decisions that were based on it are made again on the state in the database.
+/// The journal of one activation. It decides each command on the latest decided state, which may not be durable yet,
+/// and sends the append to the store at once, so that the commands of a busy grain share commits. Nobody gets a
+/// response before everything that it rests on is durable. If an append fails, all decisions that were based on it are
+/// made again on the state in the database.
 /// </summary>
 internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     where TEvent : class
@@ -19,7 +17,9 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     private const int Attempts = 5;
     private const int PageSize = 500;
 
-    /// <summary>Shorter streams have no snapshot, see <see cref="IAggregateDefinition{TState, TEvent}.EventsBetweenSnapshots"/>.</summary>
+    /// <summary>
+    /// Shorter streams have no snapshot, see <see cref="IAggregateDefinition{TState, TEvent}.EventsBetweenSnapshots"/>.
+    /// </summary>
     private const int ShortestWithSnapshot = 100;
 
     private readonly IEventStore _store;
@@ -50,12 +50,12 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         _snapshots = new(stream, snapshots, definition, services.Log);
         _id = GrainAccess.IdOfStream(stream);
         Stream = stream;
-        DurableState = _decided = new(definition.InitialState, 0);
+        LastCommit = _decided = new(definition.InitialState, 0);
     }
 
     public string Stream { get; }
 
-    public Versioned<TState> DurableState { get; private set; }
+    public Versioned<TState> LastCommit { get; private set; }
 
     public ImmutableSortedDictionary<long, string> UndeliveredMessages { get; private set; } =
         ImmutableSortedDictionary<long, string>.Empty;
@@ -117,9 +117,9 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
 
     public async Task<TState> ReadStateAtVersion(long version, CancellationToken cancellation)
     {
-        if (version == DurableState.Version)
+        if (version == LastCommit.Version)
         {
-            return DurableState.State;
+            return LastCommit.State;
         }
 
         var state = _definition.InitialState;
@@ -174,7 +174,12 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
 
         return hashes.IsEmpty || history.Count == 0
             ? []
-            : [.. _definition.RepeatedErasureEvents(new RepeatedErasure<TState, TEvent>(_id, history.ToImmutable(), hashes, reason, _clock.Now()))];
+            :
+            [
+                .. _definition.RepeatedErasureEvents(
+                    new RepeatedErasure<TState, TEvent>(_id, history.ToImmutable(), hashes, reason, _clock.Now())
+                ),
+            ];
     }
 
     public Task MarkDelivered(long version, CancellationToken cancellation)
@@ -246,7 +251,12 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         return await appending switch
         {
             AppendResult.Appended appended => await SuccessWhenUpToDate(after, appended.Position, cancellation),
-            AppendResult.DuplicateCommand repeated => await ReplayCommand(command, repeated.OriginalCommand, extras, cancellation),
+            AppendResult.DuplicateCommand repeated => await ReplayCommand(
+                command,
+                repeated.OriginalCommand,
+                extras,
+                cancellation
+            ),
             AppendResult.ConstraintViolated broken => CommonRefusals.ConstraintViolation(broken.ConstraintName),
             _ => null,
         };
@@ -263,7 +273,11 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         return new(after, Refusal: null, position, Replayed: false);
     }
 
-    private async Task<AppendResult> AppendAndUpdateDurableState(AppendRequest request, Versioned<TState> after, Task<bool> previousAppend)
+    private async Task<AppendResult> AppendAndUpdateDurableState(
+        AppendRequest request,
+        Versioned<TState> after,
+        Task<bool> previousAppend
+    )
     {
         var epoch = _epoch;
         using var append = _diagnostics.BeginAppend(request);
@@ -277,16 +291,16 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             {
                 InvalidateLoadedState(epoch);
             }
-            else if (epoch == _epoch && after.Version > DurableState.Version)
+            else if (epoch == _epoch && after.Version > LastCommit.Version)
             {
-                DurableState = after;
+                LastCommit = after;
                 _loading ??= Task.CompletedTask; // the append has shown that the stream was as assumed
                 if (request.OutboxJson is not null)
                 {
                     UndeliveredMessages = UndeliveredMessages.Add(after.Version, request.OutboxJson);
                 }
 
-                _snapshots.SaveIfDue(DurableState);
+                _snapshots.SaveIfDue(LastCommit);
             }
 
             return result;
@@ -360,10 +374,15 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             {
                 ServerCommandId = command.By.Organisation is null ? command.Id : null,
             };
-            var audit = AuditRows.InsertStatements(_definition.AffectedOrganisations(applied), command.By.Organisation?.Value);
+            var audit = AuditRows.InsertStatements(
+                _definition.AffectedOrganisations(applied),
+                command.By.Organisation?.Value
+            );
             var (payload, taken) = _definition.TextLocations.ExtractTexts(EventJson<TEvent>.Write(change));
             texts = taken is null ? texts : texts.Add(taken);
-            events.Add(new(EventJson<TEvent>.NameOf(change), payload, [.. _definition.ReadModelRows(applied), .. audit]));
+            events.Add(
+                new(EventJson<TEvent>.NameOf(change), payload, [.. _definition.ReadModelRows(applied), .. audit])
+            );
             state = next;
         }
 
@@ -380,7 +399,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         // A text that no event names would stay forever: nobody could see or redact it.
         texts = texts.RemoveAll(text => !events.Any(it => it.Payload.Contains(text.Hash, StringComparison.Ordinal)));
         var message = changes.IsDefaultOrEmpty ? null : _definition.OutboxMessageFor(before.State, state);
-        var follows = before.Version > DurableState.Version ? _last : null;
+        var follows = before.Version > LastCommit.Version ? _last : null;
         return new(
             Stream: Stream,
             ExpectedVersion: before.Version,
@@ -410,7 +429,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             return CommonRefusals.Mismatch;
         }
 
-        if (first.Version > DurableState.Version)
+        if (first.Version > LastCommit.Version)
         {
             InvalidateLoadedState(_epoch); // another activation carried it out
         }
@@ -420,7 +439,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         // Without a remembered result the current state is returned, and a long stream is not replayed.
         var state =
             extras.SkipsEmptyCommand || extras.NeedsNoHistory
-                ? DurableState
+                ? LastCommit
                 : new(await ReadStateAtVersion(first.Version, cancellation), first.Version);
         return new Outcome<Versioned<TState>>(state, Refusal: null, first.Position, Replayed: true);
     }
@@ -431,7 +450,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     {
         var epoch = _epoch;
         await _lastAppend; // and every append before it
-        var state = DurableState;
+        var state = LastCommit;
         var limit = state.Version == 0 ? ShortestWithSnapshot : PageSize;
         for (var isMore = true; isMore; limit = PageSize)
         {
@@ -446,7 +465,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             _definition.HasOutbox && state.Version > 0 ? await _store.ReadOutbox(Stream, CancellationToken.None) : [];
         if (epoch == _epoch)
         {
-            DurableState = _decided = state;
+            LastCommit = _decided = state;
             UndeliveredMessages = undelivered.ToImmutableSortedDictionary(it => it.Version, it => it.Json);
             _lastAppend = Task.FromResult(true);
         }

@@ -3,7 +3,10 @@ using System.Text.Json.Serialization;
 
 namespace NetworkBackend.Shared.Journals;
 
-/// <summary>The JSON of events, states and messages: camelCase, enums by name. Unknown fields are ignored, so that older servers can read newer rows.</summary>
+/// <summary>
+/// The JSON of events, states and messages: camelCase, enums by name. Unknown fields are ignored, so that older servers
+/// can read newer rows.
+/// </summary>
 internal static class JournalJson
 {
     public static JsonSerializerOptions Options { get; } =

@@ -2,7 +2,9 @@ using Microsoft.Extensions.Logging;
 
 namespace NetworkBackend.Shared.Journals;
 
-/// <summary>Reads and saves the snapshots of one journal. They are a cache: without one, the next activation only takes longer.</summary>
+/// <summary>
+/// Reads and saves the snapshots of one journal. They are a cache: without one, the next activation only takes longer.
+/// </summary>
 internal sealed partial class JournalSnapshots<TState, TEvent>(
     string stream,
     ISnapshots store,
@@ -27,7 +29,9 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
         return new(JournalJson.Read<TState>(json), saved.Version);
     }
 
-    /// <summary>Begins to save a durable state if enough events have followed the last snapshot. Never throws.</summary>
+    /// <summary>
+    /// Begins to save a durable state if enough events have followed the last snapshot. Never throws.
+    /// </summary>
     public void SaveIfDue(Versioned<TState> durable)
     {
         if (
@@ -40,7 +44,10 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
         }
     }
 
-    /// <summary>Removes the snapshot, which can have texts that are about to be erased, and saves none until <see cref="ResumeSaving"/>.</summary>
+    /// <summary>
+    /// Removes the snapshot, which can have texts that are about to be erased, and saves none until
+    /// <see cref="ResumeSaving"/>.
+    /// </summary>
     /// <exception cref="Exception">The storage is unavailable.</exception>
     public async Task RemoveAndSuspend()
     {

@@ -1,10 +1,9 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
-/// Runs the queries for the content of files and pictures, a few at a time in each silo. Many downloads then neither take all connections from pages and
-/// lists, nor fill the memory with rows. Only reads wait here, so nothing waits behind a write.
+/// Runs the queries for the content of files and pictures, a few at a time in each silo. Many downloads then neither
+/// take all connections from pages and lists, nor fill the memory with rows. Only reads wait here, so nothing waits
+/// behind a write.
 /// </summary>
 internal sealed class LargeReads(IReadModel readModel) : ISingleton, IDisposable
 {

@@ -4,8 +4,8 @@ using Orleans.Runtime.Placement;
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
-/// Activates a grain on the silo that has run longest. For grains that write to the same stream, as all updates do to the feed of all: they commit one after
-/// another wherever they are, but only those on one silo can share a commit.
+/// Activates a grain on the silo that has run longest. For grains that write to the same stream, as all updates do to
+/// the feed of all: they commit one after another wherever they are, but only those on one silo can share a commit.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class OnOldestSiloAttribute() : PlacementAttribute(new OldestSiloPlacement());

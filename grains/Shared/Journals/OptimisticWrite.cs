@@ -1,10 +1,9 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
-/// Repeats a command that prepares something from the durable state, and records it only if that state still holds. A reentrant grain can change while
-/// the command awaits. The journal returns a refusal only after the change is durable, so the next attempt builds on it.
+/// Repeats a command that prepares something from the durable state, and records it only if that state still holds. A
+/// reentrant grain can change while the command awaits. The journal returns a refusal only after the change is durable,
+/// so the next attempt builds on it.
 /// </summary>
 internal static class OptimisticWrite
 {

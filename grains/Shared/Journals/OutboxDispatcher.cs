@@ -1,8 +1,8 @@
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
-/// Delivers the outbox messages of a journal, oldest first and one at a time. Messages stay in the database until they are delivered, so that a crash
-/// only delays them. One instance for each activation.
+/// Delivers the outbox messages of a journal, oldest first and one at a time. Messages stay in the database until they
+/// are delivered, so that a crash only delays them. One instance for each activation.
 /// </summary>
 internal sealed class OutboxDispatcher(TimeProvider clock)
 {

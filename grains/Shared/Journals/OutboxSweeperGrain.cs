@@ -16,7 +16,10 @@ internal sealed partial class OutboxSweeperGrain(IEventStore store, TimeProvider
 
     protected override TimeSpan? TimerPeriod => null;
 
-    /// <summary>Includes messages that were recorded just now: delivering twice is harmless. Never throws, because the next sweep tries again.</summary>
+    /// <summary>
+    /// Includes messages that were recorded just now: delivering twice is harmless. Never throws, because the next
+    /// sweep tries again.
+    /// </summary>
     protected override async Task Poll(CancellationToken cancellation)
     {
         try

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Audit;
 
 namespace NetworkBackend.Shared.Journals;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 
 namespace NetworkBackend.Shared.Journals;
@@ -16,7 +14,10 @@ internal static class SideTables
         CancellationToken cancellation
     ) => store.TryWrite(rows, at, cancellation);
 
-    /// <summary>The same for statements with a <see cref="Statement.ConstraintName"/>. Returns false if a rule refused them; then nothing was written.</summary>
+    /// <summary>
+    /// The same for statements with a <see cref="Statement.ConstraintName"/>. Returns false if a rule refused them;
+    /// then nothing was written.
+    /// </summary>
     /// <exception cref="StorageException">The result is unknown.</exception>
     public static async Task<bool> TryWrite(
         this IEventStore store,

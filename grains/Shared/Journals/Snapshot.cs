@@ -1,6 +1,8 @@
 namespace NetworkBackend.Shared.Journals;
 
-/// <summary>A grain's state at a version, so that activation takes constant time. It is a cache: the event log is authoritative.</summary>
+/// <summary>
+/// A grain's state at a version, so that activation takes constant time. It is a cache: the event log is authoritative.
+/// </summary>
 [GenerateSerializer, Alias("snapshot")]
 internal sealed class Snapshot
 {

@@ -1,26 +1,37 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>One portable SQL statement with its values, understood alike by SQLite and PostgreSQL.</summary>
-/// <param name="Sql">The text, with <c>@p0</c>, <c>@p1</c>, … where values go. The same format gives the same text, so that it is prepared once.</param>
-/// <param name="Values">The values in order: null, string, long, int, bool, DateTimeOffset, byte[], or <see cref="EventPosition"/>.</param>
-/// <param name="ConstraintName">When set, the statement must affect a row; otherwise the whole append is refused as <see cref="AppendResult.ConstraintViolated"/> with this
-/// rule.</param>
+/// <param name="Sql">
+/// The text, with <c>@p0</c>, <c>@p1</c>, … where values go. The same format gives the same text, so that it is
+/// prepared once.
+/// </param>
+/// <param name="Values">
+/// The values in order: null, string, long, int, bool, DateTimeOffset, byte[], or <see cref="EventPosition"/>.
+/// </param>
+/// <param name="ConstraintName">When set, the statement must affect a row; otherwise the whole append is refused as
+/// <see cref="AppendResult.ConstraintViolated"/> with this rule.</param>
 internal sealed record Statement(string Sql, ImmutableArray<object?> Values, string? ConstraintName = null)
 {
-    /// <summary>True for statements that erase personal data or texts. The storage then also removes the bytes from its files.</summary>
+    /// <summary>
+    /// True for statements that erase personal data or texts. The storage then also removes the bytes from its files.
+    /// </summary>
     public bool IsErasure { get; init; }
 
     /// <summary>True for statements that add something which the storage has to copy to <c>erased.log</c>.</summary>
     public bool LogsRemoval { get; init; }
 
-    /// <summary>For a statement that erases texts of the stream: true for their hashes. Unsaved forms lose their words too.</summary>
+    /// <summary>
+    /// For a statement that erases texts of the stream: true for their hashes. Unsaved forms lose their words too.
+    /// </summary>
     public Func<string, bool>? ErasesTextWithHash { get; init; }
 
-    /// <summary>True for upserts that overwrite a whole row, whose key is the first value. An append runs only the last one for each row.</summary>
+    /// <summary>
+    /// True for upserts that overwrite a whole row, whose key is the first value. An append runs only the last one for
+    /// each row.
+    /// </summary>
     public bool OverwritesWholeRow { get; init; }
 
     /// <summary>

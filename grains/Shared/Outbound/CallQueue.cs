@@ -3,7 +3,10 @@ namespace NetworkBackend.Shared.Outbound;
 /// <summary>Limits the number of concurrent calls and the duration of each. Further calls wait.</summary>
 /// <param name="places">The number of concurrent calls.</param>
 /// <param name="timeout">The time-out of a call.</param>
-/// <param name="moment">After this time a call gives up its slot and continues without it, so that slow servers delay nobody; null for never.</param>
+/// <param name="moment">
+/// After this time a call gives up its slot and continues without it, so that slow servers delay nobody; null for
+/// never.
+/// </param>
 internal sealed class CallQueue(int places, TimeSpan timeout, TimeSpan? moment = null) : IDisposable
 {
     private readonly SemaphoreSlim _free = new(places);

@@ -4,8 +4,9 @@ using System.Net.Sockets;
 namespace NetworkBackend.Shared.Outbound;
 
 /// <summary>
-/// Connects to servers that users have named, but never to private networks. It resolves the name once and connects to the checked address, so that the name
-/// cannot change its meaning in between. It uses no proxy, because a proxy would resolve the name itself.
+/// Connects to servers that users have named, but never to private networks. It resolves the name once and connects to
+/// the checked address, so that the name cannot change its meaning in between. It uses no proxy, because a proxy would
+/// resolve the name itself.
 /// </summary>
 internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
 {
@@ -29,7 +30,8 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
         {
             AllowAutoRedirect = false,
             AutomaticDecompression = DecompressionMethods.None,
-            ConnectCallback = async (context, cancellation) => await ConnectToAllowedAddress(context.DnsEndPoint, cancellation),
+            ConnectCallback = async (context, cancellation) =>
+                await ConnectToAllowedAddress(context.DnsEndPoint, cancellation),
             ConnectTimeout = timeout,
             MaxConnectionsPerServer = 4,
             MaxResponseHeadersLength = 64,
@@ -39,7 +41,10 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
             UseProxy = false,
         };
 
-    /// <summary>This machine's addresses of a name, without asking a name server; empty for other machines, or if nothing may be called.</summary>
+    /// <summary>
+    /// This machine's addresses of a name, without asking a name server; empty for other machines, or if nothing may be
+    /// called.
+    /// </summary>
     private IPAddress[] LoopbackAddresses(string host)
     {
         if (!options.AllowsLoopbackOffline)

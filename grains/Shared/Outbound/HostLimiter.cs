@@ -1,8 +1,8 @@
 namespace NetworkBackend.Shared.Outbound;
 
 /// <summary>
-/// Limits the requests of this process to each server: two at a time, with a minimum interval between their beginnings. Waiting requests are served in order. A
-/// server without requests uses no memory.
+/// Limits the requests of this process to each server: two at a time, with a minimum interval between their beginnings.
+/// Waiting requests are served in order. A server without requests uses no memory.
 /// </summary>
 internal sealed class HostLimiter(TimeProvider clock) : ISingleton
 {

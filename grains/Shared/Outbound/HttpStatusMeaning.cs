@@ -8,7 +8,10 @@ internal static class HttpStatusMeaning
     /// <summary>The maximum pause, whatever a server asks for.</summary>
     public static readonly TimeSpan LongestRest = TimeSpan.FromDays(1);
 
-    /// <summary>The pause that a server asks for with <c>Retry-After</c> (RFC 9110, 10.2.3); null if it is missing or in the past.</summary>
+    /// <summary>
+    /// The pause that a server asks for with <c>Retry-After</c> (RFC 9110, 10.2.3); null if it is missing or in the
+    /// past.
+    /// </summary>
     public static TimeSpan? RetryAfter(this HttpResponseMessage response, TimeProvider clock) =>
         response.Headers.RetryAfter switch
         {

@@ -9,7 +9,9 @@ internal sealed record OutboundOptions
     /// <summary>True to call no servers, for a copy of an installation that runs beside it.</summary>
     public bool IsOffline { get; init; }
 
-    /// <summary>True to call servers on this machine also when <see cref="IsOffline"/>, by IP address or as localhost.</summary>
+    /// <summary>
+    /// True to call servers on this machine also when <see cref="IsOffline"/>, by IP address or as localhost.
+    /// </summary>
     public bool AllowsLoopbackOffline { get; init; }
 
     /// <summary>A URL with information about this installation, for the operators of other servers.</summary>
@@ -21,7 +23,9 @@ internal sealed record OutboundOptions
     /// <summary>The public URL of this installation; null if it is not configured.</summary>
     public Uri? InstallationUrl { get; init; }
 
-    /// <summary>The maximum size of a response in bytes, decompressed. A feed of a thousand long items is smaller.</summary>
+    /// <summary>
+    /// The maximum size of a response in bytes, decompressed. A feed of a thousand long items is smaller.
+    /// </summary>
     public int MaxResponseBytes { get; init; } = 5 * 1024 * 1024;
 
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(20);

@@ -1,10 +1,12 @@
-using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 
 namespace NetworkBackend.Shared.Outbound;
 
-/// <summary>Distinguishes public IP addresses from those of private and special networks (IANA's special-purpose registries, RFC 6890).</summary>
+/// <summary>
+/// Distinguishes public IP addresses from those of private and special networks (IANA's special-purpose registries, RFC
+/// 6890).
+/// </summary>
 internal static class PublicAddresses
 {
     // csharpier-ignore
@@ -20,7 +22,10 @@ internal static class PublicAddresses
         }.Select(IPNetwork.Parse),
     ];
 
-    /// <summary>True for http and https on a usual port of web servers, so that users cannot make this server connect to other services.</summary>
+    /// <summary>
+    /// True for http and https on a usual port of web servers, so that users cannot make this server connect to other
+    /// services.
+    /// </summary>
     public static bool HasWebSchemeAndPort(Uri address) =>
         address is { IsAbsoluteUri: true, Scheme: "http" or "https", Port: 80 or 443 or >= 1024 };
 

@@ -3,14 +3,17 @@ using System.Text;
 
 namespace NetworkBackend.Shared.Outbound;
 
-/// <summary>The encryption key for secrets that are shared with other servers: 32 bytes, stored outside of the database.</summary>
+/// <summary>
+/// The encryption key for secrets that are shared with other servers: 32 bytes, stored outside of the database.
+/// </summary>
 internal interface ISealingKey
 {
     byte[] SecretsKey { get; }
 }
 
 /// <summary>
-/// Encrypts secrets that are shared with other servers, so that the database alone does not reveal them. Uses AES-256-GCM, bound to a purpose.
+/// Encrypts secrets that are shared with other servers, so that the database alone does not reveal them. Uses
+/// AES-256-GCM, bound to a purpose.
 /// </summary>
 internal sealed class SealedSecrets(ISealingKey key) : ISingleton
 {

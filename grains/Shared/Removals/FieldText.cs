@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Shared.Texts;
@@ -8,7 +7,9 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Shared.Removals;
 
 /// <summary>What a field says. Several texts can have the same field.</summary>
-/// <param name="FieldKey">Its path, and after a comma the language or date that tells it from others of that path.</param>
+/// <param name="FieldKey">
+/// Its path, and after a comma the language or date that tells it from others of that path.
+/// </param>
 internal sealed partial record FieldText(string FieldKey, string Text)
 {
     public const string Title = "title";
@@ -19,7 +20,10 @@ internal sealed partial record FieldText(string FieldKey, string Text)
     public const string Erased = "erased";
 
     /// <summary>The fields that have lost a word. Punctuation, case and the order of words do not count.</summary>
-    public static IEnumerable<string> FieldsWithRemovedWords(IEnumerable<FieldText> before, IEnumerable<FieldText> after)
+    public static IEnumerable<string> FieldsWithRemovedWords(
+        IEnumerable<FieldText> before,
+        IEnumerable<FieldText> after
+    )
     {
         var left = WordCounts(after).ToDictionary();
         return WordCounts(before)
@@ -70,7 +74,9 @@ internal sealed partial record FieldText(string FieldKey, string Text)
         IEnumerable<FieldText> fields
     ) =>
         fields
-            .SelectMany(it => WordPattern().Matches(it.Text).Select(word => (it.FieldKey, word.Value.ToUpperInvariant())))
+            .SelectMany(it =>
+                WordPattern().Matches(it.Text).Select(word => (it.FieldKey, word.Value.ToUpperInvariant()))
+            )
             .CountBy(it => it);
 
     [GeneratedRegex(@"[\p{L}\p{M}\p{N}]+")]

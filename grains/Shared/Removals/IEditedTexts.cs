@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Shared.Removals;
 
 /// <summary>
-/// The fields of a concept whose edits delete the texts that they replace. A restore empties only those from which words
-/// were removed. Pure, and found by type.
+/// The fields of a concept whose edits delete the texts that they replace. A restore empties only those from which
+/// words were removed. Pure, and found by type.
 /// </summary>
 /// <remarks>
 /// Rejected alternative: Writing the edited text to <c>erased.log</c>, so that a restore need not empty the field. The

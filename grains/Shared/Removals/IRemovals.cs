@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Shared.Removals;
@@ -19,7 +15,9 @@ internal interface IRemovals<TState, TEvent>
     /// <summary>A centre that has to be open for the step to be repeated. The backup may lack it.</summary>
     OrganisationId? RequiredOpenCentre(Removal removal) => null;
 
-    /// <summary>Who has to write the item again, now that these texts are erased; null if it shows none of them.</summary>
+    /// <summary>
+    /// Who has to write the item again, now that these texts are erased; null if it shows none of them.
+    /// </summary>
     OrganisationId? OwnerOfErased(TState state, ImmutableArray<string> hashes, string id) => null;
 }
 
@@ -36,7 +34,8 @@ internal sealed record Transition<TState, TEvent>(
 internal sealed record RemovalContext(string Stream, DateTimeOffset Now)
 {
     /// <summary>Stands in for the reason that staff gave, which is lost. Events can name its hash.</summary>
-    public static StoredText PlaceholderReason { get; } = WrittenText.FromBody("Begrunnelsen gikk tapt ved en teknisk feil.");
+    public static StoredText PlaceholderReason { get; } =
+        WrittenText.FromBody("Begrunnelsen gikk tapt ved en teknisk feil.");
 
     public string ResourceId => GrainAccess.IdOfStream(Stream);
 

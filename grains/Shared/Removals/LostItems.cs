@@ -1,11 +1,10 @@
 using NetworkBackend.Ids;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Shared.Removals;
 
 /// <summary>
-/// What <c>erased.log</c> says of items that the restored backup lacks. Sources and programs send such items again, under
-/// the same ids.
+/// What <c>erased.log</c> says of items that the restored backup lacks. Sources and programs send such items again,
+/// under the same ids.
 /// </summary>
 internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISingleton
 {

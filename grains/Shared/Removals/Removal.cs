@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace NetworkBackend.Shared.Removals;
 
-/// <summary>A step that took access, publicity or words away. Its names are stored in <c>erased.log</c> permanently.</summary>
+/// <summary>
+/// A step that took access, publicity or words away. Its names are stored in <c>erased.log</c> permanently.
+/// </summary>
 /// <param name="Kind">What happened, e.g. <c>role-removed</c>.</param>
 /// <param name="Subject">The ids or dates that it is about, with commas between them. Never a name or a text.</param>
 internal sealed record Removal(string Kind, string Subject = "")
@@ -11,7 +13,8 @@ internal sealed record Removal(string Kind, string Subject = "")
     public bool IsReversed { get; init; }
 
     /// <summary>Kind and subject as one word of ASCII.</summary>
-    public string StepKey => Subject.Length == 0 ? Kind : $"{Kind}:{string.Join(',', SubjectParts.Select(Uri.EscapeDataString))}";
+    public string StepKey =>
+        Subject.Length == 0 ? Kind : $"{Kind}:{string.Join(',', SubjectParts.Select(Uri.EscapeDataString))}";
 
     public string[] SubjectParts => Subject.Split(',');
 
@@ -35,8 +38,11 @@ internal sealed record Removal(string Kind, string Subject = "")
         before.Except(after).Select(it => new Removal(kind, $"{it}"));
 
     /// <summary>A reversal for each subject that a list has gained.</summary>
-    public static IEnumerable<Removal> ForRegainedSubjects<T>(string kind, IEnumerable<T> before, IEnumerable<T> after) =>
-        ForLostSubjects(kind, after, before).Select(it => it with { IsReversed = true });
+    public static IEnumerable<Removal> ForRegainedSubjects<T>(
+        string kind,
+        IEnumerable<T> before,
+        IEnumerable<T> after
+    ) => ForLostSubjects(kind, after, before).Select(it => it with { IsReversed = true });
 
     /// <summary>A step for each subject that a list has lost, and a reversal for each that it has gained.</summary>
     public static IEnumerable<Removal> ForListChange<T>(string kind, IEnumerable<T> before, IEnumerable<T> after) =>

@@ -1,14 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Restores;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Shared.Removals;
 
-/// <summary>Logs what the commands of a concept take away, in their own transaction, and plans its repetition.</summary>
+/// <summary>
+/// Logs what the commands of a concept take away, in their own transaction, and plans its repetition.
+/// </summary>
 /// <remarks>
 /// <para><c>erased.log</c> contains no text that people have entered, so the reasons that staff gave for withdrawals
 /// and cancellations are lost.</para>
@@ -39,7 +37,13 @@ internal sealed class RemovalLog<TState, TEvent>(
     {
         if (command.IsExpiry)
         {
-            return (decide, extras with { ExtraStatements = RemovalRows.WithoutErasureLogging(extras.ExtraStatements) });
+            return (
+                decide,
+                extras with
+                {
+                    ExtraStatements = RemovalRows.WithoutErasureLogging(extras.ExtraStatements),
+                }
+            );
         }
 
         Func<TState, IEnumerable<Removal>>? stepsOfEdit = null;
@@ -49,7 +53,11 @@ internal sealed class RemovalLog<TState, TEvent>(
             var deletesTexts = extras.ExtraStatements.ToLookup(it => it.ErasesTextWithHash is not null);
             extras = extras with
             {
-                ExtraStatements = [.. deletesTexts[false], .. RemovalRows.WithoutErasureLogging([.. deletesTexts[true]])],
+                ExtraStatements =
+                [
+                    .. deletesTexts[false],
+                    .. RemovalRows.WithoutErasureLogging([.. deletesTexts[true]]),
+                ],
             };
         }
 
@@ -64,7 +72,9 @@ internal sealed class RemovalLog<TState, TEvent>(
             }
 
             var after = decision.Events.Aggregate(before, definition.With);
-            var steps = removals?.RemovalsIn(new Transition<TState, TEvent>(before, decision.Events, after, command.By, Today)) ?? [];
+            var steps = removals?.RemovalsIn(
+                new Transition<TState, TEvent>(before, decision.Events, after, command.By, Today)
+            ) ?? [];
             var rows = steps
                 .Concat(stepsOfEdit?.Invoke(after) ?? [])
                 .Select(it => RemovalRows.LogRemoval(journal.Stream, it, clock.Now()));
@@ -72,7 +82,9 @@ internal sealed class RemovalLog<TState, TEvent>(
         }
     }
 
-    /// <summary>What takes a step again. Nobody else writes before a restore is complete, so the state is the current one.</summary>
+    /// <summary>
+    /// What takes a step again. Nobody else writes before a restore is complete, so the state is the current one.
+    /// </summary>
     public async Task<ErasurePlan<TEvent>> PlanRepetition(
         IJournal<TState, TEvent> journal,
         Removal removal,
@@ -80,7 +92,7 @@ internal sealed class RemovalLog<TState, TEvent>(
     )
     {
         var stream = journal.Stream;
-        var state = journal.DurableState.State;
+        var state = journal.LastCommit.State;
         RemovalContext context = new(stream, clock.Now());
         if (removals?.RequiredOpenCentre(removal) is { } centre && !await IsCentreOpen(centre, cancellation))
         {
@@ -96,7 +108,10 @@ internal sealed class RemovalLog<TState, TEvent>(
         string[] hashes = [.. edited.TextHashesOf(state)];
         if (removal.Kind == VersionsErased)
         {
-            return new(Decision.AlreadySo, new AppendExtras([], RemovalRows.WithoutErasureLogging([ErasedTexts.EraseAllExcept(stream, hashes)])));
+            return new(
+                Decision.AlreadySo,
+                new AppendExtras([], RemovalRows.WithoutErasureLogging([ErasedTexts.EraseAllExcept(stream, hashes)]))
+            );
         }
 
         var texts = await store.ReadTexts(stream, hashes, cancellation);
@@ -115,17 +130,28 @@ internal sealed class RemovalLog<TState, TEvent>(
         }
         else
         {
-            erasure = ErasedTexts.ExtrasForErasure(stream, replaced) with { RemainingPayloads = [EventJson<TEvent>.Write(change)] };
+            erasure = ErasedTexts.ExtrasForErasure(stream, replaced) with
+            {
+                RemainingPayloads = [EventJson<TEvent>.Write(change)],
+            };
         }
 
         ImmutableArray<TEvent> events = [change, .. edited.RedactionEvents(replaced)];
-        return new(events, erasure with { ExtraStatements = RemovalRows.WithoutErasureLogging(erasure.ExtraStatements).Add(task) });
+        return new(
+            events,
+            erasure with
+            {
+                ExtraStatements = RemovalRows.WithoutErasureLogging(erasure.ExtraStatements).Add(task),
+            }
+        );
     }
 
-    /// <summary>The task for an item whose correction is lost, while the version in the backup had to be erased again.</summary>
+    /// <summary>
+    /// The task for an item whose correction is lost, while the version in the backup had to be erased again.
+    /// </summary>
     public ImmutableArray<Statement> TaskAfterErasure(IJournal<TState, TEvent> journal, ImmutableArray<string> hashes)
     {
-        var owner = removals?.OwnerOfErased(journal.DurableState.State, hashes, GrainAccess.IdOfStream(journal.Stream));
+        var owner = removals?.OwnerOfErased(journal.LastCommit.State, hashes, GrainAccess.IdOfStream(journal.Stream));
         return owner is null
             ? []
             : [RemovalRows.AddStaffTask(owner, RestoreTaskTypes.Texts, journal.Stream, FieldText.Erased)];
@@ -150,18 +176,24 @@ internal sealed class RemovalLog<TState, TEvent>(
     )
     {
         await journal.WaitUntilSettled(cancellation);
-        List<TState> versions = journal.DurableState.Version == 0 ? [] : [journal.DurableState.State];
+        List<TState> versions = journal.LastCommit.Version == 0 ? [] : [journal.LastCommit.State];
         if (concept.KeepsEarlierVersions)
         {
             versions = await journal.ReadHistory(cancellation).Select(it => it.After).ToListAsync(cancellation);
         }
 
-        var stored = await store.ReadTexts(journal.Stream, [.. versions.SelectMany(concept.TextHashesOf)], cancellation);
+        var stored = await store.ReadTexts(
+            journal.Stream,
+            [.. versions.SelectMany(concept.TextHashesOf)],
+            cancellation
+        );
         var all = stored.SetItems(written.Select(it => KeyValuePair.Create(it.Hash, it)));
         return after =>
         {
             var left = concept.FieldTextsOf(after, all, Today).ToArray();
-            var fields = versions.SelectMany(it => FieldText.FieldsWithRemovedWords(concept.FieldTextsOf(it, stored, Today), left));
+            var fields = versions.SelectMany(it =>
+                FieldText.FieldsWithRemovedWords(concept.FieldTextsOf(it, stored, Today), left)
+            );
             var steps = fields.Distinct().Select(it => new Removal(WordsRemoved, it));
             return concept.KeepsEarlierVersions ? steps.Append(new Removal(VersionsErased)) : steps;
         };

@@ -1,15 +1,15 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Shared.Removals;
 
-/// <summary>Decides what reaches <c>erased.log</c>. Appends hold the lock of the event log, so numbers become visible in order.</summary>
+/// <summary>
+/// Decides what reaches <c>erased.log</c>. Appends hold the lock of the event log, so numbers become visible in order.
+/// </summary>
 internal static class RemovalRows
 {
     private const string Mark = "erasure-mark";
 
-    /// <summary>Logs a step, or its reversal if it was ever taken. Numbers follow the clock, so they also rise across a restore.</summary>
+    /// <summary>
+    /// Logs a step, or its reversal if it was ever taken. Numbers follow the clock, so they also rise across a restore.
+    /// </summary>
     public static Statement LogRemoval(string stream, Removal removal, DateTimeOffset now)
     {
         const string Number =
@@ -21,10 +21,15 @@ internal static class RemovalRows
             ON CONFLICT (stream, step) DO UPDATE SET number = excluded.number, reversed = FALSE
             """;
         var microseconds = now.ToUnixTimeMilliseconds() * 1000;
-        return new(removal.IsReversed ? Reversed : Taken, [stream, removal.StepKey, microseconds]) { LogsRemoval = true };
+        return new(removal.IsReversed ? Reversed : Taken, [stream, removal.StepKey, microseconds])
+        {
+            LogsRemoval = true,
+        };
     }
 
-    /// <summary>The same statements, but a restore does not repeat their erasures. These still leave the database's files.</summary>
+    /// <summary>
+    /// The same statements, but a restore does not repeat their erasures. These still leave the database's files.
+    /// </summary>
     public static ImmutableArray<Statement> WithoutErasureLogging(ImmutableArray<Statement> statements)
     {
         if (statements.IsEmpty)
@@ -50,7 +55,9 @@ internal static class RemovalRows
         ];
     }
 
-    /// <summary>Gives staff something to look at. Without an organisation, it is for the editors of the whole site.</summary>
+    /// <summary>
+    /// Gives staff something to look at. Without an organisation, it is for the editors of the whole site.
+    /// </summary>
     public static Statement AddStaffTask(OrganisationId? organisation, string type, string stream, string detail) =>
         Statement.Of(
             $"""
@@ -60,7 +67,9 @@ internal static class RemovalRows
             """
         );
 
-    /// <summary>Adds a repeated erasure to the operators' list. It has its own line in the file, so this one gets no number.</summary>
+    /// <summary>
+    /// Adds a repeated erasure to the operators' list. It has its own line in the file, so this one gets no number.
+    /// </summary>
     public static Statement AddToErasureList(string stream, Removal erasure) =>
         Statement.Of(
             $"""

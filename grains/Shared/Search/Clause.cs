@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Search;
 
 namespace NetworkBackend.Shared.Search;
@@ -43,7 +42,9 @@ internal interface ISearchIndex
         CancellationToken cancellation
     );
 
-    /// <summary>Returns the ids of those among some documents that match. Its cost does not depend on the size of the index.</summary>
+    /// <summary>
+    /// Returns the ids of those among some documents that match. Its cost does not depend on the size of the index.
+    /// </summary>
     Task<ImmutableArray<string>> MatchingIdsAmong(
         Clause match,
         ThingKind kind,

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.Shared.Search;
@@ -21,7 +20,9 @@ internal sealed record SearchCriterion(
     /// <summary>The minimum length of a prefix. One letter would match a tenth of all words.</summary>
     private const int ShortestBeginning = 2;
 
-    /// <summary>Parses a search query; empty if it has no words. A prefix that is too short is treated as a word.</summary>
+    /// <summary>
+    /// Parses a search query; empty if it has no words. A prefix that is too short is treated as a word.
+    /// </summary>
     public static ImmutableArray<SearchCriterion> ParseQuery(string question)
     {
         var wanted = ImmutableArray.CreateBuilder<SearchCriterion>();
@@ -33,7 +34,9 @@ internal sealed record SearchCriterion(
             {
                 if (words.Length > 0)
                 {
-                    wanted.Add(new SearchCriterion([.. words.Select(it => it.Word)], Forms: [], IsPrefix: false, Parts: []));
+                    wanted.Add(
+                        new SearchCriterion([.. words.Select(it => it.Word)], Forms: [], IsPrefix: false, Parts: [])
+                    );
                 }
 
                 continue;
@@ -71,7 +74,9 @@ internal sealed record SearchCriterion(
         List<Clause> alternatives = [ExactClause(where)];
         if (Words is [var word] && !IsPrefix)
         {
-            alternatives.AddRange(WordForms.PlainSpellings(word).Select(it => new Clause.Term(SearchTerms.EncodeTerm(where, it))));
+            alternatives.AddRange(
+                WordForms.PlainSpellings(word).Select(it => new Clause.Term(SearchTerms.EncodeTerm(where, it)))
+            );
         }
 
         var forms = Forms.Order(StringComparer.Ordinal);

@@ -1,13 +1,10 @@
 using System.Buffers.Binary;
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Shared.Search;
 
@@ -17,7 +14,8 @@ internal sealed record SearchDocument
     public const string Table = "search_document";
 
     /// <summary>
-    /// The sort key of resources without a date, in milliseconds since 2000 (the year 2253). They come before dated ones, and centres before the others.
+    /// The sort key of resources without a date, in milliseconds since 2000 (the year 2253). They come before dated
+    /// ones, and centres before the others.
     /// </summary>
     private const long Undated = 8_000_000_000_000;
 
@@ -48,7 +46,12 @@ internal sealed record SearchDocument
     public ImmutableArray<string> Readers { get; init; } = [SearchLabels.Public];
 
     /// <summary>The changed rows after an event. Null stands for a resource that cannot be found.</summary>
-    public static IEnumerable<Statement> RowsForChange(string stream, string id, SearchDocument? before, SearchDocument? after)
+    public static IEnumerable<Statement> RowsForChange(
+        string stream,
+        string id,
+        SearchDocument? before,
+        SearchDocument? after
+    )
     {
         if (before is null ? after is null : after is not null && JournalJson.Write(before) == JournalJson.Write(after))
         {
@@ -58,7 +61,9 @@ internal sealed record SearchDocument
         List<Statement> rows = [];
         if (before is not null)
         {
-            rows.Add(Statement.Of($"DELETE FROM search_document WHERE kind = {before.Kind.LowerCaseName()} AND id = {id}"));
+            rows.Add(
+                Statement.Of($"DELETE FROM search_document WHERE kind = {before.Kind.LowerCaseName()} AND id = {id}")
+            );
         }
 
         if (after is not null)
@@ -70,8 +75,9 @@ internal sealed record SearchDocument
     }
 
     /// <summary>
-    /// The sort key in the index: later dates have higher numbers. The upper bits are the milliseconds since 2000, so that a period is a range of numbers. The
-    /// lower 20 bits distinguish resources of the same millisecond; the rare duplicates are resolved when inserting.
+    /// The sort key in the index: later dates have higher numbers. The upper bits are the milliseconds since 2000, so
+    /// that a period is a range of numbers. The lower 20 bits distinguish resources of the same millisecond; the rare
+    /// duplicates are resolved when inserting.
     /// </summary>
     public static long SortNumberOf(DateTimeOffset? dated, ThingKind kind, string id)
     {
@@ -87,9 +93,11 @@ internal sealed record SearchDocument
         dated is { } at ? Math.Clamp((long)Math.Floor((at - epoch).TotalMilliseconds), -Undated, Undated - 1) : Undated;
 
     /// <summary>
-    /// The most characters of terms that each file adds. PostgreSQL allows 1 MB of terms for a document, with up to two bytes for each character here.
+    /// The most characters of terms that each file adds. PostgreSQL allows 1 MB of terms for a document, with up to two
+    /// bytes for each character here.
     /// </summary>
-    private int MaxTermLengthPerFile => (MostBytes - (SearchTerms.MostBytes * Texts.Length)) / 2 / Math.Max(1, Files.Length);
+    private int MaxTermLengthPerFile =>
+        (MostBytes - (SearchTerms.MostBytes * Texts.Length)) / 2 / Math.Max(1, Files.Length);
 
     private Statement InsertStatement(string stream, string id)
     {
@@ -155,7 +163,9 @@ internal sealed record SearchDocument
         ];
 }
 
-/// <summary>A text of a resource. Texts stored beside the journal are referenced by hash, others are included.</summary>
+/// <summary>
+/// A text of a resource. Texts stored beside the journal are referenced by hash, others are included.
+/// </summary>
 /// <param name="Language">The language; null if unknown.</param>
 /// <param name="Hash">The hash of the stored text; null if the text is included.</param>
 /// <param name="Text">The rest of the text, as plain text.</param>

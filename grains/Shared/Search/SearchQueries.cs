@@ -1,11 +1,7 @@
-using NetworkBackend.Members;
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
@@ -13,7 +9,9 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Shared.Search;
 
 /// <summary>Runs full-text searches.</summary>
-/// <remarks>Not reentrant, so that eight searches at most take connections and memory in a silo. It only reads.</remarks>
+/// <remarks>
+/// Not reentrant, so that eight searches at most take connections and memory in a silo. It only reads.
+/// </remarks>
 [GrainType("search-queries"), StatelessWorker(8)]
 internal sealed class SearchQueries(
     IReadModel readModel,
@@ -113,8 +111,8 @@ internal sealed class SearchQueries(
         select new Clause.Any([.. labels.Select(it => new Clause.Term(it))]);
 
     /// <summary>
-    /// Everybody finds public resources, members of a network also those for its members, and operators everything. Only updates can be for members, so their
-    /// permission decides.
+    /// Everybody finds public resources, members of a network also those for its members, and operators everything.
+    /// Only updates can be for members, so their permission decides.
     /// </summary>
     private async Task<ImmutableArray<Clause>> ReaderClauses(Caller by, CancellationToken cancellation)
     {
@@ -184,7 +182,8 @@ internal sealed class SearchQueries(
         return found.ToDictionary(it => (it.Stream, it.Hash), it => (it.Title, it.Body));
     }
 
-    private string StreamOf(FoundRow row) => concepts.First(it => it.ResourceType == row.Kind.LowerCaseName()).StreamOf(row.Id);
+    private string StreamOf(FoundRow row) =>
+        concepts.First(it => it.ResourceType == row.Kind.LowerCaseName()).StreamOf(row.Id);
 
     /// <summary>Shows the text in the requested language, or the one with the most matches.</summary>
     private FoundThing ToSearchResult(

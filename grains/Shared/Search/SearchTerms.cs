@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using NetworkBackend.Shared.Search.Words;
@@ -7,9 +6,9 @@ using NetworkBackend.Shared.Search.Words;
 namespace NetworkBackend.Shared.Search;
 
 /// <summary>
-/// Creates the terms of the index: words of ASCII letters and digits, separated by spaces, so that both databases split them alike. The first letter is the
-/// type of a term: <c>t</c> a word in a title, <c>b</c> a word in a title or text, <c>u</c> a form of a word in a title, <c>c</c> a form of any word. Other
-/// letters mark metadata and permissions.
+/// Creates the terms of the index: words of ASCII letters and digits, separated by spaces, so that both databases split
+/// them alike. The first letter is the type of a term: <c>t</c> a word in a title, <c>b</c> a word in a title or text,
+/// <c>u</c> a form of a word in a title, <c>c</c> a form of any word. Other letters mark metadata and permissions.
 /// </summary>
 /// <remarks>
 /// <para>The search must find a word in both written standards of Norwegian (Bokmål and Nynorsk), as part of a compound
@@ -34,8 +33,9 @@ namespace NetworkBackend.Shared.Search;
 internal static class SearchTerms
 {
     /// <summary>
-    /// The version of the terms. Increment it when words are split differently or have other forms: the index is then rebuilt at the next start. An older
-    /// instance would continue to write old terms, so the same release needs a migration with the new version.
+    /// The version of the terms. Increment it when words are split differently or have other forms: the index is then
+    /// rebuilt at the next start. An older instance would continue to write old terms, so the same release needs a
+    /// migration with the new version.
     /// </summary>
     public const int Form = 5;
 
@@ -48,13 +48,14 @@ internal static class SearchTerms
     private const char Gap = 'z';
 
     /// <summary>
-    /// The maximum length of the terms of one text. PostgreSQL allows 1 MB of distinct terms for a document, and an update has up to five texts. Even a book is
-    /// shorter.
+    /// The maximum length of the terms of one text. PostgreSQL allows 1 MB of distinct terms for a document, and an
+    /// update has up to five texts. Even a book is shorter.
     /// </summary>
     public const int MostBytes = 180_000;
 
     /// <summary>
-    /// The cache limit. Few words make up most of each text, and splitting compounds is expensive. Numbers are not cached, because most occur once.
+    /// The cache limit. Few words make up most of each text, and splitting compounds is expensive. Numbers are not
+    /// cached, because most occur once.
     /// </summary>
     private const int MostForms = 10_000;
 
@@ -74,7 +75,8 @@ internal static class SearchTerms
     }
 
     /// <summary>
-    /// The terms of a text in a file: every form once, then every word, up to the same length. Some 100 pages fit. There are no phrases across words.
+    /// The terms of a text in a file: every form once, then every word, up to the same length. Some 100 pages fit.
+    /// There are no phrases across words.
     /// </summary>
     public static string OfFileText(string text)
     {

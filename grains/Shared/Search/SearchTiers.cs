@@ -1,15 +1,13 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Shared.Search;
 
 /// <summary>
-/// Ranks search results in four tiers: all exact words in the title; all words in the title, in any form; all exact words anywhere; all words anywhere, in any
-/// form. A result belongs to its best tier only, so a page never reads more tiers than it needs.
+/// Ranks search results in four tiers: all exact words in the title; all words in the title, in any form; all exact
+/// words anywhere; all words anywhere, in any form. A result belongs to its best tier only, so a page never reads more
+/// tiers than it needs.
 /// </summary>
 internal static class SearchTiers
 {

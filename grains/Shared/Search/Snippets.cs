@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Search.Words;
@@ -13,7 +12,10 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     /// <summary>The number of characters shown before the first match.</summary>
     private const int Lead = 60;
 
-    /// <summary>The maximum number of characters to search, some twenty pages. If the matches come later, the snippet is the beginning of the text.</summary>
+    /// <summary>
+    /// The maximum number of characters to search, some twenty pages. If the matches come later, the snippet is the
+    /// beginning of the text.
+    /// </summary>
     private const int MostRead = 50_000;
 
     /// <summary>The maximum number of matches to compare for the best snippet.</summary>
@@ -55,7 +57,10 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         return new($"{before}{text[from..to]}{(to < text.Length ? " …" : "")}", [.. marks]);
     }
 
-    /// <summary>The number of different search terms in the snippet that would start at a match. Matches are sorted, so only the closest are checked.</summary>
+    /// <summary>
+    /// The number of different search terms in the snippet that would start at a match. Matches are sorted, so only the
+    /// closest are checked.
+    /// </summary>
     private static int CountTermsInSnippet(ImmutableArray<(TextMark Mark, int Fits)> matches, int first)
     {
         var end = matches[first].Mark.Start + LongestSnippet - Lead;
@@ -135,7 +140,10 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         }
     }
 
-    /// <summary>The index of the search term that matches at a word, and the number of words that it covers; −1 if there is no match.</summary>
+    /// <summary>
+    /// The index of the search term that matches at a word, and the number of words that it covers; −1 if there is no
+    /// match.
+    /// </summary>
     private (int Fits, int Count) MatchTerm(FoundWord[] words, int at)
     {
         for (var i = 0; i < wanted.Length; i++)

@@ -1,13 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Selections;
 
-/// <summary>One part of a selection in terms of labels: an item needs one of this kind with any of the values.</summary>
+/// <summary>
+/// One part of a selection in terms of labels: an item needs one of this kind with any of the values.
+/// </summary>
 /// <param name="LabelKind">The kind of label.</param>
 /// <param name="LabelValues">The values. Without any, no item matches.</param>
 internal sealed record Criterion(string LabelKind, params ImmutableArray<string> LabelValues)
@@ -28,7 +27,9 @@ internal sealed record Criterion(string LabelKind, params ImmutableArray<string>
     /// <summary>True if a list with it also has the items that no centre publishes or organises.</summary>
     public bool AdmitsMemberOnlyItems => LabelKind is Member or Network;
 
-    /// <summary>The parts that name their labels themselves, the most selective first. <see cref="Selector"/> adds the others.</summary>
+    /// <summary>
+    /// The parts that name their labels themselves, the most selective first. <see cref="Selector"/> adds the others.
+    /// </summary>
     public static IEnumerable<Criterion> ExplicitIn(Selection selection) =>
         new Criterion[]
         {
@@ -51,7 +52,8 @@ internal sealed record Criterion(string LabelKind, params ImmutableArray<string>
             Centre => LabelValues.Contains(offering.Owner.Value),
             Network => (offering.Facts.ShownIn ?? []).Any(it => LabelValues.Contains(it.Value)),
             Topic => offering.Facts.Topics.Any(LabelValues.Contains),
-            ForWhom => offering.Facts.ForWhom.Any(it => LabelValues.Contains(it.LowerCaseName())) || MatchesPeopleTags(offering.Facts.Tags),
+            ForWhom => offering.Facts.ForWhom.Any(it => LabelValues.Contains(it.LowerCaseName()))
+                || MatchesPeopleTags(offering.Facts.Tags),
             Tag => MatchesAnyTag(offering.Facts.Tags),
             OfKind => LabelValues.Contains(SelectionRules.NameOf(offering.Facts.Kind)),
             _ => false,
@@ -90,5 +92,6 @@ internal sealed record Criterion(string LabelKind, params ImmutableArray<string>
     private bool MatchesPeopleTags(ImmutableArray<string>? tags) =>
         SuggestedTag.PeopleIn(tags ?? []).Any(it => LabelValues.Contains(it.LowerCaseName()));
 
-    private bool MatchesAnyTag(ImmutableArray<string>? tags) => (tags ?? []).Select(SuggestedTag.KeyOf).Any(LabelValues.Contains);
+    private bool MatchesAnyTag(ImmutableArray<string>? tags) =>
+        (tags ?? []).Select(SuggestedTag.KeyOf).Any(LabelValues.Contains);
 }

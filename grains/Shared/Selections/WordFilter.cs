@@ -1,13 +1,12 @@
-using NetworkBackend.Members;
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Selections;
 
-/// <summary>Finds the items of one kind with the words of a selection, by the rules of the search. It checks no permission.</summary>
+/// <summary>
+/// Finds the items of one kind with the words of a selection, by the rules of the search. It checks no permission.
+/// </summary>
 /// <param name="index">The index of the search.</param>
 /// <param name="kind">The kind of items.</param>
 internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string words)
@@ -17,7 +16,9 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
     private const int IdsAtOnce = 500;
 
     private readonly Clause.All match = new([
-        .. SearchCriterion.ParseQuery(words).Select(it => it.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere)),
+        .. SearchCriterion
+            .ParseQuery(words)
+            .Select(it => it.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere)),
     ]);
 
     /// <summary>Those of some items that have the words.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>Erases texts that are stored beside the event log. Their hashes remain there.</summary>
@@ -15,7 +12,10 @@ internal static class ErasedTexts
     private const string Redactions = ".redacted";
     private const int AtOnce = 500;
 
-    /// <summary>What an event that lists these texts needs in its transaction. The type of that event has to end in <c>.redacted</c>.</summary>
+    /// <summary>
+    /// What an event that lists these texts needs in its transaction. The type of that event has to end in
+    /// <c>.redacted</c>.
+    /// </summary>
     public static AppendExtras ExtrasForErasure(string stream, ImmutableArray<string> hashes) =>
         hashes.IsEmpty
             ? AppendExtras.None
@@ -29,7 +29,10 @@ internal static class ErasedTexts
             || recorded.Payload.Contains($",\"{hash}\"", StringComparison.Ordinal)
         );
 
-    /// <summary>Finds the texts of events that a later event has replaced, such as titles before a correction. Without erased ones.</summary>
+    /// <summary>
+    /// Finds the texts of events that a later event has replaced, such as titles before a correction. Without erased
+    /// ones.
+    /// </summary>
     /// <param name="journal">The history to look through.</param>
     /// <param name="following">Events that are about to be recorded.</param>
     /// <param name="replacesAll">True for events that have all texts anew, false for those that change some.</param>
@@ -78,7 +81,9 @@ internal static class ErasedTexts
             ErasesTextWithHash = hashes.Contains,
         };
 
-    /// <summary>Deletes texts that others have replaced. No event lists them, so the same words can be written again.</summary>
+    /// <summary>
+    /// Deletes texts that others have replaced. No event lists them, so the same words can be written again.
+    /// </summary>
     public static ImmutableArray<Statement> DeleteReplacedStatements(string stream, IEnumerable<string> hashes) =>
         [
             .. from some in hashes.Distinct().Chunk(AtOnce)
@@ -96,7 +101,11 @@ internal static class ErasedTexts
 
     /// <summary>The same for all texts of a stream but these.</summary>
     public static Statement EraseAllExcept(string stream, IEnumerable<string> hashes) =>
-        Statements.WithInList("DELETE FROM content WHERE stream = @p0 AND hash NOT IN", hashes.DefaultIfEmpty(""), stream) with
+        Statements.WithInList(
+            "DELETE FROM content WHERE stream = @p0 AND hash NOT IN",
+            hashes.DefaultIfEmpty(""),
+            stream
+        ) with
         {
             IsErasure = true,
             ErasesTextWithHash = it => !hashes.Contains(it),

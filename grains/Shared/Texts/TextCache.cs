@@ -1,9 +1,9 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Shared.Texts;
 
-/// <summary>Reads the texts of one stream by hash, and keeps the latest. Erased texts are missing. One instance for each activation.</summary>
+/// <summary>
+/// Reads the texts of one stream by hash, and keeps the latest. Erased texts are missing. One instance for each
+/// activation.
+/// </summary>
 internal sealed class TextCache(IEventStore store)
 {
     private const int MostKept = 10;

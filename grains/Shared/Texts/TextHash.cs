@@ -1,10 +1,10 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Shared.Texts;
 
-/// <summary>The hash of the text in one language. Events have it instead of the text, so that the text can be erased.</summary>
+/// <summary>
+/// The hash of the text in one language. Events have it instead of the text, so that the text can be erased.
+/// </summary>
 internal sealed record TextHash(string Language, string Hash);
 
 internal static class TextsByLanguage

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Html;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Shared.Texts;
@@ -17,7 +16,8 @@ internal static partial class WrittenText
     /// <summary>Summaries ignore text after this many characters.</summary>
     private const int MostSummarised = 4000;
 
-    public static StoredText ToStored(string title, string body) => new(Hash(title, body), title, Summarise(body), body);
+    public static StoredText ToStored(string title, string body) =>
+        new(Hash(title, body), title, Summarise(body), body);
 
     /// <summary>A text without a title, such as a reason or a message.</summary>
     public static StoredText FromBody(string body) => ToStored(title: "", body);
@@ -26,13 +26,16 @@ internal static partial class WrittenText
     public static StoredText ToSearchable(string title, string body)
     {
         var plain = ToPlainText(body);
-        var summary = body.Length > MostSummarised || UnpunctuatedLinePattern().IsMatch(body) ? Summarise(body) : TruncateSummary(plain);
+        var summary =
+            body.Length > MostSummarised || UnpunctuatedLinePattern().IsMatch(body)
+                ? Summarise(body)
+                : TruncateSummary(plain);
         return new(Hash(title, body), title, summary, body) { SearchIndexTerms = SearchTerms.Of(title, plain) };
     }
 
     /// <summary>
-    /// A text without a title that has its own hash, even if somebody wrote the same words before. So erasing one leaves the others, and nobody can guess a
-    /// short text from its hash. A random salt takes the place of the title.
+    /// A text without a title that has its own hash, even if somebody wrote the same words before. So erasing one
+    /// leaves the others, and nobody can guess a short text from its hash. A random salt takes the place of the title.
     /// </summary>
     public static StoredText ToSalted(string body)
     {
@@ -41,8 +44,9 @@ internal static partial class WrittenText
     }
 
     /// <summary>
-    /// The hash that identifies a text: lower-case hex SHA-256 over the length of the title in bytes (decimal), a colon, the title and the body, in UTF-8.
-    /// Texts that differ in one byte, or in where the title ends, have different hashes.
+    /// The hash that identifies a text: lower-case hex SHA-256 over the length of the title in bytes (decimal), a
+    /// colon, the title and the body, in UTF-8. Texts that differ in one byte, or in where the title ends, have
+    /// different hashes.
     /// </summary>
     public static string Hash(string title, string body) =>
         Digest.Of(string.Create(CultureInfo.InvariantCulture, $"{Encoding.UTF8.GetByteCount(title)}:{title}{body}"));
@@ -51,11 +55,18 @@ internal static partial class WrittenText
     public static string TruncateTitle(string heading) =>
         heading.Length <= LongestTitle ? heading : $"{heading[..GraphemeBoundaryBefore(heading, LongestTitle - 1)]}…";
 
-    /// <summary>The beginning of a text as plain text: at most 280 characters, cut between words if possible, and never within a character.</summary>
+    /// <summary>
+    /// The beginning of a text as plain text: at most 280 characters, cut between words if possible, and never within a
+    /// character.
+    /// </summary>
     public static string Summarise(string body) =>
         TruncateSummary(
             ToPlainText(
-                UnpunctuatedLinePattern().Replace(body.Length > MostSummarised ? body[..GraphemeBoundaryBefore(body, MostSummarised)] : body, "$0.")
+                UnpunctuatedLinePattern()
+                    .Replace(
+                        body.Length > MostSummarised ? body[..GraphemeBoundaryBefore(body, MostSummarised)] : body,
+                        "$0."
+                    )
             )
         );
 
@@ -87,7 +98,9 @@ internal static partial class WrittenText
         return last;
     }
 
-    /// <summary>A heading or a bullet without punctuation at its end, which would run into what follows it in one line.</summary>
+    /// <summary>
+    /// A heading or a bullet without punctuation at its end, which would run into what follows it in one line.
+    /// </summary>
     [GeneratedRegex(
         @"^(?:#{1,6} .*[\p{L}\d](?=\r?\n\s*\S)| *[-*+] .*[\p{L}\d](?=\r?\n(?: *[-*+] |\r?\n\s*\S)))",
         RegexOptions.Multiline

@@ -81,7 +81,12 @@ internal sealed partial class ErasedWords
                 (IsNotInRemainingTexts(pair.First) || IsNotInRemainingTexts(pair.Second))
                 && !(WordForms.IsStopWord(pair.First) && WordForms.IsStopWord(pair.Second))
             select WordPairMarker(pair.First, pair.Second);
-        return [.. names.Where(IsNotInRemainingTexts), .. openers.Where(IsNotInRemainingTexts).Select(SentenceOpenerMarker), .. pairs];
+        return
+        [
+            .. names.Where(IsNotInRemainingTexts),
+            .. openers.Where(IsNotInRemainingTexts).Select(SentenceOpenerMarker),
+            .. pairs,
+        ];
     }
 
     private bool IsNotInRemainingTexts(string key) => !_remaining.Contains(key);
@@ -96,10 +101,13 @@ internal sealed partial class ErasedWords
 
     private static string WordPairMarker(string first, string second) => $"{first} {second}";
 
-    /// <summary>A capitalised word that may only have begun a sentence. It counts where the copy capitalises it, too.</summary>
+    /// <summary>
+    /// A capitalised word that may only have begun a sentence. It counts where the copy capitalises it, too.
+    /// </summary>
     private static string SentenceOpenerMarker(string key) => $"^{key}";
 
-    private static HashSet<string> LowerCaseWordSet(IEnumerable<string> texts) => [.. texts.SelectMany(WordsOf).Select(ToLowerCase)];
+    private static HashSet<string> LowerCaseWordSet(IEnumerable<string> texts) =>
+        [.. texts.SelectMany(WordsOf).Select(ToLowerCase)];
 
     /// <summary>"Kari" is also in "Karis" and "Kari-gruppa".</summary>
     private static IEnumerable<string> PossibleNamesInWord(string word) =>

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.IO.Enumeration;
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.UnsavedTexts;
 
@@ -14,8 +12,8 @@ internal interface IErasuresKey
 }
 
 /// <summary>
-/// Keeps a page that was open during an erasure from storing the erased words again. It recognises the page and the words by
-/// digests with a key that is not in the database (docs/design/privacy.md#copies-of-erased-texts).
+/// Keeps a page that was open during an erasure from storing the erased words again. It recognises the page and the
+/// words by digests with a key that is not in the database (docs/design/privacy.md#copies-of-erased-texts).
 /// </summary>
 internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, TimeProvider clock) : ISingleton
 {
@@ -53,9 +51,13 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
             string.Join(' ', values.Select(digest).Order(StringComparer.Ordinal));
     }
 
-    /// <summary>Returns a text without the words that were erased since its page was opened, and the ids of those erasures.</summary>
+    /// <summary>
+    /// Returns a text without the words that were erased since its page was opened, and the ids of those erasures.
+    /// </summary>
     /// <param name="text">What the page sent.</param>
-    /// <param name="known">Those ids of the person's other texts in this form. The page after a conflict is new, but has the old words.</param>
+    /// <param name="known">
+    /// Those ids of the person's other texts in this form. The page after a conflict is new, but has the old words.
+    /// </param>
     /// <param name="cancellation">Stops reading.</param>
     public async Task<(UnsavedText Text, ImmutableArray<string> Erasures)> RemoveErasedWords(
         UnsavedText text,
@@ -76,7 +78,9 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
             // A text that was written again says nothing about the age of a page.
             string[] remaining =
             [
-                .. (await StreamTexts.ReadUnerasedTexts(readModel, erasures.Key, cancellation)).SelectMany(StreamTexts.InputValuesIn),
+                .. (await StreamTexts.ReadUnerasedTexts(readModel, erasures.Key, cancellation)).SelectMany(
+                    StreamTexts.InputValuesIn
+                ),
             ];
             var missed = Since(bases.Except(BaseDigestsOf(remaining)));
             if (missed.Length == 0)
@@ -140,5 +144,11 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
     private static IEnumerable<string> BaseDigestsOf(IEnumerable<string> texts) =>
         texts.Where(it => !string.IsNullOrWhiteSpace(it)).Select(it => TypedField.DigestOf([it]));
 
-    private sealed record RecentErasureRow(string Id, string Stream, DateTimeOffset At, string[] BaseDigests, string MarkerDigests);
+    private sealed record RecentErasureRow(
+        string Id,
+        string Stream,
+        DateTimeOffset At,
+        string[] BaseDigests,
+        string MarkerDigests
+    );
 }

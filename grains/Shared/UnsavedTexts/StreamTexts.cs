@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.UnsavedTexts;
 
@@ -8,8 +6,8 @@ namespace NetworkBackend.UnsavedTexts;
 internal static class StreamTexts
 {
     /// <summary>
-    /// The segment of a path that names the stream, and patterns for <c>LIKE</c>. A form is known by the address that it is sent to,
-    /// perhaps with <c>#</c> and a name.
+    /// The segment of a path that names the stream, and patterns for <c>LIKE</c>. A form is known by the address that
+    /// it is sent to, perhaps with <c>#</c> and a name.
     /// </summary>
     public static (string Item, string[] Patterns) FormPatternsOf(string stream)
     {

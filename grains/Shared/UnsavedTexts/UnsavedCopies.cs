@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.UnsavedTexts;
 
@@ -12,7 +10,11 @@ namespace NetworkBackend.UnsavedTexts;
 internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent) : ICopiesOfTexts
 {
     /// <summary>Deletes the forms, if nothing is left to edit, or if the erased words are no longer known.</summary>
-    public static Statement DeleteFormsStatement(string stream) => RestrictToStreamForms("DELETE FROM unsaved_text", stream) with { IsErasure = true };
+    public static Statement DeleteFormsStatement(string stream) =>
+        RestrictToStreamForms("DELETE FROM unsaved_text", stream) with
+        {
+            IsErasure = true,
+        };
 
     public async Task<ImmutableArray<Statement>> ErasureStatementsFor(
         string stream,

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.UnsavedTexts;
@@ -116,7 +112,8 @@ internal sealed class UnsavedTextGrain(
         var fields = JsonSerializer.Serialize(text.Fields);
         var now = clock.GetUtcNow();
 
-        // The role can have ended since the request began, or the person was erased. Their texts are gone then, and this one must not stay.
+        // The role can have ended since the request began, or the person was erased. Their texts are gone then, and
+        // this one must not stay.
         var keep = Statement.Of(
             $"""
             INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished, erasures)
@@ -257,7 +254,11 @@ internal sealed class UnsavedTextGrain(
         return [.. texts.OrderByDescending(it => it.At)];
     }
 
-    private static ImmutableArray<Statement> DeleteContinuedTextStatements(string owner, string form, ContinuedText? continued)
+    private static ImmutableArray<Statement> DeleteContinuedTextStatements(
+        string owner,
+        string form,
+        ContinuedText? continued
+    )
     {
         if (continued is not { } shown)
         {

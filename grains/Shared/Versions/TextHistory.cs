@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Versions;
@@ -25,7 +23,11 @@ internal sealed class TextHistory(IReadModel readModel, IEventStore store)
         var written = await readModel.Query(
             SelectEvents("type, version, payload, at, person, organisation", stream, types, before, limit),
             row =>
-                (Number: row.Long("version"), Texts: textsOf(row.Text("type"), row.Text("payload")), By: row.ReadAuthorship()),
+                (
+                    Number: row.Long("version"),
+                    Texts: textsOf(row.Text("type"), row.Text("payload")),
+                    By: row.ReadAuthorship()
+                ),
             cancellation
         );
         var texts = await store.ReadTexts(

@@ -1,11 +1,14 @@
 namespace NetworkBackend.Weekly;
 
-/// <summary>Single dates of a series: adding and cancelling them, and what becomes of them when the series changes. Pure.</summary>
+/// <summary>
+/// Single dates of a series: adding and cancelling them, and what becomes of them when the series changes. Pure.
+/// </summary>
 internal static class ChangedDates
 {
     /// <summary>
-    /// The new times, in which no coming date outlives its series: "this Tuesday at 19" is off when the group moves to Wednesdays or ends before it. The
-    /// exception stays, so that it applies again if the series comes back. An extra date stays on within the first and the last day.
+    /// The new times, in which no coming date outlives its series: "this Tuesday at 19" is off when the group moves to
+    /// Wednesdays or ends before it. The exception stays, so that it applies again if the series comes back. An extra
+    /// date stays on within the first and the last day.
     /// </summary>
     public static WeeklyTimes AfterSeriesChange(this WeeklyTimes times, WeeklyTimes before, DateOnly today) =>
         times with
@@ -18,7 +21,9 @@ internal static class ChangedDates
             ],
         };
 
-    /// <summary>The exception that adds a time to those of a day. What a cancellation said is not about the new time.</summary>
+    /// <summary>
+    /// The exception that adds a time to those of a day. What a cancellation said is not about the new time.
+    /// </summary>
     public static WeeklyException ExceptionAddingTime(this WeeklyTimes times, DateOnly date, TimeOfDay time)
     {
         var day = times.ScheduleOn(date);
@@ -58,6 +63,8 @@ internal static class ChangedDates
         }
 
         // The first case is the same change once more.
-        return !stored.OpensClosedDays || !before.UsualTimesOn(day).IsEmpty || (before.AppliesOn(day) && !after.AppliesOn(day));
+        return !stored.OpensClosedDays
+            || !before.UsualTimesOn(day).IsEmpty
+            || (before.AppliesOn(day) && !after.AppliesOn(day));
     }
 }

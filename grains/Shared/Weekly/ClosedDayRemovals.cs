@@ -3,7 +3,9 @@ using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Weekly;
 
-/// <summary>Days that staff have closed or cancelled. A step is a run of such days, whichever exceptions say so.</summary>
+/// <summary>
+/// Days that staff have closed or cancelled. A step is a run of such days, whichever exceptions say so.
+/// </summary>
 internal static class ClosedDayRemovals
 {
     public const string Kind = "days-closed";
@@ -19,7 +21,9 @@ internal static class ClosedDayRemovals
     /// <summary>Closes the coming days of a step. Those that are closed already keep their reason.</summary>
     public static WeeklyTimes RepeatClosing(WeeklyTimes week, Removal removal, DateOnly today)
     {
-        var ends = removal.SubjectParts.Select(it => DateOnly.ParseExact(it, "O", CultureInfo.InvariantCulture)).ToArray();
+        var ends = removal
+            .SubjectParts.Select(it => DateOnly.ParseExact(it, "O", CultureInfo.InvariantCulture))
+            .ToArray();
         var open = DaysBetween(ends[0], ends[1]).Where(it => it >= today && !IsClosed(week, it));
         foreach (var run in ConsecutiveRuns(open))
         {
@@ -37,7 +41,8 @@ internal static class ClosedDayRemovals
         return [.. runs.Where(run => run[^1] >= today).Select(run => new Removal(Kind, $"{run[0]:O},{run[^1]:O}"))];
     }
 
-    private static bool IsClosed(WeeklyTimes week, DateOnly day) => week.ScheduleOn(day).Exception is { IsClosing: true };
+    private static bool IsClosed(WeeklyTimes week, DateOnly day) =>
+        week.ScheduleOn(day).Exception is { IsClosing: true };
 
     private static DateOnly[][] ConsecutiveRuns(IEnumerable<DateOnly> days) =>
         [

@@ -1,15 +1,17 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Weekly;
 
-/// <summary>Adds one exception so that it has an effect on the days that its author means, or asks which these are. Pure.</summary>
+/// <summary>
+/// Adds one exception so that it has an effect on the days that its author means, or asks which these are. Pure.
+/// </summary>
 internal static class NewExceptions
 {
     /// <summary>Other times for more days than these mean the days that are open anyway: "10–13 in July".</summary>
     private const int MaxDaysToAsk = 7;
 
-    /// <summary>The times with the exception. The elements of <see cref="WeeklyRefusals.Overlap"/> are positions among the earlier exceptions.</summary>
+    /// <summary>
+    /// The times with the exception. The elements of <see cref="WeeklyRefusals.Overlap"/> are positions among the
+    /// earlier exceptions.
+    /// </summary>
     public static Outcome<WeeklyTimes> Add(
         this WeeklyTimes week,
         WeeklyException exception,
@@ -33,7 +35,9 @@ internal static class NewExceptions
         }
 
         // An exception that only confirms the usual times is replaced without asking.
-        var added = ClearConflictingDays(week.With(meant), meant, today, it => it.AsUsual || overlap == Overlap.Replace);
+        var added = ClearConflictingDays(week.With(meant), meant, today, it =>
+            it.AsUsual || overlap == Overlap.Replace
+        );
         var others = FindConflicting(added, meant, today).ToArray();
         if (overlap == Overlap.Ask && others.Length > 0)
         {
@@ -61,8 +65,15 @@ internal static class NewExceptions
         return days > MaxDaysToAsk ? exception : null;
     }
 
-    /// <summary>The other exceptions that make a coming day differ from what this one says. "As usual" only answers for the days that have no other.</summary>
-    private static IEnumerable<WeeklyException> FindConflicting(WeeklyTimes week, WeeklyException exception, DateOnly today)
+    /// <summary>
+    /// The other exceptions that make a coming day differ from what this one says. "As usual" only answers for the days
+    /// that have no other.
+    /// </summary>
+    private static IEnumerable<WeeklyException> FindConflicting(
+        WeeklyTimes week,
+        WeeklyException exception,
+        DateOnly today
+    )
     {
         if (exception.AsUsual)
         {
@@ -79,7 +90,9 @@ internal static class NewExceptions
         return conflicts.Distinct();
     }
 
-    /// <summary>Takes the days of an exception from those in its way that yield. Another one may come to light under each.</summary>
+    /// <summary>
+    /// Takes the days of an exception from those in its way that yield. Another one may come to light under each.
+    /// </summary>
     private static WeeklyTimes ClearConflictingDays(
         WeeklyTimes week,
         WeeklyException exception,

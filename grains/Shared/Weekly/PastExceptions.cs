@@ -2,7 +2,10 @@ using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Weekly;
 
-/// <summary>Forgets days that differed from other weeks, a month after they have passed: the reason may name somebody ("Kari er syk"). Pure.</summary>
+/// <summary>
+/// Forgets days that differed from other weeks, a month after they have passed: the reason may name somebody ("Kari er
+/// syk"). Pure.
+/// </summary>
 internal static class PastExceptions
 {
     /// <summary>Calendars that people subscribe to have read the change long before.</summary>
@@ -14,7 +17,9 @@ internal static class PastExceptions
         public DateTimeOffset? NextForgetTime =>
             times.Exceptions.IsEmpty
                 ? null
-                : Oslo.InstantOfLocalTime(times.Exceptions.Min(it => it.Last).AddDays(DaysKept + 1).ToDateTime(default));
+                : Oslo.InstantOfLocalTime(
+                    times.Exceptions.Min(it => it.Last).AddDays(DaysKept + 1).ToDateTime(default)
+                );
 
         /// <summary>The same times with the exceptions that are still kept on a day.</summary>
         public WeeklyTimes WithoutExpiredExceptions(DateOnly today) =>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
 using NetworkBackend.Shared.Calendars;
 
@@ -6,7 +5,9 @@ namespace NetworkBackend.Weekly;
 
 /// <summary>What takes place on one day.</summary>
 /// <param name="Date">The day.</param>
-/// <param name="Times">The times that start on it, earliest first and without overlaps; empty if nothing takes place.</param>
+/// <param name="Times">
+/// The times that start on it, earliest first and without overlaps; empty if nothing takes place.
+/// </param>
 /// <param name="Exception">The exception that applies; null for none.</param>
 /// <param name="Holiday">The public holiday because of which nothing takes place; null for none.</param>
 internal sealed record DaySchedule(
@@ -73,8 +74,8 @@ internal static class WeeklyDates
         };
 
     /// <summary>
-    /// When a time of a day starts and ends. When the clocks change, a night is an hour shorter or longer, and skipped and repeated times are read as
-    /// calendars read them (RFC 5545, 3.3.5).
+    /// When a time of a day starts and ends. When the clocks change, a night is an hour shorter or longer, and skipped
+    /// and repeated times are read as calendars read them (RFC 5545, 3.3.5).
     /// </summary>
     public static (DateTimeOffset Starts, DateTimeOffset Ends) StartAndEndInstants(DateOnly day, TimeOfDay time)
     {
@@ -89,7 +90,10 @@ internal static class WeeklyDates
     private static DateOnly MondayOf(DateOnly day) =>
         day.AddDays(-(((int)day.DayOfWeek + DaysOfWeek - 1) % DaysOfWeek));
 
-    /// <summary>Sorts times, and joins those that overlap or follow each other. Two that last more than 24 hours together follow each other instead.</summary>
+    /// <summary>
+    /// Sorts times, and joins those that overlap or follow each other. Two that last more than 24 hours together follow
+    /// each other instead.
+    /// </summary>
     private static ImmutableArray<TimeOfDay> MergeOverlapping(IEnumerable<TimeOfDay> times)
     {
         var joined = ImmutableArray.CreateBuilder<TimeOfDay>();

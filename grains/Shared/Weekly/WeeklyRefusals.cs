@@ -1,8 +1,9 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Weekly;
 
-/// <summary>The refusals for weekly times. Their codes are public and never change. Their elements are positions among the times or the exceptions.</summary>
+/// <summary>
+/// The refusals for weekly times. Their codes are public and never change. Their elements are positions among the times
+/// or the exceptions.
+/// </summary>
 internal static class WeeklyRefusals
 {
     public static Refusal EndsBeforeItBegins { get; } = new(RefusalKind.Invalid, "weekly.period", "`until` is before `from`.");

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Weekly;
 
 /// <summary>Which weekly times make sense. Pure.</summary>

@@ -13,7 +13,9 @@ internal sealed record AmendmentConflict(string ExpectedText, string CurrentText
 /// <param name="Conflict">The first conflict; null if there is none.</param>
 internal sealed record MergedAmendment(string Text, AmendmentConflict? Conflict);
 
-/// <summary>An amendment is the changes that it makes to one version of a text, whatever range it was sent as.</summary>
+/// <summary>
+/// An amendment is the changes that it makes to one version of a text, whatever range it was sent as.
+/// </summary>
 internal static class Amendment
 {
     /// <summary>Merges three ways, by whole sentences. Words of two people in one sentence can reverse it.</summary>
@@ -54,7 +56,12 @@ internal static class Amendment
         }
 
         var text = JoinSegments(merged);
-        return new(text, conflict ?? FindDuplicatedSentence(text, mySegments, theirSegments) ?? FindMixedList(text, proposed, current));
+        return new(
+            text,
+            conflict
+                ?? FindDuplicatedSentence(text, mySegments, theirSegments)
+                ?? FindMixedList(text, proposed, current)
+        );
     }
 
     /// <summary>The range from the first change to the last, as an amendment is stored; null for equal texts.</summary>
@@ -85,7 +92,9 @@ internal static class Amendment
     private static List<Segment>? MergeSlot(List<Segment> original, List<Segment> mine, List<Segment> theirs) =>
         original switch
         {
-            [var old] when mine is [var same] && HaveSameTexts(theirs, original) && same.LeadingSpace != old.LeadingSpace => mine,
+            [var old]
+                when mine is [var same] && HaveSameTexts(theirs, original) && same.LeadingSpace != old.LeadingSpace =>
+                mine,
             _ when HaveSameTexts(mine, original) || HaveSameTexts(mine, theirs) => theirs,
             _ when HaveSameTexts(theirs, original) => mine,
             [] when IncludesAllSentences(theirs, mine) => theirs,
@@ -122,7 +131,11 @@ internal static class Amendment
     /// Finds a sentence that the result has more often than either text. Both may have added it at different places,
     /// or words without a full stop have run into their new neighbour.
     /// </summary>
-    private static AmendmentConflict? FindDuplicatedSentence(string merged, List<Segment> proposed, List<Segment> current)
+    private static AmendmentConflict? FindDuplicatedSentence(
+        string merged,
+        List<Segment> proposed,
+        List<Segment> current
+    )
     {
         var mine = proposed.ToLookup(it => it.Text);
         var theirs = current.ToLookup(it => it.Text);

@@ -1,6 +1,9 @@
 namespace NetworkBackend.Shared.Texts;
 
-/// <summary>The farthest point that a search has reached on each diagonal of a box. Reused by later searches to avoid allocations.</summary>
+/// <summary>
+/// The farthest point that a search has reached on each diagonal of a box. Reused by later searches to avoid
+/// allocations.
+/// </summary>
 internal sealed class Diagonals(int width, int height)
 {
     private readonly int[] _reached = new int[width + height + 3];
@@ -28,7 +31,10 @@ internal sealed class Diagonals(int width, int height)
         this[diagonal] = reached;
     }
 
-    /// <summary>Adds one diagonal on each side. At the corners of the box it removes one instead, because a step uses only every second diagonal.</summary>
+    /// <summary>
+    /// Adds one diagonal on each side. At the corners of the box it removes one instead, because a step uses only every
+    /// second diagonal.
+    /// </summary>
     /// <param name="nothing">The value of a diagonal that the search has not reached.</param>
     public void WidenRange(int nothing)
     {

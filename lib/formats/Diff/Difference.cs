@@ -1,14 +1,15 @@
-using System.Collections.Immutable;
 using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Shared.Texts;
 
-/// <summary>Compares two texts word by word. Takes a fraction of a second for two texts of 200 kB, however different they are.</summary>
+/// <summary>
+/// Compares two texts word by word. Takes a fraction of a second for two texts of 200 kB, however different they are.
+/// </summary>
 internal static class Difference
 {
     /// <summary>
-    /// The passages of both texts in order, removed ones before those added in their place. Kept and removed passages form the first text, kept and added ones
-    /// the second. No passage is empty or splits a grapheme.
+    /// The passages of both texts in order, removed ones before those added in their place. Kept and removed passages
+    /// form the first text, kept and added ones the second. No passage is empty or splits a grapheme.
     /// </summary>
     public static ImmutableArray<DifferenceRun> RunsBetween(string before, string after)
     {
@@ -82,12 +83,19 @@ internal static class Difference
 
             if (x > left || y > top)
             {
-                yield return (old.StartOffsets[left], old.StartOffsets[x], young.StartOffsets[top], young.StartOffsets[y]);
+                yield return (
+                    old.StartOffsets[left],
+                    old.StartOffsets[x],
+                    young.StartOffsets[top],
+                    young.StartOffsets[y]
+                );
             }
         }
     }
 
-    /// <summary>Joins changes that are separated by spaces only, so that several replaced words read as one change.</summary>
+    /// <summary>
+    /// Joins changes that are separated by spaces only, so that several replaced words read as one change.
+    /// </summary>
     private static ImmutableArray<Replacement> JoinAdjacentChanges(
         string before,
         string after,
@@ -110,5 +118,6 @@ internal static class Difference
         return [.. joined.Select(it => new Replacement(it.From, it.To, after[it.Start..it.End]))];
     }
 
-    private static bool IsWhiteSpaceWithinLine(ReadOnlySpan<char> between) => between.IsWhiteSpace() && !between.Contains('\n');
+    private static bool IsWhiteSpaceWithinLine(ReadOnlySpan<char> between) =>
+        between.IsWhiteSpace() && !between.Contains('\n');
 }

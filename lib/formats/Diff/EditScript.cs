@@ -1,8 +1,9 @@
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>
-/// Finds removed and added elements of two sequences, with Myers' algorithm from both ends in linear memory. If the sequences differ so much that the shortest
-/// result would take too long, it continues from the farthest point found: the result is still correct, only longer.
+/// Finds removed and added elements of two sequences, with Myers' algorithm from both ends in linear memory. If the
+/// sequences differ so much that the shortest result would take too long, it continues from the farthest point found:
+/// the result is still correct, only longer.
 /// </summary>
 internal sealed class EditScript(int[] before, int[] after)
 {
@@ -126,7 +127,10 @@ internal sealed class EditScript(int[] before, int[] after)
     }
 }
 
-/// <summary>A range of one sequence, from left to right, and a range of the other, from top to bottom. Right and bottom are exclusive.</summary>
+/// <summary>
+/// A range of one sequence, from left to right, and a range of the other, from top to bottom. Right and bottom are
+/// exclusive.
+/// </summary>
 internal readonly record struct Box(int Left, int Right, int Top, int Bottom)
 {
     public int Width => Right - Left;

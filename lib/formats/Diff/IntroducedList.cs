@@ -35,7 +35,10 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
 
             var start = previousEnd + introduction.From;
             previousEnd = list.Index + list.Length;
-            yield return new(new Segment(start, text[start..previousEnd].TrimEnd()), ItemSentencesOf(list, introduction.Text));
+            yield return new(
+                new Segment(start, text[start..previousEnd].TrimEnd()),
+                ItemSentencesOf(list, introduction.Text)
+            );
         }
     }
 
@@ -65,7 +68,8 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
         return items;
     }
 
-    private static List<Segment> SentencesOf(string text) => SentenceSplitter.Split(text).FindAll(it => !it.IsLineBreak);
+    private static List<Segment> SentencesOf(string text) =>
+        SentenceSplitter.Split(text).FindAll(it => !it.IsLineBreak);
 
     /// <summary>Also matches the dashes and letters that people type. An item can go on in the next lines.</summary>
     [GeneratedRegex(

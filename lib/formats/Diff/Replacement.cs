@@ -33,8 +33,8 @@ internal readonly record struct Replacement(int From, int To, string Text)
     }
 
     /// <summary>
-    /// True if the replacements conflict: their ranges overlap, one inserts inside the other, or both insert at the same position. Adjacent ranges do not
-    /// conflict, because both changes are kept and their order is clear.
+    /// True if the replacements conflict: their ranges overlap, one inserts inside the other, or both insert at the
+    /// same position. Adjacent ranges do not conflict, because both changes are kept and their order is clear.
     /// </summary>
     public bool CollidesWith(Replacement other) =>
         (From < other.To && other.From < To)

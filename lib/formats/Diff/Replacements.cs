@@ -1,9 +1,11 @@
-using System.Collections.Immutable;
 using System.Text;
 
 namespace NetworkBackend.Shared.Texts;
 
-/// <summary>Applies several replacements to a text. They must be in order and must not overlap. Their offsets refer to the original text.</summary>
+/// <summary>
+/// Applies several replacements to a text. They must be in order and must not overlap. Their offsets refer to the
+/// original text.
+/// </summary>
 internal static class Replacements
 {
     /// <summary>The text with all replacements applied.</summary>

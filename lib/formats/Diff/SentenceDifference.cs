@@ -85,7 +85,9 @@ internal sealed partial class SentenceDifference
 
     private void MarkMovedSentences(int from, int to, List<Segment> written)
     {
-        var byRemoval = Enumerable.Range(from, to - from).ToLookup(it => SegmentsBySlot[SlotIndexOfSegment(it)].Count == 0);
+        var byRemoval = Enumerable
+            .Range(from, to - from)
+            .ToLookup(it => SegmentsBySlot[SlotIndexOfSegment(it)].Count == 0);
         var wordsOfOthers = byRemoval[false].SelectMany(it => WordsOf(_before[it])).ToHashSet();
         var newWords = written.SelectMany(WordsOf).ToHashSet();
         foreach (var removed in byRemoval[true])

@@ -78,7 +78,10 @@ internal static partial class SentenceSplitter
         var before = text.AsSpan(..gap.Index);
         var line = before[(before.LastIndexOf('\n') + 1)..];
         var rest = text.AsSpan((gap.Index + gap.Length)..);
-        return gap.ValueSpan.Count('\n') > 1 || line is [] or ['#', ..] || rest.IsEmpty || BlockStartPattern().IsMatch(rest);
+        return gap.ValueSpan.Count('\n') > 1
+            || line is [] or ['#', ..]
+            || rest.IsEmpty
+            || BlockStartPattern().IsMatch(rest);
     }
 
     private static bool BeginsSentence(ReadOnlySpan<char> text) =>
@@ -101,7 +104,8 @@ internal static partial class SentenceSplitter
         }
 
         var stem = word[(word.LastIndexOfAny("/-–(") + 1)..].TrimStart(Openers).TrimEnd("*_\\");
-        return !YearPattern().IsMatch(stem) && (AbbreviationPattern().IsMatch(stem) || abbreviations.Contains(stem.ToString()));
+        return !YearPattern().IsMatch(stem)
+            && (AbbreviationPattern().IsMatch(stem) || abbreviations.Contains(stem.ToString()));
     }
 
     [GeneratedRegex(@"[ \t\r\n]+")]

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>How two concurrent edits changed a part of a text.</summary>
@@ -12,11 +10,14 @@ internal enum MergePartKind
     Conflict,
 }
 
-/// <summary>A part of a text: its base, and the result of each of the two edits. Some of them can be empty, but not all.</summary>
+/// <summary>
+/// A part of a text: its base, and the result of each of the two edits. Some of them can be empty, but not all.
+/// </summary>
 internal sealed record MergePart(MergePartKind Kind, string Base, string Mine, string Theirs);
 
 /// <summary>
-/// A three-way comparison for a refused edit: the edit, the current text and their common base. The parts in order form each of the three texts exactly.
+/// A three-way comparison for a refused edit: the edit, the current text and their common base. The parts in order form
+/// each of the three texts exactly.
 /// </summary>
 internal sealed record ThreeWayComparison(ImmutableArray<MergePart> Parts)
 {

@@ -3,7 +3,10 @@ using System.Text;
 
 namespace NetworkBackend.Shared.Texts;
 
-/// <summary>A text split into words, white space and other single characters, never within a grapheme. Each distinct token has a number.</summary>
+/// <summary>
+/// A text split into words, white space and other single characters, never within a grapheme. Each distinct token has a
+/// number.
+/// </summary>
 /// <param name="TokenIds">The tokens' numbers, in order.</param>
 /// <param name="StartOffsets">The start of each token, followed by the length of the text.</param>
 internal sealed record Tokens(int[] TokenIds, int[] StartOffsets)
@@ -58,7 +61,10 @@ internal sealed record Tokens(int[] TokenIds, int[] StartOffsets)
         return starts;
     }
 
-    /// <summary>"1,5", "10.30", "3-1" and "20 000" are one word each. Merged by their parts, they would become a number that nobody wrote.</summary>
+    /// <summary>
+    /// "1,5", "10.30", "3-1" and "20 000" are one word each. Merged by their parts, they would become a number that
+    /// nobody wrote.
+    /// </summary>
     private static bool IsInsideANumber(string text, int at)
     {
         var isSeparator =

@@ -1,8 +1,8 @@
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>
-/// Finds passages that occur exactly once in each of two sequences, in the same order. These anchors keep the comparison aligned across long insertions, where
-/// a step-by-step search would exceed its budget.
+/// Finds passages that occur exactly once in each of two sequences, in the same order. These anchors keep the
+/// comparison aligned across long insertions, where a step-by-step search would exceed its budget.
 /// </summary>
 internal static class UniquePassages
 {

@@ -1,10 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Shared.Exports;
 
 /// <summary>
-/// A document before it is rendered in a file format. Title, author and facts are plain text of one line. Facts are name-value pairs below the title.
+/// A document before it is rendered in a file format. Title, author and facts are plain text of one line. Facts are
+/// name-value pairs below the title.
 /// </summary>
 internal sealed record DocumentModel(
     Wording Wording,

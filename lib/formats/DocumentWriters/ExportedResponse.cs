@@ -1,19 +1,21 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Shared.Exports;
 
 /// <summary>
-/// A joint response as it is sent to the issuer. The same response always gives the same bytes. Organisations appear in the given order. Names and titles
-/// become plain text of one line; texts are Markdown.
+/// A joint response as it is sent to the issuer. The same response always gives the same bytes. Organisations appear in
+/// the given order. Names and titles become plain text of one line; texts are Markdown.
 /// </summary>
-/// <param name="Language">The language of the texts and of the phrases around them: <c>nb</c>, <c>nn</c> or <c>en</c>.</param>
+/// <param name="Language">
+/// The language of the texts and of the phrases around them: <c>nb</c>, <c>nn</c> or <c>en</c>.
+/// </param>
 /// <param name="Title">The title of the document.</param>
 /// <param name="Issuer">The body that issued the consultation.</param>
 /// <param name="Reference">The issuer's reference; empty if there is none.</param>
 /// <param name="LeadCentreName">The name of the centre that leads the response; empty if it must not be named.</param>
 /// <param name="DocumentDate">The deadline, or the time of the submission.</param>
 /// <param name="Sections">The joint text.</param>
-/// <param name="Verdicts">At most one verdict for each organisation. The caller leaves out those that must not be named.</param>
+/// <param name="Verdicts">
+/// At most one verdict for each organisation. The caller leaves out those that must not be named.
+/// </param>
 internal sealed record ExportedResponse(
     string Language,
     string Title,
@@ -44,12 +46,14 @@ internal sealed record ResponseSender(string Address, string Contact, string Tel
 /// <summary>The date on the document: the deadline, or once it is submitted, the time of the submission.</summary>
 internal sealed record ResponseDay(bool IsSubmitted, DateTimeOffset At);
 
-/// <summary>A section of the joint text, numbered from 1. Headings within its text are placed below the section's own.</summary>
+/// <summary>
+/// A section of the joint text, numbered from 1. Headings within its text are placed below the section's own.
+/// </summary>
 internal sealed record ResponseSection(int Number, string Title, string Text);
 
 /// <summary>
-/// An organisation's verdict on the joint text, with the numbers of the sections that it does not sign. Its statement is Markdown, and appears unedited under
-/// its name.
+/// An organisation's verdict on the joint text, with the numbers of the sections that it does not sign. Its statement
+/// is Markdown, and appears unedited under its name.
 /// </summary>
 internal sealed record OrganisationVerdict(
     string Organisation,
@@ -74,6 +78,6 @@ internal enum ResponseVerdict
     Abstain,
     NoComment,
 
-    /// <summary>A no without words.</summary>
+    /// <summary>A refusal to sign, without a comment.</summary>
     Decline,
 }

@@ -1,11 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Html;
 using NetworkBackend.Shared.Exports.Pages;
 using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Shared.Exports;
 
-/// <summary>Renders a document as one self-contained HTML page: no scripts, no external resources, the style sheet included.</summary>
+/// <summary>
+/// Renders a document as one self-contained HTML page: no scripts, no external resources, the style sheet included.
+/// </summary>
 internal static class HtmlExport
 {
     public static string Render(ExportedResponse response) => Render(ResponseDocumentModel.Of(response));
@@ -56,7 +57,9 @@ internal static class HtmlExport
     private static void WriteTableOfContents(DocumentModel model, SanitizedHtmlWriter page)
     {
         if (
-            ContentsList.Of(model.ContentsHeadings, it => [new Link($"#{it.Anchor}", [new TextInline(PlainText.Of(it.Inlines))])])
+            ContentsList.Of(model.ContentsHeadings, it =>
+                [new Link($"#{it.Anchor}", [new TextInline(PlainText.Of(it.Inlines))])]
+            )
             is not { } list
         )
         {

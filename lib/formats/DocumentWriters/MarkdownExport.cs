@@ -1,12 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Exports.Markup;
 using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Shared.Exports;
 
 /// <summary>
-/// Renders a document as CommonMark with pipe tables and LF line endings. Texts are parsed and written again, so that none can affect another: open code blocks
-/// are closed, reference links become inline links, and raw HTML becomes text.
+/// Renders a document as CommonMark with pipe tables and LF line endings. Texts are parsed and written again, so that
+/// none can affect another: open code blocks are closed, reference links become inline links, and raw HTML becomes
+/// text.
 /// </summary>
 internal static class MarkdownExport
 {
@@ -35,7 +35,8 @@ internal static class MarkdownExport
         ImmutableArray<Heading> headings,
         IReadOnlyDictionary<Heading, string> anchors
     ) =>
-        ContentsList.Of(headings, it => [new Link($"#{anchors[it]}", [new TextInline(PlainText.Of(it.Inlines))])]) is { } list
+        ContentsList.Of(headings, it => [new Link($"#{anchors[it]}", [new TextInline(PlainText.Of(it.Inlines))])])
+            is { } list
             ? [list]
             : [];
 }

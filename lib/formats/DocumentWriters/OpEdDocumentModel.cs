@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Html;
 using NetworkBackend.Shared.Exports.Passages;
@@ -6,8 +5,8 @@ using NetworkBackend.Shared.Exports.Passages;
 namespace NetworkBackend.Shared.Exports;
 
 /// <summary>
-/// Creates the manuscript of an op-ed: headline, byline and text. The first section follows the headline, and the titles of
-/// the others are subheadings.
+/// Creates the manuscript of an op-ed: headline, byline and text. The first section follows the headline, and the
+/// titles of the others are subheadings.
 /// </summary>
 internal static class OpEdDocumentModel
 {
@@ -19,21 +18,40 @@ internal static class OpEdDocumentModel
         (string, string)[] facts =
         [
             (isPrinted ? wording.OpEdIn : wording.OpEdFor, text.Issuer),
-            (wording.BylineLabel, wording.JoinNames([.. text.Verdicts.Select(it => FormatAuthor(it, text.Sections, wording))])),
+            (
+                wording.BylineLabel,
+                wording.JoinNames([.. text.Verdicts.Select(it => FormatAuthor(it, text.Sections, wording))])
+            ),
             (wording.ContactPersonLabel, text.Sender.Contact),
             (wording.TelephoneLabel, text.Sender.Telephone),
             (wording.EmailLabel, text.Sender.Email),
-            (wording.CharacterCountLabel, isPrinted ? "" : CountCharacters(text.Sections).ToString(CultureInfo.InvariantCulture)),
+            (
+                wording.CharacterCountLabel,
+                isPrinted ? "" : CountCharacters(text.Sections).ToString(CultureInfo.InvariantCulture)
+            ),
         ];
-        var blocks = text.Sections.SelectMany(SectionBlocks).Concat(new VerdictSections(wording).ReservationsSection(text.Verdicts));
-        var document = DocumentModel.Of(wording, text.Title, text.LeadCentreName, text.DocumentDate.At, facts, [.. blocks]);
+        var blocks = text
+            .Sections.SelectMany(SectionBlocks)
+            .Concat(new VerdictSections(wording).ReservationsSection(text.Verdicts));
+        var document = DocumentModel.Of(
+            wording,
+            text.Title,
+            text.LeadCentreName,
+            text.DocumentDate.At,
+            facts,
+            [.. blocks]
+        );
         return document with { ContentsHeadings = [] };
     }
 
-    /// <summary>Counts as newspapers do: with spaces and subheadings, and without headline, byline and line breaks.</summary>
+    /// <summary>
+    /// Counts as newspapers do: with spaces and subheadings, and without headline, byline and line breaks.
+    /// </summary>
     public static int CountCharacters(ImmutableArray<ResponseSection> sections) =>
         sections
-            .SelectMany(it => HtmlSanitizer.RenderMarkdownAsPlainText(it.Text).Split('\n', StringSplitOptions.TrimEntries))
+            .SelectMany(it =>
+                HtmlSanitizer.RenderMarkdownAsPlainText(it.Text).Split('\n', StringSplitOptions.TrimEntries)
+            )
             .Concat(sections.Skip(1).Select(it => it.Title))
             .Sum(it => new StringInfo(it).LengthInTextElements);
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
 using NetworkBackend.Shared.Calendars;
@@ -26,10 +25,17 @@ internal static class ResponseDocumentModel
         );
 
         // A text without a heading would read as a part of the table of contents above it.
-        return HasOnlyUntitledSection(response, JointTextKind.Response) ? letter with { ContentsHeadings = [] } : letter;
+        return HasOnlyUntitledSection(response, JointTextKind.Response)
+            ? letter with
+            {
+                ContentsHeadings = [],
+            }
+            : letter;
     }
 
-    /// <summary>Notes are read at a lectern, so they begin with the time and the speakers, and have no table of contents.</summary>
+    /// <summary>
+    /// Notes are read at a lectern, so they begin with the time and the speakers, and have no table of contents.
+    /// </summary>
     public static DocumentModel OfOralHearing(
         ExportedResponse notes,
         DateTimeOffset? heldAt,
@@ -41,7 +47,10 @@ internal static class ResponseDocumentModel
         [
             (wording.RecipientLabel, notes.Issuer),
             (wording.ReferenceLabel, notes.Reference),
-            (wording.HearingTimeLabel, heldAt is { } time ? wording.FormatDateAndTime(Oslo.DayOf(time), Oslo.TimeOf(time)) : ""),
+            (
+                wording.HearingTimeLabel,
+                heldAt is { } time ? wording.FormatDateAndTime(Oslo.DayOf(time), Oslo.TimeOf(time)) : ""
+            ),
             (wording.SignedByLabel, DescribeSigners(notes, wording)),
             (wording.SpeakersLabel, wording.JoinNames(speakers)),
             (wording.ContactPersonLabel, notes.Sender.Contact),
@@ -49,12 +58,18 @@ internal static class ResponseDocumentModel
             (wording.EmailLabel, notes.Sender.Email),
         ];
         var blocks = TextAndVerdictBlocks(notes, JointTextKind.OralHearing, wording);
-        return DocumentModel.Of(wording, notes.Title, notes.LeadCentreName, notes.DocumentDate.At, facts, blocks) with { ContentsHeadings = [] };
+        return DocumentModel.Of(wording, notes.Title, notes.LeadCentreName, notes.DocumentDate.At, facts, blocks) with
+        {
+            ContentsHeadings = [],
+        };
     }
 
     private static IEnumerable<(string Name, string Value)> HeaderFacts(ExportedResponse response, Wording wording) =>
         [
-            (wording.SenderLabel, response.AreSignersSenders ? DescribeSigners(response, wording) : response.LeadCentreName),
+            (
+                wording.SenderLabel,
+                response.AreSignersSenders ? DescribeSigners(response, wording) : response.LeadCentreName
+            ),
             (wording.AddressLabel, response.Sender.Address),
             (wording.ContactPersonLabel, response.Sender.Contact),
             (wording.TelephoneLabel, response.Sender.Telephone),
@@ -73,7 +88,9 @@ internal static class ResponseDocumentModel
         return hour is { } time ? wording.FormatDateAndTime(day, time) : wording.FormatDate(day);
     }
 
-    /// <summary>The signers' names or their number. Neither hides that some signed only with a reservation or an exception.</summary>
+    /// <summary>
+    /// The signers' names or their number. Neither hides that some signed only with a reservation or an exception.
+    /// </summary>
     private static string DescribeSigners(ExportedResponse response, Wording wording)
     {
         var signatures = response
@@ -90,8 +107,11 @@ internal static class ResponseDocumentModel
         return wording.JoinNames([.. signatures.Select(new VerdictSections(wording).FormatSigner)]);
     }
 
-    private static ImmutableArray<Block> TextAndVerdictBlocks(ExportedResponse response, JointTextKind kind, Wording wording) =>
-        [.. JointTextBlocks(response, kind), .. new VerdictSections(wording).Render(response.Verdicts)];
+    private static ImmutableArray<Block> TextAndVerdictBlocks(
+        ExportedResponse response,
+        JointTextKind kind,
+        Wording wording
+    ) => [.. JointTextBlocks(response, kind), .. new VerdictSections(wording).Render(response.Verdicts)];
 
     private static IEnumerable<Block> JointTextBlocks(ExportedResponse response, JointTextKind kind)
     {
@@ -115,6 +135,10 @@ internal static class ResponseDocumentModel
     {
         var anchor = FormattableString.Invariant($"section-{index + 1}");
         var title = isNumbered ? FormattableString.Invariant($"{section.Number}. {section.Title}") : section.Title;
-        return [new Heading(2, anchor, [new TextInline(PlainText.CleanName(title))]), .. PassageParser.Parse(section.Text, 2, anchor)];
+        return
+        [
+            new Heading(2, anchor, [new TextInline(PlainText.CleanName(title))]),
+            .. PassageParser.Parse(section.Text, 2, anchor),
+        ];
     }
 }

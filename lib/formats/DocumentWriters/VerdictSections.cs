@@ -1,16 +1,20 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Shared.Exports;
 
-/// <summary>The organisations' verdicts: a table of signatories, then exceptions and dissents in full, then those without a position.</summary>
+/// <summary>
+/// The organisations' verdicts: a table of signatories, then exceptions and dissents in full, then those without a
+/// position.
+/// </summary>
 internal sealed class VerdictSections(Wording wording)
 {
     public IEnumerable<Block> Render(ImmutableArray<OrganisationVerdict> verdicts) =>
         [
-            .. SignatoriesSection([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Sign or ResponseVerdict.SignExcept)]),
+            .. SignatoriesSection([
+                .. verdicts.Where(it => it.Verdict is ResponseVerdict.Sign or ResponseVerdict.SignExcept),
+            ]),
             .. ReservationsSection(verdicts),
             .. StatementsSection(
                 "exceptions",
@@ -25,7 +29,9 @@ internal sealed class VerdictSections(Wording wording)
                 [.. verdicts.Where(it => it.Verdict is ResponseVerdict.Dissent)]
             ),
             .. DeclinesSection([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Decline)]),
-            .. WithoutPositionSection([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Abstain or ResponseVerdict.NoComment)]),
+            .. WithoutPositionSection([
+                .. verdicts.Where(it => it.Verdict is ResponseVerdict.Abstain or ResponseVerdict.NoComment),
+            ]),
         ];
 
     public IEnumerable<Block> ReservationsSection(ImmutableArray<OrganisationVerdict> verdicts) =>
@@ -51,11 +57,15 @@ internal sealed class VerdictSections(Wording wording)
     private IEnumerable<Block> SignatoriesSection(ImmutableArray<OrganisationVerdict> verdicts) =>
         [
             SectionHeading("signatories", wording.SignatoriesHeading),
-            verdicts.IsEmpty ? new Paragraph([new TextInline(wording.NobodySigned)]) : VerdictTable(wording.SignatoriesHeading, verdicts),
+            verdicts.IsEmpty
+                ? new Paragraph([new TextInline(wording.NobodySigned)])
+                : VerdictTable(wording.SignatoriesHeading, verdicts),
         ];
 
     private IEnumerable<Block> DeclinesSection(ImmutableArray<OrganisationVerdict> verdicts) =>
-        verdicts.IsEmpty ? [] : [SectionHeading("declining", wording.DeclinesHeading), VerdictTable(wording.DeclinesHeading, verdicts)];
+        verdicts.IsEmpty
+            ? []
+            : [SectionHeading("declining", wording.DeclinesHeading), VerdictTable(wording.DeclinesHeading, verdicts)];
 
     private IEnumerable<Block> WithoutPositionSection(ImmutableArray<OrganisationVerdict> verdicts)
     {
@@ -68,7 +78,9 @@ internal sealed class VerdictSections(Wording wording)
         [
             SectionHeading("others", wording.WithoutPositionHeading),
             VerdictTable(wording.WithoutPositionHeading, verdicts),
-            .. verdicts.Where(HasStatement).SelectMany((it, index) => QuotedStatement(it, $"others-{FormatNumber(index)}", 2)),
+            .. verdicts
+                .Where(HasStatement)
+                .SelectMany((it, index) => QuotedStatement(it, $"others-{FormatNumber(index)}", 2)),
         ];
     }
 
@@ -83,7 +95,9 @@ internal sealed class VerdictSections(Wording wording)
             :
             [
                 SectionHeading(anchor, title),
-                .. verdicts.SelectMany((it, index) => StatementUnderHeading(it, $"{anchor}-{FormatNumber(index)}", headingFor)),
+                .. verdicts.SelectMany(
+                    (it, index) => StatementUnderHeading(it, $"{anchor}-{FormatNumber(index)}", headingFor)
+                ),
             ];
 
     private IEnumerable<Block> StatementUnderHeading(
@@ -96,10 +110,15 @@ internal sealed class VerdictSections(Wording wording)
             .. QuotedStatement(verdict, anchor, 3),
         ];
 
-    /// <summary>An organisation's statement, as a quotation under its name, so that it cannot be mistaken for somebody else's.</summary>
+    /// <summary>
+    /// An organisation's statement, as a quotation under its name, so that it cannot be mistaken for somebody else's.
+    /// </summary>
     private IEnumerable<Block> QuotedStatement(OrganisationVerdict verdict, string anchor, int level)
     {
-        var name = new EmphasisedInline(EmphasisKind.Strong, [new TextInline(PlainText.CleanName(verdict.Organisation))]);
+        var name = new EmphasisedInline(
+            EmphasisKind.Strong,
+            [new TextInline(PlainText.CleanName(verdict.Organisation))]
+        );
         var attribution = $" ({wording.FormatDate(Oslo.DayOf(verdict.At))}): {DescribePosition(verdict)}. ";
         var quoted = PassageParser.Parse(verdict.WrittenStatement, level, anchor);
         return quoted.IsEmpty
@@ -107,7 +126,8 @@ internal sealed class VerdictSections(Wording wording)
             : [new Paragraph([name, new TextInline(attribution + wording.StatementIntroduction)]), new Quote(quoted)];
     }
 
-    private static bool HasStatement(OrganisationVerdict verdict) => !string.IsNullOrWhiteSpace(verdict.WrittenStatement);
+    private static bool HasStatement(OrganisationVerdict verdict) =>
+        !string.IsNullOrWhiteSpace(verdict.WrittenStatement);
 
     private TableBlock VerdictTable(string caption, ImmutableArray<OrganisationVerdict> verdicts) =>
         new(
@@ -115,7 +135,11 @@ internal sealed class VerdictSections(Wording wording)
             [
                 TableRowOf(wording.OrganisationColumnHeading, wording.PositionColumnHeading, wording.DateLabel),
                 .. verdicts.Select(it =>
-                    TableRowOf(PlainText.CleanName(it.Organisation), DescribePosition(it), wording.FormatDate(Oslo.DayOf(it.At)))
+                    TableRowOf(
+                        PlainText.CleanName(it.Organisation),
+                        DescribePosition(it),
+                        wording.FormatDate(Oslo.DayOf(it.At))
+                    )
                 ),
             ]
         );

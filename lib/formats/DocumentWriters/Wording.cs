@@ -1,11 +1,13 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Shared.Exports;
 
-/// <summary>The phrases around the texts. Names of months are included, because those of the operating system change between versions.</summary>
+/// <summary>
+/// The phrases around the texts. Names of months are included, because those of the operating system change between
+/// versions.
+/// </summary>
 internal sealed partial class Wording(string language)
 {
     // csharpier-ignore
@@ -64,10 +66,13 @@ internal sealed partial class Wording(string language)
     public string PageCountSeparator => _say["av", "of"];
 
     public string StatementIntroduction => _say["Med egne ord:", "Med eigne ord:", "In its own words:"];
-    public string NoReasonsGiven => _say["Uten nærmere begrunnelse.", "Utan nærare grunngiving.", "Without giving reasons."];
+    public string NoReasonsGiven =>
+        _say["Uten nærmere begrunnelse.", "Utan nærare grunngiving.", "Without giving reasons."];
     public string PartsOfTheText => _say["deler av teksten", "delar av teksten", "parts of the text"];
 
-    /// <summary>The title of a response. Titles of consultations often begin with "Høring", which it would repeat.</summary>
+    /// <summary>
+    /// The title of a response. Titles of consultations often begin with "Høring", which it would repeat.
+    /// </summary>
     public string ResponseTitle(string consultation)
     {
         var subject = ConsultationPrefixPattern().Replace(consultation.Trim(), "");
@@ -131,7 +136,8 @@ internal sealed partial class Wording(string language)
     public string NameWithReservation(string name) =>
         _say[$"{name} (med forbehold)", $"{name} (med atterhald)", $"{name} (with a reservation)"];
 
-    public string DissentHeadingFor(string name) => _say[$"Dissens fra {name}", $"Dissens frå {name}", $"Dissent of {name}"];
+    public string DissentHeadingFor(string name) =>
+        _say[$"Dissens fra {name}", $"Dissens frå {name}", $"Dissent of {name}"];
 
     public string FormatDate(DateOnly day) =>
         _say[

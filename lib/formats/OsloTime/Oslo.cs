@@ -9,7 +9,10 @@ internal static class Oslo
 {
     private static readonly TimeZoneInfo Zone = TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo");
 
-    /// <summary>The instant of a given time. A local time that does not exist or is ambiguous, because the clocks change, is refused.</summary>
+    /// <summary>
+    /// The instant of a given time. A local time that does not exist or is ambiguous, because the clocks change, is
+    /// refused.
+    /// </summary>
     public static (DateTimeOffset? Instant, Refusal? Refusal) InstantOf(Moment moment)
     {
         if (moment is not { Local: { } local })
@@ -54,8 +57,8 @@ internal static class Oslo
         Math.Max(0, DayOf(to).DayNumber - DayOf(from).DayNumber);
 
     /// <summary>
-    /// The instant a number of days earlier, at the same local time in Europe/Oslo. A skipped local time is read with the offset before the change; of a
-    /// repeated one, the first is used.
+    /// The instant a number of days earlier, at the same local time in Europe/Oslo. A skipped local time is read with
+    /// the offset before the change; of a repeated one, the first is used.
     /// </summary>
     public static DateTimeOffset SameLocalTimeDaysBefore(DateTimeOffset instant, int days)
     {
@@ -63,15 +66,23 @@ internal static class Oslo
     }
 
     /// <summary>
-    /// Moves an instant by the difference in local time between two others. Skipped and repeated local times are handled as in <see cref="SameLocalTimeDaysBefore"/>.
+    /// Moves an instant by the difference in local time between two others. Skipped and repeated local times are
+    /// handled as in <see cref="SameLocalTimeDaysBefore"/>.
     /// </summary>
-    public static DateTimeOffset ShiftByLocalDifference(DateTimeOffset instant, DateTimeOffset from, DateTimeOffset to) =>
+    public static DateTimeOffset ShiftByLocalDifference(
+        DateTimeOffset instant,
+        DateTimeOffset from,
+        DateTimeOffset to
+    ) =>
         InstantOfLocalTime(
             TimeZoneInfo.ConvertTime(instant, Zone).DateTime
                 + (TimeZoneInfo.ConvertTime(to, Zone).DateTime - TimeZoneInfo.ConvertTime(from, Zone).DateTime)
         );
 
-    /// <summary>The instant of a local time, without refusals. Skipped and repeated local times are handled as in <see cref="SameLocalTimeDaysBefore"/>.</summary>
+    /// <summary>
+    /// The instant of a local time, without refusals. Skipped and repeated local times are handled as in
+    /// <see cref="SameLocalTimeDaysBefore"/>.
+    /// </summary>
     public static DateTimeOffset InstantOfLocalTime(DateTime local)
     {
         return new DateTimeOffset(local, Offset()).ToUniversalTime();
@@ -88,7 +99,9 @@ internal static class Oslo
         }
     }
 
-    /// <summary>The end of a day in Europe/Oslo, which is the start of the next. The clocks never change at midnight there.</summary>
+    /// <summary>
+    /// The end of a day in Europe/Oslo, which is the start of the next. The clocks never change at midnight there.
+    /// </summary>
     public static DateTimeOffset EndOfDay(DateOnly day)
     {
         var midnight = day.AddDays(1).ToDateTime(TimeOnly.MinValue);

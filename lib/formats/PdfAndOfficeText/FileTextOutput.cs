@@ -2,7 +2,10 @@ using NetworkBackend.Files;
 
 namespace NetworkBackend.Api.Files.Reading;
 
-/// <summary>The kinds of text in a file, as in <see cref="FileText"/>. Each value is the character that stands for it between the processes.</summary>
+/// <summary>
+/// The kinds of text in a file, as in <see cref="FileText"/>. Each value is the character that stands for it between
+/// the processes.
+/// </summary>
 internal enum FileTextKind
 {
     Searched = 's',
@@ -12,8 +15,8 @@ internal enum FileTextKind
 }
 
 /// <summary>
-/// What the reading process writes to the server, as it goes: text, in which a control character and a letter announce another kind. It ends anywhere if the
-/// process is stopped, and what came before counts.
+/// What the reading process writes to the server, as it goes: text, in which a control character and a letter announce
+/// another kind. It ends anywhere if the process is stopped, and what came before counts.
 /// </summary>
 internal sealed class FileTextOutput(TextWriter output)
 {
@@ -37,7 +40,9 @@ internal sealed class FileTextOutput(TextWriter output)
     private bool hasMissed;
     private bool hasText;
 
-    /// <summary>True if the file has a picture of any size. Without text beside it, that is what the file says.</summary>
+    /// <summary>
+    /// True if the file has a picture of any size. Without text beside it, that is what the file says.
+    /// </summary>
     public bool HasPicture { get; set; }
 
     /// <summary>False if readers can see something that was not read.</summary>

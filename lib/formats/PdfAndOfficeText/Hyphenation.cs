@@ -8,7 +8,9 @@ internal static partial class Hyphenation
     public const string SoftHyphen = "\u00AD";
 
     public static string JoinDividedWords(string page) =>
-        LineEndHyphenPattern().Replace(page, it => ReplacementForLineEnd(it, page)).Replace(SoftHyphen, "", StringComparison.Ordinal);
+        LineEndHyphenPattern()
+            .Replace(page, it => ReplacementForLineEnd(it, page))
+            .Replace(SoftHyphen, "", StringComparison.Ordinal);
 
     private static string ReplacementForLineEnd(Match lineEnd, string page)
     {
@@ -30,7 +32,9 @@ internal static partial class Hyphenation
         return isWritten ? "-" : "";
     }
 
-    /// <summary>The hyphen and the line break. The words are only looked at, so that one word can be divided twice.</summary>
+    /// <summary>
+    /// The hyphen and the line break. The words are only looked at, so that one word can be divided twice.
+    /// </summary>
     [GeneratedRegex(
         """
             (?<= (?<address> (@|://|www\.) \S{0,80}? )? (?<before> [\p{L}\d]{1,60} ) )

@@ -5,7 +5,9 @@ using System.Xml;
 
 namespace NetworkBackend.Api.Files.Reading;
 
-/// <summary>Finds the parts with text in documents that are archives of XML: Word, PowerPoint, Excel, OpenDocument and EPUB.</summary>
+/// <summary>
+/// Finds the parts with text in documents that are archives of XML: Word, PowerPoint, Excel, OpenDocument and EPUB.
+/// </summary>
 internal static partial class OfficeTextExtractor
 {
     private static readonly XmlReaderSettings settings = new()
@@ -121,7 +123,10 @@ internal enum DocumentPart
     /// <summary>A chapter of an EPUB.</summary>
     Html,
 
-    /// <summary>Comments and their authors, templates of slides, names of sheets, the data behind charts and tables, and where links lead.</summary>
+    /// <summary>
+    /// Comments and their authors, templates of slides, names of sheets, the data behind charts and tables, and where
+    /// links lead.
+    /// </summary>
     Remarks,
 
     /// <summary>Another file. Documents are read, and all others count as missed.</summary>

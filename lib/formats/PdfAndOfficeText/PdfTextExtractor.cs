@@ -15,7 +15,9 @@ internal static class PdfTextExtractor
 {
     private const string DublinCore = "http://purl.org/dc/elements/1.1/";
 
-    /// <summary>A blank page can have a background and a few lines. Letters that were drawn as shapes are more.</summary>
+    /// <summary>
+    /// A blank page can have a background and a few lines. Letters that were drawn as shapes are more.
+    /// </summary>
     private const int MostShapesOfABlankPage = 4;
 
     public static void WriteText(byte[] file, FileTextOutput output)
@@ -138,7 +140,9 @@ internal static class PdfTextExtractor
     private static bool IsMostlyPicture(Page page) =>
         page.GetImages().Sum(it => it.BoundingBox.Area) > page.Width * page.Height / 2;
 
-    /// <summary>In a field, <c>T</c> is its name. In all other annotations it is who wrote them (ISO 32000, 12.5.6.2).</summary>
+    /// <summary>
+    /// In a field, <c>T</c> is its name. In all other annotations it is who wrote them (ISO 32000, 12.5.6.2).
+    /// </summary>
     private static void WriteAnnotation(
         PdfDocument pdf,
         Annotation annotation,
@@ -154,7 +158,10 @@ internal static class PdfTextExtractor
 
         if (annotation.Type != AnnotationType.Widget)
         {
-            output.WriteDocumentProperty(FileTextKind.Author, DictionaryEntryText(pdf, annotation.AnnotationDictionary, "T"));
+            output.WriteDocumentProperty(
+                FileTextKind.Author,
+                DictionaryEntryText(pdf, annotation.AnnotationDictionary, "T")
+            );
         }
         else if (DictionaryEntryText(pdf, annotation.AnnotationDictionary, "V") is { } typed && !filled.Contains(typed))
         {

@@ -3,7 +3,10 @@ using System.Xml;
 
 namespace NetworkBackend.Api.Files.Reading;
 
-/// <summary>Notices the pictures in a part of a document. One that fills most of a page can be a scan, whose text nobody has checked.</summary>
+/// <summary>
+/// Notices the pictures in a part of a document. One that fills most of a page can be a scan, whose text nobody has
+/// checked.
+/// </summary>
 internal sealed class PictureSizes
 {
     /// <summary>Half of an A4 page, in square centimetres.</summary>
@@ -31,7 +34,9 @@ internal sealed class PictureSizes
 
     public bool HasLargePicture { get; private set; }
 
-    /// <summary>The size comes before a picture in OpenDocument and in older Word documents, and within it in the others.</summary>
+    /// <summary>
+    /// The size comes before a picture in OpenDocument and in older Word documents, and within it in the others.
+    /// </summary>
     public void OnElementStart(XmlReader xml)
     {
         switch (xml.LocalName)
@@ -46,10 +51,12 @@ internal sealed class PictureSizes
                 area = 0; // tables and charts have a picture of themselves as a preview
                 break;
             case "ext" when xml.GetAttribute("cx") is { } width:
-                area = ParseNumber(width) / UnitsPerCentimetre * ParseNumber(xml.GetAttribute("cy")) / UnitsPerCentimetre;
+                area =
+                    ParseNumber(width) / UnitsPerCentimetre * ParseNumber(xml.GetAttribute("cy")) / UnitsPerCentimetre;
                 break;
             case "frame":
-                area = ParseCentimetres(xml.GetAttribute("svg:width")) * ParseCentimetres(xml.GetAttribute("svg:height"));
+                area =
+                    ParseCentimetres(xml.GetAttribute("svg:width")) * ParseCentimetres(xml.GetAttribute("svg:height"));
                 break;
             case "shape" when xml.GetAttribute("style") is { } style:
                 area = ParseCentimetres(StyleValue(style, "width")) * ParseCentimetres(StyleValue(style, "height"));

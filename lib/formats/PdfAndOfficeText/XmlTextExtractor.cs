@@ -4,7 +4,9 @@ using System.Xml;
 
 namespace NetworkBackend.Api.Files.Reading;
 
-/// <summary>Reads one part of a document, and sorts its text: what is there to be read, and what readers can find besides.</summary>
+/// <summary>
+/// Reads one part of a document, and sorts its text: what is there to be read, and what readers can find besides.
+/// </summary>
 /// <param name="part">Its kind.</param>
 /// <param name="isEmbedded">True in a document within another one. Nothing of it is searched.</param>
 /// <param name="output">Takes the text.</param>
@@ -19,7 +21,10 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
     /// <summary>The open elements, by their local names.</summary>
     private readonly Stack<string> open = new();
 
-    /// <summary>The paragraph before tracked changes, with hidden words. The check needs whole sentences: a name, and what is said of the person.</summary>
+    /// <summary>
+    /// The paragraph before tracked changes, with hidden words. The check needs whole sentences: a name, and what is
+    /// said of the person.
+    /// </summary>
     private readonly StringBuilder original = new();
 
     private readonly PictureSizes pictures = new();
@@ -57,7 +62,10 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
         output.HasPicture |= pictures.HasAnyPicture;
         if (
             part != DocumentPart.Remarks
-            && (pictures.HasLargePicture || (pictures.HasAnyPicture && !hasText && part is DocumentPart.Page or DocumentPart.Html))
+            && (
+                pictures.HasLargePicture
+                || (pictures.HasAnyPicture && !hasText && part is DocumentPart.Page or DocumentPart.Html)
+            )
         )
         {
             output.MarkIncomplete();
@@ -91,7 +99,8 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
 
         SeparateWordsAtBlock(name);
 
-        // A comment, a footnote or a text box: its first number must not run together with the date or the mark before it.
+        // A comment, a footnote or a text box: its first number must not run together with the date or the mark before
+        // it.
         if (name == "p" && open.Any(it => it is "p" or "h"))
         {
             WriteBodyText("\n");
@@ -121,7 +130,9 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
         name is "p" or "h" or "si" or "is" or "text" or "li" or "td" or "th" or "div" or "title"
         || name is ['h', >= '1' and <= '6'];
 
-    /// <summary>In HTML, words can stand directly before and after a block. So can the mark of a footnote in OpenDocument.</summary>
+    /// <summary>
+    /// In HTML, words can stand directly before and after a block. So can the mark of a footnote in OpenDocument.
+    /// </summary>
     private void SeparateWordsAtBlock(string name)
     {
         var isBlock =
@@ -229,7 +240,9 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
         }
     }
 
-    /// <summary>The value of a cell or of a chart. Of the type <c>s</c> it is only the index of a shared text.</summary>
+    /// <summary>
+    /// The value of a cell or of a chart. Of the type <c>s</c> it is only the index of a shared text.
+    /// </summary>
     private void WriteCellValue(string value)
     {
         if (cellType == "str" || open.Contains("strCache"))
@@ -243,8 +256,8 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
     }
 
     /// <summary>
-    /// A spreadsheet stores a typed identity or telephone number as a number: without a first zero or plus, and in some programs with an exponent. Whole
-    /// thousands are amounts.
+    /// A spreadsheet stores a typed identity or telephone number as a number: without a first zero or plus, and in some
+    /// programs with an exponent. Whole thousands are amounts.
     /// </summary>
     private void WriteCellNumber(string value)
     {

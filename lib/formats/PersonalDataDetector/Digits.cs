@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Shared.PersonalData;
 
 /// <summary>Consecutive digits.</summary>
@@ -9,7 +7,8 @@ internal readonly record struct DigitGroup(int From, int To)
 }
 
 /// <summary>
-/// Finds groups of digits that may form one number: separated by white space, a dot, a hyphen or a slash, with optional white space around it.
+/// Finds groups of digits that may form one number: separated by white space, a dot, a hyphen or a slash, with optional
+/// white space around it.
 /// </summary>
 internal static class Digits
 {

@@ -3,7 +3,10 @@ using NetworkBackend.PersonalData;
 namespace NetworkBackend.Shared.PersonalData;
 
 /// <summary>A passage that may identify a person, and that a person must review.</summary>
-/// <param name="Id">Stable while the passage is unchanged, whatever else changes in the text. Without the secret it reveals nothing about the passage.</param>
+/// <param name="Id">
+/// Stable while the passage is unchanged, whatever else changes in the text. Without the secret it reveals nothing
+/// about the passage.
+/// </param>
 /// <param name="Kind">The kind of personal data.</param>
 /// <param name="From">The start of the passage, in UTF-16 code units from 0.</param>
 /// <param name="To">The end of the passage, exclusive.</param>
@@ -13,13 +16,22 @@ internal sealed record Finding(string Id, FindingKind Kind, int From, int To, st
 
 /// <summary>A finding before it has an id.</summary>
 /// <param name="Kind">
-/// The kind of personal data. Kinds are declared from specific to general, and the more specific one wins where two findings overlap.
+/// The kind of personal data. Kinds are declared from specific to general, and the more specific one wins where two
+/// findings overlap.
 /// </param>
 /// <param name="From">The start of the passage.</param>
 /// <param name="To">The end of the passage, exclusive.</param>
 /// <param name="Reason">The reason for the finding.</param>
-/// <param name="CanonicalForm">The canonical form from which the id is derived, equal for all spellings; null to use the passage itself.</param>
-internal readonly record struct PossibleFinding(FindingKind Kind, int From, int To, string Reason, string? CanonicalForm = null)
+/// <param name="CanonicalForm">
+/// The canonical form from which the id is derived, equal for all spellings; null to use the passage itself.
+/// </param>
+internal readonly record struct PossibleFinding(
+    FindingKind Kind,
+    int From,
+    int To,
+    string Reason,
+    string? CanonicalForm = null
+)
 {
     public bool Overlaps(PossibleFinding other) => From < other.To && other.From < To;
 }

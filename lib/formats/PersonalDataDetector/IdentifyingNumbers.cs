@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.PersonalData;
 
 namespace NetworkBackend.Shared.PersonalData;
@@ -26,7 +25,10 @@ internal static class IdentifyingNumbers
                     .Concat(TelephoneNumbers.FindIn(text, run))
             );
 
-    private static IEnumerable<ImmutableArray<DigitGroup>> SequencesWithDigitCount(int wanted, ImmutableArray<DigitGroup> run)
+    private static IEnumerable<ImmutableArray<DigitGroup>> SequencesWithDigitCount(
+        int wanted,
+        ImmutableArray<DigitGroup> run
+    )
     {
         for (var first = 0; first < run.Length; first++)
         {
@@ -65,11 +67,15 @@ internal static class IdentifyingNumbers
         return null;
     }
 
-    /// <summary>Case and invoice numbers look alike, and one in a hundred has valid check digits by chance, so a number in groups must be labelled.</summary>
+    /// <summary>
+    /// Case and invoice numbers look alike, and one in a hundred has valid check digits by chance, so a number in
+    /// groups must be labelled.
+    /// </summary>
     private static PossibleFinding? FindDufNumber(string text, ImmutableArray<DigitGroup> groups)
     {
         var digits = Digits.Concatenate(text, groups.AsSpan());
-        return DufNumber.IsValid(digits) && (groups.Length == 1 || TextContext.HasWordBefore(text, groups[0].From, "duf*"))
+        return
+            DufNumber.IsValid(digits) && (groups.Length == 1 || TextContext.HasWordBefore(text, groups[0].From, "duf*"))
             ? CreateFinding(FindingKind.IdentityNumber, groups, Immigration, digits)
             : null;
     }
@@ -81,8 +87,13 @@ internal static class IdentifyingNumbers
         string digits
     ) => new(kind, groups[0].From, groups[^1].To, reason, digits);
 
-    /// <summary>One in eleven numbers has a valid check digit by chance, so the number must also be formatted or labelled as an account.</summary>
+    /// <summary>
+    /// One in eleven numbers has a valid check digit by chance, so the number must also be formatted or labelled as an
+    /// account.
+    /// </summary>
     private static bool IsSurelyAccount(string text, ImmutableArray<DigitGroup> groups) =>
-        (Digits.GroupLengths(groups.AsSpan()) is "4-2-5" or "4-4-3" && Digits.HaveSingleSeparators(text, groups.AsSpan()))
-        || TextContext.HasWordBefore(text, groups[0].From, "konto*");
+        (
+            Digits.GroupLengths(groups.AsSpan()) is "4-2-5" or "4-4-3"
+            && Digits.HaveSingleSeparators(text, groups.AsSpan())
+        ) || TextContext.HasWordBefore(text, groups[0].From, "konto*");
 }

@@ -3,17 +3,19 @@ using System.Globalization;
 namespace NetworkBackend.Shared.PersonalData;
 
 /// <summary>
-/// Validates Norwegian identity numbers: day, month and year of birth with two digits each, three individual digits, and two check digits. D-numbers add 40 to
-/// the day. H-numbers and NAV's test numbers add 40 to the month, those of Norsk helsenett 65, and those of the population register 80. From 2032 on, the first
-/// check digit can have other remainders; such numbers are not recognised yet.
+/// Validates Norwegian identity numbers: day, month and year of birth with two digits each, three individual digits,
+/// and two check digits. D-numbers add 40 to the day. H-numbers and NAV's test numbers add 40 to the month, those of
+/// Norsk helsenett 65, and those of the population register 80. From 2032 on, the first check digit can have other
+/// remainders; such numbers are not recognised yet.
 /// </summary>
 internal static class IdentityNumber
 {
-    public static bool IsValid(string digits) => digits.Length == 11 && StartsWithValidDate(digits) && HasValidCheckDigits(digits);
+    public static bool IsValid(string digits) =>
+        digits.Length == 11 && StartsWithValidDate(digits) && HasValidCheckDigits(digits);
 
     /// <summary>
-    /// An FH-number, which the health service gives to people without another number, or whose number is unknown: 8 or 9, eight digits, and the
-    /// same check digits.
+    /// An FH-number, which the health service gives to people without another number, or whose number is unknown: 8 or
+    /// 9, eight digits, and the same check digits.
     /// </summary>
     public static bool IsFhNumber(string digits) =>
         digits.Length == 11 && digits[0] is '8' or '9' && HasValidCheckDigits(digits);
@@ -56,8 +58,9 @@ internal static class IdentityNumber
 }
 
 /// <summary>
-/// Validates Norwegian bank account numbers: eleven digits, the last one a check digit (modulus 11, weights 5 4 3 2 7 6 5 4 3 2). The second check digit of an
-/// identity number uses the same rule, so every identity number is also a valid account number.
+/// Validates Norwegian bank account numbers: eleven digits, the last one a check digit (modulus 11, weights 5 4 3 2 7 6
+/// 5 4 3 2). The second check digit of an identity number uses the same rule, so every identity number is also a valid
+/// account number.
 /// </summary>
 internal static class BankAccount
 {
@@ -66,7 +69,8 @@ internal static class BankAccount
 }
 
 /// <summary>
-/// DUF-numbers of people who applied for asylum or residence: the year, six digits, and the remainder of their weighted sum modulo 11 as two digits.
+/// DUF-numbers of people who applied for asylum or residence: the year, six digits, and the remainder of their weighted
+/// sum modulo 11 as two digits.
 /// </summary>
 internal static class DufNumber
 {

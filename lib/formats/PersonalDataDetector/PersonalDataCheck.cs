@@ -1,5 +1,4 @@
 using System.Collections;
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
@@ -9,8 +8,9 @@ using NetworkBackend.Shared.PersonalData.Names;
 namespace NetworkBackend.Shared.PersonalData;
 
 /// <summary>
-/// Searches a text for personal data before publication: identity, account and telephone numbers, e-mail addresses, and statements about a named person's
-/// health. Numbers are recognised by check digits and grouping. Names are found by a heuristic that misses some, so an empty result is no proof.
+/// Searches a text for personal data before publication: identity, account and telephone numbers, e-mail addresses, and
+/// statements about a named person's health. Numbers are recognised by check digits and grouping. Names are found by a
+/// heuristic that misses some, so an empty result is no proof.
 /// </summary>
 internal static class PersonalDataCheck
 {
@@ -39,12 +39,16 @@ internal static class PersonalDataCheck
         return findings.ToImmutable();
     }
 
-    /// <summary>The passages in the text's order, each with its canonical form, which is equal for equal passages.</summary>
+    /// <summary>
+    /// The passages in the text's order, each with its canonical form, which is equal for equal passages.
+    /// </summary>
     /// <param name="isNews">True for texts that announce activities: what these are about is nobody's health.</param>
     public static IEnumerable<(PossibleFinding Passage, string What)> FindPassages(string text, bool isNews = false) =>
         FindPossibleFindings(text, isNews).OrderBy(it => it.From).Select(it => (it, CanonicalFormOf(text, it)));
 
-    /// <summary>The canonical forms of all telephone numbers and e-mail addresses. Faster than the whole check.</summary>
+    /// <summary>
+    /// The canonical forms of all telephone numbers and e-mail addresses. Faster than the whole check.
+    /// </summary>
     public static IEnumerable<string> FindContactDetails(string text) =>
         IdentifyingNumbers
             .FindIn(text)
@@ -75,7 +79,9 @@ internal static class PersonalDataCheck
         kept.AddRange(
             HealthStatementFinder
                 .FindIn(text, isNews)
-                .SelectMany(it => certain.Overlaps(it.WholeStatementFinding) ? it.NameFindings : [it.WholeStatementFinding])
+                .SelectMany(it =>
+                    certain.Overlaps(it.WholeStatementFinding) ? it.NameFindings : [it.WholeStatementFinding]
+                )
                 .Where(all.TryCover)
         );
         return kept;

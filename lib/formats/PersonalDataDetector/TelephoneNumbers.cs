@@ -1,12 +1,12 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.PersonalData;
 
 namespace NetworkBackend.Shared.PersonalData;
 
 /// <summary>
-/// Finds Norwegian telephone numbers: eight digits, the first from 2 to 9, with or without the country code. Eight digits can mean many things, so only the
-/// usual groupings count. After the country code or a word like “telefon”, any grouping does.
+/// Finds Norwegian telephone numbers: eight digits, the first from 2 to 9, with or without the country code. Eight
+/// digits can mean many things, so only the usual groupings count. After the country code or a word like “telefon”, any
+/// grouping does.
 /// </summary>
 internal static class TelephoneNumbers
 {
@@ -89,7 +89,11 @@ internal static class TelephoneNumbers
         var groups = run.AsSpan()[first..(last + 1)];
         var from = run[first].From;
         var to = run[last].To;
-        if (text[from] is < '2' or > '9' || !Digits.HaveSingleSeparators(text, groups) || IsPartOfLongerToken(text, from, to))
+        if (
+            text[from] is < '2' or > '9'
+            || !Digits.HaveSingleSeparators(text, groups)
+            || IsPartOfLongerToken(text, from, to)
+        )
         {
             return false;
         }
@@ -141,7 +145,8 @@ internal static class TelephoneNumbers
             || before.EndsWith("(0047)", StringComparison.Ordinal);
     }
 
-    private static bool HaveSingleSeparator(string text, DigitGroup one, DigitGroup next) => Digits.HaveSingleSeparators(text, [one, next]);
+    private static bool HaveSingleSeparator(string text, DigitGroup one, DigitGroup next) =>
+        Digits.HaveSingleSeparators(text, [one, next]);
 
     private static bool IsDate(string digits) =>
         DateOnly.TryParseExact(

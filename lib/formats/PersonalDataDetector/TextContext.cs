@@ -1,6 +1,9 @@
 namespace NetworkBackend.Shared.PersonalData;
 
-/// <summary>Checks the words next to a position in a text, which show what a number means. A trailing asterisk matches any ending.</summary>
+/// <summary>
+/// Checks the words next to a position in a text, which show what a number means. A trailing asterisk matches any
+/// ending.
+/// </summary>
 internal static class TextContext
 {
     private const int Reach = 30;

@@ -4,7 +4,8 @@ namespace NetworkBackend.Shared.Texts;
 internal static class Characters
 {
     /// <summary>
-    /// The offset of the first invalid code unit: an unpaired surrogate, U+0000, which PostgreSQL cannot store, or U+FFFE, which is never a character.
+    /// The offset of the first invalid code unit: an unpaired surrogate, U+0000, which PostgreSQL cannot store, or
+    /// U+FFFE, which is never a character.
     /// </summary>
     public static int? IndexOfFirstInvalid(string text)
     {

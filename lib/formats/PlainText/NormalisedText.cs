@@ -4,8 +4,9 @@ using NetworkBackend.Outcomes;
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>
-/// A jointly written text in its normal form, in which it is stored, compared and signed: Unicode NFC, line feeds, no empty lines at the end, and no trailing
-/// white space except Markdown's hard line breaks. Offsets count UTF-16 code units, as in .NET and JavaScript.
+/// A jointly written text in its normal form, in which it is stored, compared and signed: Unicode NFC, line feeds, no
+/// empty lines at the end, and no trailing white space except Markdown's hard line breaks. Offsets count UTF-16 code
+/// units, as in .NET and JavaScript.
 /// </summary>
 /// <remarks>
 /// <para>Two or more spaces before a continued line are a hard line break, and become exactly two. Elsewhere, white
@@ -23,8 +24,9 @@ internal sealed record NormalisedText
     public string Text { get; }
 
     /// <summary>
-    /// SHA-256 of the text in UTF-8, in lower-case hexadecimal. Signatures refer to it, and anybody with the text can compute it. The hash of an update
-    /// (<c>WrittenText.Hash</c>) is different: it includes the title, and its text is not normalised.
+    /// SHA-256 of the text in UTF-8, in lower-case hexadecimal. Signatures refer to it, and anybody with the text can
+    /// compute it. The hash of an update (<c>WrittenText.Hash</c>) is different: it includes the title, and its text is
+    /// not normalised.
     /// </summary>
     public string Hash => Digest.Of(Text);
 
@@ -32,7 +34,10 @@ internal sealed record NormalisedText
     public static (NormalisedText? Text, Refusal? Refusal) Normalise(string written) =>
         Characters.IndexOfFirstInvalid(written) is { } place
             ? (null, TextRefusals.InvalidCharacterAt(place))
-            : (new(JoinTrimmedLines(written.Normalize(NormalizationForm.FormC).ReplaceLineEndings("\n").Split('\n'))), null);
+            : (
+                new(JoinTrimmedLines(written.Normalize(NormalizationForm.FormC).ReplaceLineEndings("\n").Split('\n'))),
+                null
+            );
 
     private static string JoinTrimmedLines(string[] lines)
     {

@@ -5,7 +5,9 @@ namespace NetworkBackend.Shared.Texts;
 /// <summary>Validates texts of one line, such as titles.</summary>
 internal static class OneLine
 {
-    /// <summary>True if the text is not blank and has no line breaks or control characters, including those of Unicode.</summary>
+    /// <summary>
+    /// True if the text is not blank and has no line breaks or control characters, including those of Unicode.
+    /// </summary>
     public static bool IsValid(string text) =>
         !string.IsNullOrWhiteSpace(text)
         && !text.Any(character =>

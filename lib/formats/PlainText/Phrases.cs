@@ -1,6 +1,9 @@
 namespace NetworkBackend.Shared.Texts;
 
-/// <summary>Chooses the program's own phrases by language, so that each stands in one place in all languages. Bokmål is for those without a phrase.</summary>
+/// <summary>
+/// Chooses the program's own phrases by language, so that each stands in one place in all languages. Bokmål is for
+/// those without a phrase.
+/// </summary>
 /// <param name="Language">The language of the text around the phrase.</param>
 internal readonly record struct Phrases(string Language)
 {

@@ -1,12 +1,12 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using System.Globalization;
 
 namespace NetworkBackend.Shared.Search.Words;
 
 /// <summary>
-/// Splits compounds with parts that are not in the lexicon. A logistic regression on the letters around a position gives the likelihood of a boundary
-/// (junctures.txt, which describes the training data). For example, <c>ldk</c> occurs between words (<c>vaffelkveld|kaffe</c>), but hardly ever within one.
+/// Splits compounds with parts that are not in the lexicon. A logistic regression on the letters around a position
+/// gives the likelihood of a boundary (junctures.txt, which describes the training data). For example, <c>ldk</c>
+/// occurs between words (<c>vaffelkveld|kaffe</c>), but hardly ever within one.
 /// </summary>
 internal static class CompoundSplitter
 {
@@ -22,7 +22,10 @@ internal static class CompoundSplitter
     /// <summary>The number of letters considered on each side.</summary>
     private const int Reach = 4;
 
-    /// <summary>The threshold for a boundary. A lower one finds more parts, and more false ones (measured in the test PartsOfCompounds).</summary>
+    /// <summary>
+    /// The threshold for a boundary. A lower one finds more parts, and more false ones (measured in the test
+    /// PartsOfCompounds).
+    /// </summary>
     private const double Least = -1;
 
     /// <summary>The weight added if the rest of the word is in the lexicon.</summary>
@@ -42,7 +45,9 @@ internal static class CompoundSplitter
     private static readonly FrozenDictionary<string, float>.AlternateLookup<ReadOnlySpan<char>> found =
         weights.GetAlternateLookup<ReadOnlySpan<char>>();
 
-    /// <summary>The parts of a word in order, each with its linking letter; the word itself if it is no compound.</summary>
+    /// <summary>
+    /// The parts of a word in order, each with its linking letter; the word itself if it is no compound.
+    /// </summary>
     public static ImmutableArray<string> Split(string word)
     {
         if (IsFalseCompound(word))
@@ -54,7 +59,8 @@ internal static class CompoundSplitter
         SortedSet<int> places = [0, word.Length];
         var likely =
             from at in Enumerable.Range(ShortestFirst, Math.Max(0, word.Length - ShortestOther - ShortestFirst + 1))
-            let weight = BoundaryWeightAt(framed, at + 1) + (Lexicon.CanonicalWordsByForm.ContainsKey(word[at..]) ? KnownRest : 0)
+            let weight = BoundaryWeightAt(framed, at + 1)
+                + (Lexicon.CanonicalWordsByForm.ContainsKey(word[at..]) ? KnownRest : 0)
             where weight > Least
             orderby weight descending
             select at;
@@ -87,7 +93,10 @@ internal static class CompoundSplitter
 
         foreach (var (before, after) in across)
         {
-            sum += at > before && framed.Length - at > after ? WeightOfLetters(framed, at - before, at, at + after, key) : 0;
+            sum +=
+                at > before && framed.Length - at > after
+                    ? WeightOfLetters(framed, at - before, at, at + after, key)
+                    : 0;
         }
 
         return sum;

@@ -1,8 +1,8 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Shared.Search.Words;
 
-/// <summary>Splits compounds whose parts are all in the lexicon. <see cref="CompoundSplitter"/> handles the others.</summary>
+/// <summary>
+/// Splits compounds whose parts are all in the lexicon. <see cref="CompoundSplitter"/> handles the others.
+/// </summary>
 internal static class Compounds
 {
     private const int ShortestPart = 3;
@@ -14,18 +14,27 @@ internal static class Compounds
     /// <summary>The letters that can link two parts.</summary>
     private static readonly string[] links = ["", "s", "e"];
 
-    /// <summary>The canonical words of a compound's parts, in order; empty if the word is no compound of known words.</summary>
-    public static ImmutableArray<string> SplitIntoKnownWords(string word) => SplitIntoKnownWords(word, isTypedPlain: false);
+    /// <summary>
+    /// The canonical words of a compound's parts, in order; empty if the word is no compound of known words.
+    /// </summary>
+    public static ImmutableArray<string> SplitIntoKnownWords(string word) =>
+        SplitIntoKnownWords(word, isTypedPlain: false);
 
-    /// <summary>The parts of a word that the lexicon has in one piece: <c>erfaringskonsulent</c> is also a <c>konsulent</c>.</summary>
+    /// <summary>
+    /// The parts of a word that the lexicon has in one piece: <c>erfaringskonsulent</c> is also a <c>konsulent</c>.
+    /// </summary>
     public static ImmutableArray<string> SplitLexiconWord(string known) =>
         CompoundSplitter.IsFalseCompound(known)
         || Split(known, MostParts, isTypedPlain: false, ShortestFirst, isKnown: true) is not { Length: > 1 } parts
             ? []
             : parts;
 
-    /// <summary>Like <see cref="SplitIntoKnownWords(string)"/>, for a compound typed without Norwegian or Sámi letters: <c>horingssvar</c>.</summary>
-    public static ImmutableArray<string> SplitPlainSpelling(string word) => SplitIntoKnownWords(word, isTypedPlain: true);
+    /// <summary>
+    /// Like <see cref="SplitIntoKnownWords(string)"/>, for a compound typed without Norwegian or Sámi letters:
+    /// <c>horingssvar</c>.
+    /// </summary>
+    public static ImmutableArray<string> SplitPlainSpelling(string word) =>
+        SplitIntoKnownWords(word, isTypedPlain: true);
 
     private static ImmutableArray<string> SplitIntoKnownWords(string word, bool isTypedPlain)
     {

@@ -18,7 +18,10 @@ internal static class Inflections
         ["x"] = [""],
     };
 
-    /// <summary>The Nynorsk endings of masculine nouns in -e, which have the same base form in Bokmål. The general rules would also remove the e.</summary>
+    /// <summary>
+    /// The Nynorsk endings of masculine nouns in -e, which have the same base form in Bokmål. The general rules would
+    /// also remove the e.
+    /// </summary>
     private static readonly string[] nynorsk = ["ar", "ane"];
 
     /// <summary>All forms of a word, including the genitives of nouns.</summary>

@@ -3,7 +3,9 @@ using NetworkBackend.Places;
 
 namespace NetworkBackend.Shared.Search.Words;
 
-/// <summary>The words known to the search, from lexicon.txt and stopwords.txt. Both files describe their format.</summary>
+/// <summary>
+/// The words known to the search, from lexicon.txt and stopwords.txt. Both files describe their format.
+/// </summary>
 internal static class Lexicon
 {
     private static readonly (FrozenDictionary<string, string> Forms, FrozenSet<string> Firsts) words = Load();
@@ -14,7 +16,9 @@ internal static class Lexicon
     /// <summary>The words that can be the first or a middle part of a compound, without linking letters.</summary>
     public static FrozenSet<string> FirstParts => words.Firsts;
 
-    /// <summary>Plain spellings of known forms that have Norwegian or Sámi letters, with their canonical words.</summary>
+    /// <summary>
+    /// Plain spellings of known forms that have Norwegian or Sámi letters, with their canonical words.
+    /// </summary>
     public static FrozenDictionary<string, string> UnaccentedForms { get; } =
         CanonicalWordsByForm
             .SelectMany(it => AsciiFolding.PlainSpellings(it.Key).Select(folded => (folded, it.Value)))

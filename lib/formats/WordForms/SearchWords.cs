@@ -5,10 +5,15 @@ using System.Text;
 namespace NetworkBackend.Shared.Search.Words;
 
 /// <summary>A word in a text.</summary>
-/// <param name="Word">The word in lower case and composed form, letters and digits only, up to <see cref="SearchWords.Longest"/> characters.</param>
+/// <param name="Word">
+/// The word in lower case and composed form, letters and digits only, up to <see cref="SearchWords.Longest"/>
+/// characters.
+/// </param>
 /// <param name="Start">The start of the word, in UTF-16 code units.</param>
 /// <param name="Length">The length in the text, in UTF-16 code units.</param>
-/// <param name="Parts">The number of preceding words that are its parts: 2 for <c>epost</c> after <c>e</c> and <c>post</c>; otherwise 0.</param>
+/// <param name="Parts">
+/// The number of preceding words that are its parts: 2 for <c>epost</c> after <c>e</c> and <c>post</c>; otherwise 0.
+/// </param>
 internal readonly record struct FoundWord(string Word, int Start, int Length, int Parts = 0);
 
 /// <summary>Splits a text into words, in linear time.</summary>
@@ -66,7 +71,8 @@ internal static class SearchWords
     /// <summary>The word that starts at a position; with length 0 if there is none.</summary>
     private static FoundWord ReadWordAt(string text, int start)
     {
-        // Nearly all words of a text are of these letters, and end at a blank or at punctuation. They need no normalising.
+        // Nearly all words of a text are of these letters, and end at a blank or at punctuation. They need no
+        // normalising.
         var length = text.AsSpan(start).IndexOfAnyExcept(usualLetters) is >= 0 and var end ? end : text.Length - start;
         if (
             start + length == text.Length
@@ -100,7 +106,8 @@ internal static class SearchWords
     }
 
     private static bool IsJoinerWithinWord(string text, int at) =>
-        IsInvisible(text[at]) || (IsApostrophe(text[at]) && at + 1 < text.Length && IsWordCharacter(RuneAt(text, at + 1)));
+        IsInvisible(text[at])
+        || (IsApostrophe(text[at]) && at + 1 < text.Length && IsWordCharacter(RuneAt(text, at + 1)));
 
     private static string Normalise(string letters)
     {

@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
 using NetworkBackend.Places;
 
 namespace NetworkBackend.Shared.Search.Words;
 
 /// <summary>
-/// The forms under which a word is found. A word in a text matches a search word if they share a form: the same word with another ending, a synonym, a part of
-/// a compound, or a spelling without Norwegian or Sámi letters.
+/// The forms under which a word is found. A word in a text matches a search word if they share a form: the same word
+/// with another ending, a synonym, a part of a compound, or a spelling without Norwegian or Sámi letters.
 /// </summary>
 internal static class WordForms
 {
@@ -15,7 +14,10 @@ internal static class WordForms
     /// <summary>The minimum length of a stem.</summary>
     private const int ShortestStem = 3;
 
-    /// <summary>The minimum length of a word with alternative spellings. In shorter ones they are often other words: råd is not rad.</summary>
+    /// <summary>
+    /// The minimum length of a word with alternative spellings. In shorter ones they are often other words: råd is not
+    /// rad.
+    /// </summary>
     private const int ShortestRespelled = 5;
 
     /// <summary>The forms of a word in a text, which may be in plain spelling.</summary>
@@ -36,7 +38,9 @@ internal static class WordForms
             forms = forms.Append(meant);
         }
 
-        return forms.SelectMany(it => AsciiFolding.PlainSpellings(it).Select(folded => Plain + folded).Prepend(it)).Distinct();
+        return forms
+            .SelectMany(it => AsciiFolding.PlainSpellings(it).Select(folded => Plain + folded).Prepend(it))
+            .Distinct();
     }
 
     /// <summary>The forms that match a search word. A compound matches as a whole, not by its parts.</summary>
@@ -60,7 +64,9 @@ internal static class WordForms
         ];
     }
 
-    /// <summary>The meaning of a word in plain spelling: a known word, or a compound that can only be split this way.</summary>
+    /// <summary>
+    /// The meaning of a word in plain spelling: a known word, or a compound that can only be split this way.
+    /// </summary>
     private static IEnumerable<string> MeaningsOfPlainSpelling(string word)
     {
         if (Lexicon.UnaccentedForms.TryGetValue(word, out var known))
@@ -76,13 +82,18 @@ internal static class WordForms
         return [string.Concat(parts)];
     }
 
-    /// <summary>The same for a word in which some letters are plain (<c>årsmote</c>), or if the text has the plain spelling.</summary>
+    /// <summary>
+    /// The same for a word in which some letters are plain (<c>årsmote</c>), or if the text has the plain spelling.
+    /// </summary>
     private static IEnumerable<string> MeaningsOfPartlyPlainSpelling(string word) =>
         word.Length < ShortestRespelled || Lexicon.CanonicalWordsByForm.ContainsKey(word)
             ? []
-            : AsciiFolding.PlainSpellings(word).SelectMany(it => MeaningsOfPlainSpelling(it).Append(WordStems.StemOf(it)));
+            : AsciiFolding
+                .PlainSpellings(word)
+                .SelectMany(it => MeaningsOfPlainSpelling(it).Append(WordStems.StemOf(it)));
 
-    private static bool IsLexiconWordOrCompound(string word) => Lexicon.CanonicalWordsByForm.ContainsKey(word) || !Compounds.SplitIntoKnownWords(word).IsEmpty;
+    private static bool IsLexiconWordOrCompound(string word) =>
+        Lexicon.CanonicalWordsByForm.ContainsKey(word) || !Compounds.SplitIntoKnownWords(word).IsEmpty;
 
     /// <summary>The word as written, and with Norwegian letters for foreign ones: <c>möte</c>, <c>idé</c>.</summary>
     private static IEnumerable<string> WithNorwegianSpelling(string word)
@@ -96,10 +107,17 @@ internal static class WordForms
         return norwegian == word ? [word] : [word, norwegian];
     }
 
-    /// <summary>A part of a compound without its linking letter, where that is clear: <c>barne</c> is barn, but <c>hytte</c> may be either.</summary>
+    /// <summary>
+    /// A part of a compound without its linking letter, where that is clear: <c>barne</c> is barn, but <c>hytte</c> may
+    /// be either.
+    /// </summary>
     private static string[] WithoutLinkingLetter(string part)
     {
-        if (part.Length <= ShortestStem || part[^1] is not ('s' or 'e') || Lexicon.CanonicalWordsByForm.ContainsKey(part))
+        if (
+            part.Length <= ShortestStem
+            || part[^1] is not ('s' or 'e')
+            || Lexicon.CanonicalWordsByForm.ContainsKey(part)
+        )
         {
             return [part];
         }
@@ -108,14 +126,17 @@ internal static class WordForms
     }
 
     /// <summary>The plain spellings under which a text may contain the search word.</summary>
-    public static IEnumerable<string> PlainSpellings(string word) => word.Length < ShortestRespelled ? [] : AsciiFolding.PlainSpellings(word);
+    public static IEnumerable<string> PlainSpellings(string word) =>
+        word.Length < ShortestRespelled ? [] : AsciiFolding.PlainSpellings(word);
 
     public static bool IsStopWord(string word) => Lexicon.StopWords.Contains(word);
 
     /// <summary>True for a word without letters, such as a year or a telephone number. It has no other forms.</summary>
     public static bool HasNoLetters(string word) => !word.Any(char.IsLetter);
 
-    /// <summary>The meaning of the whole word, and for a compound those of its parts and of each sequence of parts.</summary>
+    /// <summary>
+    /// The meaning of the whole word, and for a compound those of its parts and of each sequence of parts.
+    /// </summary>
     private static IEnumerable<string> WholeAndPartMeanings(string word)
     {
         var parts = Compounds.SplitIntoKnownWords(word);
@@ -134,8 +155,8 @@ internal static class WordForms
     }
 
     /// <summary>
-    /// The forms of a whole word. Rules cannot tell whether a short stem ends in e (<c>kaker</c> of <c>kake</c>, but <c>biler</c> of <c>bil</c>), so it gets
-    /// both forms.
+    /// The forms of a whole word. Rules cannot tell whether a short stem ends in e (<c>kaker</c> of <c>kake</c>, but
+    /// <c>biler</c> of <c>bil</c>), so it gets both forms.
     /// </summary>
     private static ImmutableArray<string> WholeWordForms(string word, ImmutableArray<string> parts)
     {

@@ -49,7 +49,9 @@ internal static class WordStems
             }
         }
 
-        return neuters.Any(it => word.EndsWith(it, StringComparison.Ordinal)) && IsPlausibleStem(word[..^3]) ? word[..^1] : word;
+        return neuters.Any(it => word.EndsWith(it, StringComparison.Ordinal)) && IsPlausibleStem(word[..^3])
+            ? word[..^1]
+            : word;
     }
 
     private static string WithoutGenitive(string word) =>
@@ -57,5 +59,6 @@ internal static class WordStems
             ? word[..^1]
             : word;
 
-    private static bool IsPlausibleStem(string stem) => stem.Length >= ShortestStem && stem.AsSpan().ContainsAny(vowels);
+    private static bool IsPlausibleStem(string stem) =>
+        stem.Length >= ShortestStem && stem.AsSpan().ContainsAny(vowels);
 }

@@ -5,8 +5,8 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace NetworkBackend.Generators.Texts;
 
 /// <summary>
-/// Writes <c>XFields</c> and <c>XLimits</c> for each contract <c>X</c> that declares a text. The fields include those of
-/// its parts: <c>CentreProfileFields.ContactTelephone</c>.
+/// Writes <c>XFields</c> and <c>XLimits</c> for each contract <c>X</c> that declares a text. The fields include those
+/// of its parts: <c>CentreProfileFields.ContactTelephone</c>.
 /// </summary>
 [Generator(LanguageNames.CSharp)]
 public sealed class ContractFields : IIncrementalGenerator
@@ -65,7 +65,9 @@ public sealed class ContractFields : IIncrementalGenerator
             """;
     }
 
-    /// <summary>The comment goes into an attribute, because the compiler of the API does not see comments of other projects.</summary>
+    /// <summary>
+    /// The comment goes into an attribute, because the compiler of the API does not see comments of other projects.
+    /// </summary>
     private static IEnumerable<string> Limits(DeclaredText text)
     {
         yield return $"[System.ComponentModel.Description({SymbolDisplay.FormatLiteral(text.Comment, quote: true)})]";

@@ -5,8 +5,8 @@ using AngleSharp.Dom;
 namespace NetworkBackend.Html.Converting;
 
 /// <summary>
-/// Rewrites what programs say with styles as HTML elements: Word's lists are paragraphs with a bullet in an element of its own, and Google Docs puts everything
-/// into a bold element of normal weight.
+/// Rewrites what programs say with styles as HTML elements: Word's lists are paragraphs with a bullet in an element of
+/// its own, and Google Docs puts everything into a bold element of normal weight.
 /// </summary>
 internal static partial class ClipboardStyle
 {
@@ -22,7 +22,10 @@ internal static partial class ClipboardStyle
         ListLabels.IndentNestedItems(body);
         foreach (var element in body.QuerySelectorAll("b, strong, span[style]").ToArray())
         {
-            var weight = FontWeightPattern().Match(element.GetAttribute("style") ?? "").Groups[1].Value.ToLowerInvariant();
+            var weight = FontWeightPattern()
+                .Match(element.GetAttribute("style") ?? "")
+                .Groups[1]
+                .Value.ToLowerInvariant();
             if (element.LocalName == "span")
             {
                 // Both marks, because a text can be bold and italic.
@@ -46,7 +49,10 @@ internal static partial class ClipboardStyle
         }
     }
 
-    /// <summary>Makes lists of Word's paragraphs. Each has its level in its style, and its bullet or number in an element with the style "Ignore".</summary>
+    /// <summary>
+    /// Makes lists of Word's paragraphs. Each has its level in its style, and its bullet or number in an element with
+    /// the style "Ignore".
+    /// </summary>
     private static void ConvertWordParagraphsToLists(IElement body)
     {
         Stack<(IElement List, int Level)> open = new();
@@ -111,7 +117,9 @@ internal static partial class ClipboardStyle
 
     /// <summary>Word breaks long lines, also within a style.</summary>
     public static IElement? FindListLabel(IElement paragraph) =>
-        paragraph.QuerySelectorAll("[style]").FirstOrDefault(it => ListLabelStylePattern().IsMatch(it.GetAttribute("style")!));
+        paragraph
+            .QuerySelectorAll("[style]")
+            .FirstOrDefault(it => ListLabelStylePattern().IsMatch(it.GetAttribute("style")!));
 
     /// <summary>Many of Word's bullets are letters in a font of symbols.</summary>
     private static bool IsBullet(IElement label)

@@ -5,10 +5,14 @@ using AngleSharp.Html.Parser;
 
 namespace NetworkBackend.Html.Converting;
 
-/// <summary>Converts HTML that people copied from Word, an e-mail or a web page to Markdown as people type it.</summary>
+/// <summary>
+/// Converts HTML that people copied from Word, an e-mail or a web page to Markdown as people type it.
+/// </summary>
 internal static partial class ClipboardText
 {
-    /// <summary>In characters. Nothing of a longer text is converted, because a part would be missing without a word.</summary>
+    /// <summary>
+    /// In characters. Nothing of a longer text is converted, because a part would be missing without a word.
+    /// </summary>
     private const int Longest = 2_000_000;
 
     /// <summary>The Markdown; null if the text is too long or nested too deeply.</summary>
@@ -55,7 +59,8 @@ internal static partial class ClipboardText
     }
 
     /// <summary>
-    /// Removes escapes, brackets around URLs and backslashes at line ends, if the text reads the same without. They would only confuse people who edit it.
+    /// Removes escapes, brackets around URLs and backslashes at line ends, if the text reads the same without. They
+    /// would only confuse people who edit it.
     /// </summary>
     private static string SimplifyForEditing(TextBlock block, string headingMark)
     {

@@ -2,13 +2,17 @@ using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Html.Converting;
 
-/// <summary>Cleans links to e-mail addresses and telephone numbers. Behind a name, they are often the only way to sign up.</summary>
+/// <summary>
+/// Cleans links to e-mail addresses and telephone numbers. Behind a name, they are often the only way to sign up.
+/// </summary>
 internal static partial class ContactLinkNormaliser
 {
     /// <summary>Enough for an international number with an extension.</summary>
     private const int MostDigits = 25;
 
-    /// <summary>A normalised mailto, tel or sms link with its subject and text; null for other links and for invalid recipients.</summary>
+    /// <summary>
+    /// A normalised mailto, tel or sms link with its subject and text; null for other links and for invalid recipients.
+    /// </summary>
     public static string? Normalise(string? reference)
     {
         var match = ContactLinkPattern().Match(reference?.Trim() ?? "");

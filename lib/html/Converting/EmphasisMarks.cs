@@ -3,12 +3,16 @@ using System.Globalization;
 namespace NetworkBackend.Html.Converting;
 
 /// <summary>
-/// Places emphasis marks where Markdown recognises them (CommonMark, 6.2). Between a letter and punctuation, a mark would be displayed as a character. So
-/// punctuation at the edges moves out of the emphasis, and where that is not enough, the marks are removed.
+/// Places emphasis marks where Markdown recognises them (CommonMark, 6.2). Between a letter and punctuation, a mark
+/// would be displayed as a character. So punctuation at the edges moves out of the emphasis, and where that is not
+/// enough, the marks are removed.
 /// </summary>
 internal static class EmphasisMarks
 {
-    /// <summary>The maximum distance to search for the neighbour of a mark. Beyond it a letter is assumed, which is the critical case.</summary>
+    /// <summary>
+    /// The maximum distance to search for the neighbour of a mark. Beyond it a letter is assumed, which is the critical
+    /// case.
+    /// </summary>
     private const int Farthest = 50;
 
     public static void MoveToValidPositions(List<char> characters)
@@ -72,20 +76,35 @@ internal static class EmphasisMarks
         }
     }
 
-    /// <summary>True for a character that moves out of the emphasis: white space always, punctuation only next to a letter outside.</summary>
+    /// <summary>
+    /// True for a character that moves out of the emphasis: white space always, punctuation only next to a letter
+    /// outside.
+    /// </summary>
     private static bool MovesOutOfEmphasis(char inside, char outside) =>
         inside == InlineText.Nothing
         || char.IsWhiteSpace(inside)
-        || (!IsWordCharacter(inside) && !InlineText.IsFormattingMark(inside) && (IsWordCharacter(outside) || char.IsSurrogate(outside)));
-
-    /// <summary>True for another mark at the edge, next to a letter outside. Marks count as punctuation and do not move out.</summary>
-    private static bool IsMarkBesideLetter(List<char> characters, int begin, int end) =>
-        (UsesOtherDelimiter(characters[begin + 1], characters[begin]) && IsWordCharacter(CharacterBeside(characters, begin, -1)))
-        || (UsesOtherDelimiter(characters[end - 1], characters[begin]) && IsWordCharacter(CharacterBeside(characters, end, 1)));
+        || (
+            !IsWordCharacter(inside)
+            && !InlineText.IsFormattingMark(inside)
+            && (IsWordCharacter(outside) || char.IsSurrogate(outside))
+        );
 
     /// <summary>
-    /// The index of a mark that ends directly before this one begins, because adjacent asterisks would be read as one. Ignores blanks between marks of the same
-    /// kind.
+    /// True for another mark at the edge, next to a letter outside. Marks count as punctuation and do not move out.
+    /// </summary>
+    private static bool IsMarkBesideLetter(List<char> characters, int begin, int end) =>
+        (
+            UsesOtherDelimiter(characters[begin + 1], characters[begin])
+            && IsWordCharacter(CharacterBeside(characters, begin, -1))
+        )
+        || (
+            UsesOtherDelimiter(characters[end - 1], characters[begin])
+            && IsWordCharacter(CharacterBeside(characters, end, 1))
+        );
+
+    /// <summary>
+    /// The index of a mark that ends directly before this one begins, because adjacent asterisks would be read as one.
+    /// Ignores blanks between marks of the same kind.
     /// </summary>
     private static int? FindAdjacentEndMark(List<char> characters, int begin)
     {
@@ -113,7 +132,9 @@ internal static class EmphasisMarks
         return null;
     }
 
-    /// <summary>The character beside a mark, ignoring other emphasis marks; a blank at either end of the text.</summary>
+    /// <summary>
+    /// The character beside a mark, ignoring other emphasis marks; a blank at either end of the text.
+    /// </summary>
     private static char CharacterBeside(List<char> characters, int place, int step)
     {
         for (var i = place + step; i >= 0 && i < characters.Count; i += step)
@@ -144,7 +165,8 @@ internal static class EmphasisMarks
 
     /// <summary>True for a mark that is written with another character.</summary>
     private static bool UsesOtherDelimiter(char inside, char mark) =>
-        InlineText.IsFormattingMark(inside) && (IsLinkMark(inside) || IsStrikethroughMark(inside) != IsStrikethroughMark(mark));
+        InlineText.IsFormattingMark(inside)
+        && (IsLinkMark(inside) || IsStrikethroughMark(inside) != IsStrikethroughMark(mark));
 
     private static bool IsStrikethroughMark(char c) => c is (char)InlineMark.Struck or (char)(InlineMark.Struck + 1);
 

@@ -15,7 +15,9 @@ internal sealed partial class HtmlPictures(Uri? at)
 
     public List<string> Urls { get; } = [];
 
-    /// <summary>What people can know each picture by: its alternative text or its file; empty if it has neither.</summary>
+    /// <summary>
+    /// What people can know each picture by: its alternative text or its file; empty if it has neither.
+    /// </summary>
     public List<string> DisplayNames { get; } = [];
 
     /// <summary>The number of alternative texts so far.</summary>
@@ -59,13 +61,19 @@ internal sealed partial class HtmlPictures(Uri? at)
             return "";
         }
 
-        DisplayNames.Add(text.Length > 0 ? text : Uri.UnescapeDataString(Path.GetFileName(address?.AbsolutePath ?? "")));
+        DisplayNames.Add(
+            text.Length > 0 ? text : Uri.UnescapeDataString(Path.GetFileName(address?.AbsolutePath ?? ""))
+        );
         if (address is not null)
         {
             Urls.Add(address.AbsoluteUri);
         }
 
-        if (text.Length <= LongestDescription && TwoLettersPattern().IsMatch(text) && !MeaninglessDescriptionPattern().IsMatch(text))
+        if (
+            text.Length <= LongestDescription
+            && TwoLettersPattern().IsMatch(text)
+            && !MeaninglessDescriptionPattern().IsMatch(text)
+        )
         {
             _descriptions.Add((text, null));
         }
@@ -76,7 +84,11 @@ internal sealed partial class HtmlPictures(Uri? at)
     /// <summary>Links the alternative texts from an index on, unless the target is only a picture file.</summary>
     public void LinkDescriptionsFrom(int first, string? address)
     {
-        for (var i = first; i < _descriptions.Count && address is not null && !PictureFilePattern().IsMatch(address); i++)
+        for (
+            var i = first;
+            i < _descriptions.Count && address is not null && !PictureFilePattern().IsMatch(address);
+            i++
+        )
         {
             _descriptions[i] = _descriptions[i] with { Link = address };
         }

@@ -39,7 +39,10 @@ internal static class HtmlStyle
     public static int HeadingLevel(IElement heading) =>
         heading.LocalName is ['h', var digit] ? digit - '0' : ParseLevel(heading.GetAttribute("aria-level")) ?? 1;
 
-    /// <summary>The level that a list item names, from 1. Word in the browser, Google Docs and Quill do that instead of nesting it.</summary>
+    /// <summary>
+    /// The level that a list item names, from 1. Word in the browser, Google Docs and Quill do that instead of nesting
+    /// it.
+    /// </summary>
     public static int? ListLevel(IElement item)
     {
         const string Indent = "ql-indent-";

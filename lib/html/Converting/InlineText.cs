@@ -3,7 +3,8 @@ using System.Text;
 namespace NetworkBackend.Html.Converting;
 
 /// <summary>
-/// Formatting of a part of a text. The character of each value begins it, and the next character ends it. Texts never contain these characters.
+/// Formatting of a part of a text. The character of each value begins it, and the next character ends it. Texts never
+/// contain these characters.
 /// </summary>
 internal enum InlineMark
 {
@@ -14,7 +15,8 @@ internal enum InlineMark
 }
 
 /// <summary>
-/// The text of a block while it is parsed, with formatting marks in it. They are converted to Markdown at the end, when their neighbours are known.
+/// The text of a block while it is parsed, with formatting marks in it. They are converted to Markdown at the end, when
+/// their neighbours are known.
 /// </summary>
 internal sealed class InlineText
 {
@@ -96,7 +98,8 @@ internal sealed class InlineText
             return markdown;
         }
 
-        // Emphasis inside of a word with other formatting can be impossible in Markdown. Then all emphasis is removed, so that readers see no asterisks.
+        // Emphasis inside of a word with other formatting can be impossible in Markdown. Then all emphasis is removed,
+        // so that readers see no asterisks.
         for (var i = 0; i < _characters.Count; i++)
         {
             _characters[i] = IsBoldOrItalic(_characters[i]) ? Nothing : _characters[i];
@@ -114,7 +117,11 @@ internal sealed class InlineText
 
     /// <summary>True if the rendered Markdown shows exactly the plain text.</summary>
     private bool RendersAsPlainText(string markdown) =>
-        WithoutWhiteSpace(HtmlSanitizer.RenderMarkdownAsPlainText(string.Join('\n', markdown.Split('\n').Select(MarkdownSyntax.EscapeLineStart))))
+        WithoutWhiteSpace(
+                HtmlSanitizer.RenderMarkdownAsPlainText(
+                    string.Join('\n', markdown.Split('\n').Select(MarkdownSyntax.EscapeLineStart))
+                )
+            )
             .SequenceEqual(WithoutWhiteSpace(ToPlainText()));
 
     private static IEnumerable<char> WithoutWhiteSpace(string text) => text.Where(it => !char.IsWhiteSpace(it));
@@ -198,7 +205,9 @@ internal sealed class InlineText
         to.Append(MarkdownSyntax.Escape(text.ToString()));
     }
 
-    /// <summary>Removes final line breaks. Their backslash would show, or escape the closing bracket of a link.</summary>
+    /// <summary>
+    /// Removes final line breaks. Their backslash would show, or escape the closing bracket of a link.
+    /// </summary>
     private static string WithoutLastBreak(string markdown)
     {
         while (markdown.EndsWith("\\\n", StringComparison.Ordinal))

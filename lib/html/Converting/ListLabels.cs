@@ -39,7 +39,9 @@ internal static partial class ListLabels
             var numbering = numberings.GetValueOrDefault(list) ?? new(new ListNumbers(), list, prefix: "");
             numberings[list] = numbering;
             var number = numbering.Count(item);
-            var style = styles.CounterStyleOf(item) ?? styles.CounterStyleOf(list) ?? (list.LocalName == "ol" ? "decimal" : "disc");
+            var style = styles.CounterStyleOf(item)
+                ?? styles.CounterStyleOf(list)
+                ?? (list.LocalName == "ol" ? "decimal" : "disc");
             if (style == "none" && HasTypedLabel(item))
             {
                 item.SetAttribute(Labelled, "");
@@ -48,7 +50,8 @@ internal static partial class ListLabels
             {
                 counterOfLevel[$"%{NestingLevelOf(item)}"] = counter;
                 var pattern = styles.LabelPatternOf(item) ?? $"{counter}.";
-                var label = CounterPlaceholderPattern().Replace(pattern, it => counterOfLevel.GetValueOrDefault(it.Value, counter));
+                var label = CounterPlaceholderPattern()
+                    .Replace(pattern, it => counterOfLevel.GetValueOrDefault(it.Value, counter));
                 if (label != $"{number}." || list.LocalName == "ul" || InnermostFirstBlock(item).Matches(Headings))
                 {
                     PrependLabel(item, label);
@@ -57,7 +60,9 @@ internal static partial class ListLabels
         }
     }
 
-    /// <summary>Indents items below those that became paragraphs, and keeps that indentation when they are edited.</summary>
+    /// <summary>
+    /// Indents items below those that became paragraphs, and keeps that indentation when they are edited.
+    /// </summary>
     public static void IndentNestedItems(IElement body)
     {
         Stack<(int Level, bool IsInText)> above = new();
@@ -106,7 +111,8 @@ internal static partial class ListLabels
         new(EmSpace, text.Take(WidestIndent).TakeWhile(it => it == EmSpace).Count());
 
     private static bool HasTypedLabel(IElement item) =>
-        TypedLabelPattern().IsMatch(item.TextContent) || BareLabelPattern().IsMatch(item.FirstElementChild?.TextContent ?? "");
+        TypedLabelPattern().IsMatch(item.TextContent)
+        || BareLabelPattern().IsMatch(item.FirstElementChild?.TextContent ?? "");
 
     [GeneratedRegex(@"^\s*(?:[0-9]{1,4}|\p{L})\s*$")]
     private static partial Regex BareLabelPattern();

@@ -4,8 +4,9 @@ using AngleSharp.Dom;
 namespace NetworkBackend.Html.Converting;
 
 /// <summary>
-/// Keeps the numbers of numbered lists. Markdown counts from the first item of a list and ignores the other numbers, but a changed delimiter begins a new
-/// list (CommonMark, 5.3). So the delimiter changes between full stop and bracket wherever the numbers are not consecutive.
+/// Keeps the numbers of numbered lists. Markdown counts from the first item of a list and ignores the other numbers,
+/// but a changed delimiter begins a new list (CommonMark, 5.3). So the delimiter changes between full stop and bracket
+/// wherever the numbers are not consecutive.
 /// </summary>
 internal sealed class ListNumbers
 {
@@ -15,7 +16,9 @@ internal sealed class ListNumbers
     private readonly Dictionary<(IElement List, IElement? Parent), Numbering> _numberings = [];
 
     /// <summary>The numbering of one list.</summary>
-    /// <param name="parent">The item above, in a list with several levels. The items below each are counted apart.</param>
+    /// <param name="parent">
+    /// The item above, in a list with several levels. The items below each are counted apart.
+    /// </param>
     /// <param name="prefix">The beginning of each of its lines.</param>
     public Numbering NumberingOf(IElement list, IElement? parent, string prefix) =>
         _numberings[(list, parent)] = _numberings.GetValueOrDefault((list, parent)) ?? new(this, list, prefix);

@@ -33,7 +33,9 @@ internal sealed partial class ListStyles
             ?? CounterStyleOfType(element.GetAttribute("type"));
     }
 
-    /// <summary>Word's pattern of a label, such as "%1.%2)", with the counters of the levels; null if there is none.</summary>
+    /// <summary>
+    /// Word's pattern of a label, such as "%1.%2)", with the counters of the levels; null if there is none.
+    /// </summary>
     public string? LabelPatternOf(IElement item) =>
         item.GetAttribute("data-leveltext")
         ?? _patternOfWordLevel.GetValueOrDefault(WordLevelIn(item.GetAttribute("style") ?? ""));

@@ -31,7 +31,9 @@ internal static partial class MarkdownSyntax
             : $"[{text.Trim().Replace("\\\n", " ", StringComparison.Ordinal)}](<{marked}>)";
     }
 
-    /// <summary>Appends a link. An exclamation mark before it is escaped, because it would make the link an image.</summary>
+    /// <summary>
+    /// Appends a link. An exclamation mark before it is escaped, because it would make the link an image.
+    /// </summary>
     public static void AppendLink(StringBuilder to, string link)
     {
         if (to.Length > 0 && to[^1] == '!' && link.StartsWith('['))
@@ -43,7 +45,8 @@ internal static partial class MarkdownSyntax
     }
 
     /// <summary>Escapes the beginning of a line that would make it a heading or a list item.</summary>
-    public static string EscapeLineStart(string line) => NumberedLinePattern().Replace(LineStartPattern().Replace(line, @"$1\$2"), @"$1\$2");
+    public static string EscapeLineStart(string line) =>
+        NumberedLinePattern().Replace(LineStartPattern().Replace(line, @"$1\$2"), @"$1\$2");
 
     [GeneratedRegex(@"[\\`*_\[\]<>~^|]|&(?=#?\w{1,32};)|==|\+\+|""""|!(?=\[)|(?<=\w)@(?=\w)")]
     private static partial Regex SpecialCharacterPattern();

@@ -2,7 +2,9 @@ using AngleSharp.Dom;
 
 namespace NetworkBackend.Html.Converting;
 
-/// <summary>Converts tables with data, such as a programme. Tables for the layout of a page are not converted.</summary>
+/// <summary>
+/// Converts tables with data, such as a programme. Tables for the layout of a page are not converted.
+/// </summary>
 internal static class MarkdownTable
 {
     private const int MostRows = 200;

@@ -5,7 +5,10 @@ using AngleSharp.Dom;
 
 namespace NetworkBackend.Html.Converting;
 
-/// <summary>Converts HTML to Markdown, block by block. Hidden elements, trackers and scripts are left out, and pictures are collected.</summary>
+/// <summary>
+/// Converts HTML to Markdown, block by block. Hidden elements, trackers and scripts are left out, and pictures are
+/// collected.
+/// </summary>
 /// <param name="at">The base URL. Without it, relative links are removed.</param>
 internal sealed partial class MarkdownText(Uri? at)
 {
@@ -36,7 +39,9 @@ internal sealed partial class MarkdownText(Uri? at)
     /// <summary>The beginning of each line of the current block, for quotations and lists.</summary>
     private string _prefix = "";
 
-    /// <summary>The items that the next one can stand below, although it is not within them. Any other block ends them.</summary>
+    /// <summary>
+    /// The items that the next one can stand below, although it is not within them. Any other block ends them.
+    /// </summary>
     private Stack<(IElement Item, int Level, string Prefix)> _openItems = new();
 
     private string? _mark;
@@ -88,7 +93,9 @@ internal sealed partial class MarkdownText(Uri? at)
         }
     }
 
-    /// <summary>Struck-out text is no longer valid, so its marks continue in the next block. Other emphasis does not.</summary>
+    /// <summary>
+    /// Struck-out text is no longer valid, so its marks continue in the next block. Other emphasis does not.
+    /// </summary>
     private void WriteWithStrikethrough(IElement element, int depth)
     {
         if (!HtmlStyle.IsStruckOut(element))

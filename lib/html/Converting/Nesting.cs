@@ -7,7 +7,9 @@ internal static class Nesting
 {
     private const int MaxDepth = 250;
 
-    /// <summary>The limit for elements that may lack their end tag, because the next one of their kind ends them.</summary>
+    /// <summary>
+    /// The limit for elements that may lack their end tag, because the next one of their kind ends them.
+    /// </summary>
     private const int MaxUnended = 5_000;
 
     private static readonly FrozenSet<string> optionalEndTags = FrozenSet.Create(

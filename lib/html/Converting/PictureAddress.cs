@@ -4,7 +4,9 @@ using AngleSharp.Dom;
 
 namespace NetworkBackend.Html.Converting;
 
-/// <summary>Finds the file that readers saw for an <c>img</c>. Where a script loads it late, <c>src</c> is only a placeholder.</summary>
+/// <summary>
+/// Finds the file that readers saw for an <c>img</c>. Where a script loads it late, <c>src</c> is only a placeholder.
+/// </summary>
 internal static partial class PictureAddress
 {
     private static readonly string[] lazyAttributes =

@@ -5,7 +5,9 @@ namespace NetworkBackend.Html.Converting;
 /// <summary>Keeps the labels of lists that were copied without any format, as from a PDF or on a phone.</summary>
 internal static partial class PlainClipboardText
 {
-    /// <summary>The text, with a paragraph for each item whose label Markdown lacks. All other lines stay as they are.</summary>
+    /// <summary>
+    /// The text, with a paragraph for each item whose label Markdown lacks. All other lines stay as they are.
+    /// </summary>
     public static string ToMarkdown(string text)
     {
         var lines = text.ReplaceLineEndings("\n").Split('\n');

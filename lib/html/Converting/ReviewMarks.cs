@@ -4,18 +4,21 @@ using AngleSharp.Dom;
 namespace NetworkBackend.Html.Converting;
 
 /// <summary>
-/// Word's comments and tracked changes on the clipboard. A plain <c>del</c> is not one of them: web pages and the desk's
-/// editor use it for text that readers are meant to see struck out.
+/// Word's comments and tracked changes on the clipboard. A plain <c>del</c> is not one of them: web pages and the
+/// desk's editor use it for text that readers are meant to see struck out.
 /// </summary>
 internal static partial class ReviewMarks
 {
-    /// <summary>The styles MsoCommentText and MsoCommentReference do not count, because authors' own text can have them.</summary>
+    /// <summary>
+    /// The styles MsoCommentText and MsoCommentReference do not count, because authors' own text can have them.
+    /// </summary>
     private const string Comments = ".msocomanchor, .msocomtxt, .msocomoff, a[href*='#_msocom_']";
 
     private const string Deletions = ".msoDel, del[cite^='mailto:'], .TrackChangeTextDeletion";
     private const string Insertions = ".msoIns, ins[cite^='mailto:'], .TrackChangeTextInsertion";
 
-    public static bool ExistIn(IElement body) => FindCommentsAndDeletions(body).Length > 0 || body.QuerySelector(Insertions) is not null;
+    public static bool ExistIn(IElement body) =>
+        FindCommentsAndDeletions(body).Length > 0 || body.QuerySelector(Insertions) is not null;
 
     /// <summary>Leaves the text as it is when all changes are accepted, and all comments deleted.</summary>
     public static void AcceptChangesAndRemoveComments(IElement body)
@@ -36,7 +39,8 @@ internal static partial class ReviewMarks
     private static IElement[] FindCommentsAndDeletions(IElement body) =>
         [
             .. body.QuerySelectorAll($"{Comments}, {Deletions}"),
-            .. body.QuerySelectorAll("[style]").Where(it => CommentOrDeletedRowPattern().IsMatch(it.GetAttribute("style")!)),
+            .. body.QuerySelectorAll("[style]")
+                .Where(it => CommentOrDeletedRowPattern().IsMatch(it.GetAttribute("style")!)),
         ];
 
     /// <summary>The number of a deleted item or heading can stand outside the deletion.</summary>

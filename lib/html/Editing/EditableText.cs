@@ -6,12 +6,14 @@ using NetworkBackend.Html.Converting;
 namespace NetworkBackend.Html.Editing;
 
 /// <summary>
-/// A text that people edit as it looks. It is divided into parts at its empty lines. A part that was not changed keeps its bytes, because signatures and
-/// suggested changes refer to them.
+/// A text that people edit as it looks. It is divided into parts at its empty lines. A part that was not changed keeps
+/// its bytes, because signatures and suggested changes refer to them.
 /// </summary>
 public sealed partial class EditableText
 {
-    /// <summary>How many places are tried to divide a text. Otherwise it is one part, such as a long list with empty lines.</summary>
+    /// <summary>
+    /// How many places are tried to divide a text. Otherwise it is one part, such as a long list with empty lines.
+    /// </summary>
     private const int MostTries = 40;
 
     /// <summary>A text with more paragraphs is one part, because each part is rendered on its own.</summary>
@@ -35,7 +37,9 @@ public sealed partial class EditableText
     public static EditableText Of(string written) => new(written);
 
     /// <summary>The text after it was edited. Only changed parts are written anew.</summary>
-    /// <param name="edited">The parts in their new order: the number of an unchanged one, or the HTML of a changed or new one.</param>
+    /// <param name="edited">
+    /// The parts in their new order: the number of an unchanged one, or the HTML of a changed or new one.
+    /// </param>
     /// <param name="longest">It stops as soon as the text is longer than this, and returns what it has.</param>
     public string With(IEnumerable<EditedPart> edited, int longest = int.MaxValue)
     {
@@ -103,7 +107,8 @@ public sealed partial class EditableText
     }
 
     /// <summary>
-    /// Divides paragraphs where the parts look alike on their own and together. Items of one list with empty lines between them, for example, stay together.
+    /// Divides paragraphs where the parts look alike on their own and together. Items of one list with empty lines
+    /// between them, for example, stay together.
     /// </summary>
     private static void DivideParagraphs(
         string written,

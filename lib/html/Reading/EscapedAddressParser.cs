@@ -5,8 +5,9 @@ using Markdig.Syntax.Inlines;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>
-/// Hides the backslash in <c>\www.example.org</c>, which the imports of earlier releases stored. Markdown would show it, because a letter cannot be escaped.
-/// Inline parsers do not read code, so a path such as <c>\\www.example.org\share</c> stays whole there.
+/// Hides the backslash in <c>\www.example.org</c>, which the imports of earlier releases stored. Markdown would show
+/// it, because a letter cannot be escaped. Inline parsers do not read code, so a path such as
+/// <c>\\www.example.org\share</c> stays whole there.
 /// </summary>
 internal sealed class EscapedAddressParser : InlineParser
 {

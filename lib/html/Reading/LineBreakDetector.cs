@@ -4,8 +4,9 @@ using Markdig.Syntax.Inlines;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>
-/// Distinguishes typed line breaks, which are kept, from those of automatic wrapping. A paragraph counts as wrapped if its width is typical, no line had room
-/// for the first word of the next one, and most lines continue a sentence. In a list item, indented continuation lines count as wrapped too.
+/// Distinguishes typed line breaks, which are kept, from those of automatic wrapping. A paragraph counts as wrapped if
+/// its width is typical, no line had room for the first word of the next one, and most lines continue a sentence. In a
+/// list item, indented continuation lines count as wrapped too.
 /// </summary>
 internal sealed class LineBreakDetector(string source)
 {

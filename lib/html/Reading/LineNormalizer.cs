@@ -3,9 +3,9 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>
-/// Rewrites typed lines so that Markdown parses them as intended: bullets from Word and e-mail become list items, indented lines stay lines, underlined lines
-/// become headings, and marks that are also common in plain text (<c>&gt;18 år</c>, <c>~~~~~</c>, <c>[NB]: husk</c>) are escaped. Fenced code is unchanged. One
-/// instance per text.
+/// Rewrites typed lines so that Markdown parses them as intended: bullets from Word and e-mail become list items,
+/// indented lines stay lines, underlined lines become headings, and marks that are also common in plain text
+/// (<c>&gt;18 år</c>, <c>~~~~~</c>, <c>[NB]: husk</c>) are escaped. Fenced code is unchanged. One instance per text.
 /// </summary>
 internal sealed partial class LineNormalizer
 {
@@ -73,7 +73,8 @@ internal sealed partial class LineNormalizer
     }
 
     /// <summary>
-    /// Converts a single line that is fully underlined to a heading. Two hyphens, or a few below a long line, are a signature or a separator instead.
+    /// Converts a single line that is fully underlined to a heading. Two hyphens, or a few below a long line, are a
+    /// signature or a separator instead.
     /// </summary>
     private bool TryConvertUnderlinedHeading(int at)
     {
@@ -102,7 +103,8 @@ internal sealed partial class LineNormalizer
     }
 
     /// <summary>
-    /// Returns a line with the indentation that Markdown expects: list items by the level of their bullets, and indented lines outside of lists at the margin.
+    /// Returns a line with the indentation that Markdown expects: list items by the level of their bullets, and
+    /// indented lines outside of lists at the margin.
     /// </summary>
     private string FixIndentation(string line, int at)
     {
@@ -136,7 +138,9 @@ internal sealed partial class LineNormalizer
         return EscapeLiteralMarks(indent < CodeIndent ? line : line.TrimStart(), at);
     }
 
-    /// <summary>True if a line directly below a list item starts a new paragraph. Markdown would append it to the item.</summary>
+    /// <summary>
+    /// True if a line directly below a list item starts a new paragraph. Markdown would append it to the item.
+    /// </summary>
     private bool EndsListItem(string line, int at) =>
         at > 0
         && ListMarker.Parse(_lines[at - 1]) is not null
@@ -159,7 +163,9 @@ internal sealed partial class LineNormalizer
             return line.Replace("~", @"\~", StringComparison.Ordinal);
         }
 
-        return _definitions.IsFalseDefinition(line) ? line.Insert(line.IndexOf('[', StringComparison.Ordinal), @"\") : line;
+        return _definitions.IsFalseDefinition(line)
+            ? line.Insert(line.IndexOf('[', StringComparison.Ordinal), @"\")
+            : line;
     }
 
     private bool IsBlockQuoteLine(int at) =>

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>
-/// Distinguishes Markdown's link definitions, which are not rendered, from text that only looks like one: <c>[Påmelding]: https://…</c> is text unless a link
-/// in the text refers to it.
+/// Distinguishes Markdown's link definitions, which are not rendered, from text that only looks like one:
+/// <c>[Påmelding]: https://…</c> is text unless a link in the text refers to it.
 /// </summary>
 internal sealed partial class LinkDefinitions(string text)
 {

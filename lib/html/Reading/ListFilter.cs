@@ -6,8 +6,9 @@ using Markdig.Syntax.Inlines;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>
-/// Keeps unambiguous lists and converts all others to the lines that were typed. A numbered list has at least two items with consecutive numbers that are not
-/// dates, so that readers see the typed numbers. <c>18. september</c>, <c>3. etasje</c>, <c>+ 50 kr</c> and a footnote's asterisk are text.
+/// Keeps unambiguous lists and converts all others to the lines that were typed. A numbered list has at least two items
+/// with consecutive numbers that are not dates, so that readers see the typed numbers. <c>18. september</c>,
+/// <c>3. etasje</c>, <c>+ 50 kr</c> and a footnote's asterisk are text.
 /// </summary>
 internal sealed partial class ListFilter(string source)
 {
@@ -15,7 +16,8 @@ internal sealed partial class ListFilter(string source)
     private int? _firstFootnote;
 
     /// <summary>True if a line begins with a date.</summary>
-    public static bool StartsWithDate(string line) => DatePattern().IsMatch(line, line.Length - line.AsSpan().TrimStart().Length);
+    public static bool StartsWithDate(string line) =>
+        DatePattern().IsMatch(line, line.Length - line.AsSpan().TrimStart().Length);
 
     public void ConvertFalseLists(ContainerBlock within)
     {
@@ -49,7 +51,9 @@ internal sealed partial class ListFilter(string source)
         var items = list.OfType<ListItemBlock>().ToArray();
         if (list.IsOrdered)
         {
-            return items.Length > 1 && !items.Any(it => DatePattern().IsMatch(source, it.Span.Start)) && AreNumberedConsecutively(items);
+            return items.Length > 1
+                && !items.Any(it => DatePattern().IsMatch(source, it.Span.Start))
+                && AreNumberedConsecutively(items);
         }
 
         var isSum = list.BulletType == '+' && items.Any(it => PlusNumberPattern().IsMatch(source, it.Span.Start));

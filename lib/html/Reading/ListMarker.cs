@@ -3,7 +3,9 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>The bullet at the beginning of a list item.</summary>
-/// <param name="IsNonMarkdownBullet">True for a bullet from Word, e-mail or a web page that Markdown does not support.</param>
+/// <param name="IsNonMarkdownBullet">
+/// True for a bullet from Word, e-mail or a web page that Markdown does not support.
+/// </param>
 /// <param name="NestingLevel">The nesting level of such a bullet in Word's lists; 0 is the outermost.</param>
 /// <param name="Text">The text after the bullet.</param>
 internal sealed partial record ListMarker(bool IsNonMarkdownBullet, int NestingLevel, string Text)
@@ -31,7 +33,8 @@ internal sealed partial record ListMarker(bool IsNonMarkdownBullet, int NestingL
         };
 
     /// <summary>Returns the item in Markdown, indented relative to the first item of its list.</summary>
-    public string ToMarkdownItem(ListMarker first) => $"{new string(' ', 2 * Math.Max(0, NestingLevel - first.NestingLevel))}- {Text}";
+    public string ToMarkdownItem(ListMarker first) =>
+        $"{new string(' ', 2 * Math.Max(0, NestingLevel - first.NestingLevel))}- {Text}";
 
     private static int NestingLevelOfBullet(char bullet) =>
         bullet switch
@@ -44,7 +47,10 @@ internal sealed partial record ListMarker(bool IsNonMarkdownBullet, int NestingL
     [GeneratedRegex(@"^\s*[0-9]{1,9}[.)](?=\s)")]
     public static partial Regex NumberedItemPattern();
 
-    /// <summary>Matches characters that are only used as bullets, and letters and dashes followed by a tab or a non-breaking space.</summary>
+    /// <summary>
+    /// Matches characters that are only used as bullets, and letters and dashes followed by a tab or a non-breaking
+    /// space.
+    /// </summary>
     [GeneratedRegex(
         @"^\s*(?:(?<bullet>[•●▪◦‣■○➢\uF0B7\uF0A7\uF0D8])\s*|(?<bullet>·)\s+|(?<bullet>[-*+–o§Øü])[\t\u00A0]\s*|(?<bullet>[o§Øü])\s{3,})(?=\S)",
         RegexOptions.ExplicitCapture

@@ -5,8 +5,9 @@ using Markdig.Syntax.Inlines;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>
-/// Keeps characters that are not meant as Markdown: <c>~50 kr</c>, <c>10~12</c>, <c>10*15 cm</c>, <c>student*er</c>. A single tilde or caret makes subscript or
-/// superscript only for a short text next to a letter, as in <c>H~2~O</c> and <c>m^2^</c>.
+/// Keeps characters that are not meant as Markdown: <c>~50 kr</c>, <c>10~12</c>, <c>10*15 cm</c>, <c>student*er</c>. A
+/// single tilde or caret makes subscript or superscript only for a short text next to a letter, as in <c>H~2~O</c> and
+/// <c>m^2^</c>.
 /// </summary>
 internal sealed class LiteralMarksParser : InlineParser
 {

@@ -3,8 +3,9 @@ using System.Text;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>
-/// Replaces control characters with the characters that they represent in the program that they were copied from: U+0080 to U+009F are windows-1252 (dashes,
-/// quotation marks, an ellipsis), and Word has its own line breaks, cells and hyphens. Others become a space, so that words stay separate.
+/// Replaces control characters with the characters that they represent in the program that they were copied from:
+/// U+0080 to U+009F are windows-1252 (dashes, quotation marks, an ellipsis), and Word has its own line breaks, cells
+/// and hyphens. Others become a space, so that words stay separate.
 /// </summary>
 internal static class PastedControlCharacters
 {

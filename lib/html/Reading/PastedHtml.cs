@@ -7,8 +7,9 @@ using Markdig.Syntax.Inlines;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>
-/// Recognises HTML tags in text pasted from web pages or newsletters. Only common elements count, and inline elements only in pairs: <c>Vi &lt;3 dere</c>,
-/// <c>&lt;50 kr&gt;</c> and <c>&lt;navn&gt;</c> are text. <see cref="HtmlSanitizer"/> sanitises the result.
+/// Recognises HTML tags in text pasted from web pages or newsletters. Only common elements count, and inline elements
+/// only in pairs: <c>Vi &lt;3 dere</c>, <c>&lt;50 kr&gt;</c> and <c>&lt;navn&gt;</c> are text.
+/// <see cref="HtmlSanitizer"/> sanitises the result.
 /// </summary>
 internal static partial class PastedHtml
 {

@@ -5,8 +5,9 @@ using System.Text;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>
-/// Converts sanitised HTML to plain text, line by line. List items keep their numbers; struck-out text is removed, because it would read as valid. Supports
-/// only the output of <see cref="SanitizedHtmlWriter"/>. One instance per text.
+/// Converts sanitised HTML to plain text, line by line. List items keep their numbers; struck-out text is removed,
+/// because it would read as valid. Supports only the output of <see cref="SanitizedHtmlWriter"/>. One instance per
+/// text.
 /// </summary>
 internal sealed class PlainTextRenderer
 {
@@ -20,7 +21,9 @@ internal sealed class PlainTextRenderer
     /// <summary>The open <c>sup</c> or <c>sub</c>. Null after a letter, so that the search finds "CO2".</summary>
     private string? _shift;
 
-    /// <summary>The position after the number of the current item; the item's text continues on the same line.</summary>
+    /// <summary>
+    /// The position after the number of the current item; the item's text continues on the same line.
+    /// </summary>
     private int _item = -1;
 
     private PlainTextRenderer() { }
@@ -47,7 +50,9 @@ internal sealed class PlainTextRenderer
             }
             else
             {
-                renderer.AppendText(ShiftedDigits.ToSuperscriptOrSubscript(WebUtility.HtmlDecode(safeHtml[at..end]), renderer._shift));
+                renderer.AppendText(
+                    ShiftedDigits.ToSuperscriptOrSubscript(WebUtility.HtmlDecode(safeHtml[at..end]), renderer._shift)
+                );
             }
 
             at = end;
@@ -92,7 +97,9 @@ internal sealed class PlainTextRenderer
                 EndLine();
                 if (_lists.TryPop(out var number))
                 {
-                    AppendText(number is { } ordinal ? string.Create(CultureInfo.InvariantCulture, $"{ordinal}. ") : "");
+                    AppendText(
+                        number is { } ordinal ? string.Create(CultureInfo.InvariantCulture, $"{ordinal}. ") : ""
+                    );
                     _lists.Push(number + 1);
                     _item = _text.Length;
                 }

@@ -9,13 +9,17 @@ using Markdig.Renderers;
 namespace NetworkBackend.Html.Reading;
 
 /// <summary>
-/// Parses user-written text into blocks and lines: as Markdown if it is Markdown, else as typed. Its output is not sanitised; <see cref="HtmlSanitizer"/> does
-/// that. Most people who write news do not know Markdown, and most texts contain both, so nobody is asked which it is. The stored text never changes, because
-/// signatures are bound to it: these rules apply when it is shown, to texts of any age.
+/// Parses user-written text into blocks and lines: as Markdown if it is Markdown, else as typed. Its output is not
+/// sanitised; <see cref="HtmlSanitizer"/> does that. Most people who write news do not know Markdown, and most texts
+/// contain both, so nobody is asked which it is. The stored text never changes, because signatures are bound to it:
+/// these rules apply when it is shown, to texts of any age.
 /// </summary>
 internal static partial class UserText
 {
-    private static readonly MarkdownPipeline pipeline = CreatePipelineBuilder().UsePipeTables().Use<TypedTextExtension>().Build();
+    private static readonly MarkdownPipeline pipeline = CreatePipelineBuilder()
+        .UsePipeTables()
+        .Use<TypedTextExtension>()
+        .Build();
     private static readonly MarkdownPipeline withoutTables = CreatePipelineBuilder().Use<TypedTextExtension>().Build();
 
     /// <summary>Converts a typed text to Markdown with the same meaning.</summary>
@@ -57,7 +61,8 @@ internal static partial class UserText
             );
 
     /// <summary>
-    /// Disables Markdown features that misread plain text: indented code blocks, and underlined headings, which <see cref="LineNormalizer"/> handles.
+    /// Disables Markdown features that misread plain text: indented code blocks, and underlined headings, which
+    /// <see cref="LineNormalizer"/> handles.
     /// </summary>
     private sealed class TypedTextExtension : IMarkdownExtension
     {

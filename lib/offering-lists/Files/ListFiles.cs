@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Xml;
 using NetworkBackend.Lists.Files.Excel;
 using NetworkBackend.Lists.Files.Word;
@@ -42,11 +41,18 @@ internal sealed class ListFileException(ListFileError error) : Exception(error.T
 }
 
 /// <summary>What a file contains, as text that people can also paste.</summary>
-/// <param name="TableText">The table that is the list, with the <see cref="CellMarks"/> for what plain text cannot show.</param>
+/// <param name="TableText">
+/// The table that is the list, with the <see cref="CellMarks"/> for what plain text cannot show.
+/// </param>
 /// <param name="TableName">The name of its sheet, or the number of its table.</param>
 /// <param name="OtherTableNames">The other sheets or tables with text. They are not read.</param>
 /// <param name="HiddenParts">What the table has that its author does not see. It is left out.</param>
-internal sealed record ListFile(string TableText, string TableName, ImmutableArray<string> OtherTableNames, HiddenTableParts HiddenParts)
+internal sealed record ListFile(
+    string TableText,
+    string TableName,
+    ImmutableArray<string> OtherTableNames,
+    HiddenTableParts HiddenParts
+)
 {
     /// <summary>The paragraphs around a table in Word. They are not used.</summary>
     public ImmutableArray<string> SurroundingParagraphs { get; init; } = [];
@@ -84,7 +90,10 @@ internal static class ListFiles
             { Length: > Largest } => (null, ListFileError.TooLarge),
             [0xD0, 0xCF, 0x11, 0xE0, ..] => (null, ListFileError.OldOrLocked),
             [(byte)'P', (byte)'K', < 8, ..] => ReadOfficePackage(file),
-            _ when TextFiles.Decode(file) is { } text && !IsHtmlOrXml(text) => (new(text, "", [], HiddenTableParts.None), null),
+            _ when TextFiles.Decode(file) is { } text && !IsHtmlOrXml(text) => (
+                new(text, "", [], HiddenTableParts.None),
+                null
+            ),
             _ => (null, ListFileError.OtherFormat),
         };
 
@@ -115,7 +124,10 @@ internal static class ListFiles
         }
     }
 
-    /// <summary>The list among the tables: the sheet that was open when the file was saved, else the one with the most known headings.</summary>
+    /// <summary>
+    /// The list among the tables: the sheet that was open when the file was saved, else the one with the most known
+    /// headings.
+    /// </summary>
     private static (ListFile? File, ListFileError? Error) ChooseListTable(IEnumerable<VisibleTable> tables)
     {
         List<string> names = [];
@@ -134,7 +146,10 @@ internal static class ListFiles
             null => (null, ListFileError.NoTable),
             { Table.ExceededLimit: { } limit } => (null, limit),
             var (table, text, _) => (
-                new(text, table.Name, [.. names.Where(it => it != table.Name)], table.HiddenParts) { SurroundingParagraphs = table.SurroundingParagraphs },
+                new(text, table.Name, [.. names.Where(it => it != table.Name)], table.HiddenParts)
+                {
+                    SurroundingParagraphs = table.SurroundingParagraphs,
+                },
                 null
             ),
         };

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.IO.Compression;
 using System.Xml;
 
@@ -6,7 +5,9 @@ namespace NetworkBackend.Lists.Files;
 
 /// <summary>What a part of a package refers to.</summary>
 /// <param name="Id">What the part calls it.</param>
-/// <param name="Kind">The last word of its type, e.g. <c>styles</c>. The rest differs between the strict and the usual form of the format.</param>
+/// <param name="Kind">
+/// The last word of its type, e.g. <c>styles</c>. The rest differs between the strict and the usual form of the format.
+/// </param>
 /// <param name="TargetPath">The other part.</param>
 internal sealed record PartRelation(string Id, string Kind, string TargetPath);
 
@@ -63,9 +64,13 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
         ];
     }
 
-    /// <summary>Opens a part that the file need not have, such as its styles. Some programs refer to one without writing it.</summary>
+    /// <summary>
+    /// Opens a part that the file need not have, such as its styles. Some programs refer to one without writing it.
+    /// </summary>
     public XmlReader? OpenRelatedPart(IEnumerable<PartRelation> relations, string kind) =>
-        relations.FirstOrDefault(it => it.Kind == kind) is { } found && HasPart(found.TargetPath) ? OpenPart(found.TargetPath) : null;
+        relations.FirstOrDefault(it => it.Kind == kind) is { } found && HasPart(found.TargetPath)
+            ? OpenPart(found.TargetPath)
+            : null;
 
     /// <summary>Opens a part at its outermost element.</summary>
     public XmlReader OpenPart(string path)

@@ -13,7 +13,10 @@ internal static class TextFiles
 
     private static readonly Encoding strict = new UTF8Encoding(false, throwOnInvalidBytes: true);
 
-    /// <summary>Decodes text: by its mark, as UTF-16 or UTF-8 without one, else in the encoding that gives Norwegian letters. Null for other files.</summary>
+    /// <summary>
+    /// Decodes text: by its mark, as UTF-16 or UTF-8 without one, else in the encoding that gives Norwegian letters.
+    /// Null for other files.
+    /// </summary>
     public static string? Decode(byte[] file)
     {
         if (file is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] or [0xEF, 0xBB, 0xBF, ..])

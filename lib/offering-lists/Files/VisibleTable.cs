@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text;
 using NetworkBackend.Lists.Tables;
 using NetworkBackend.Lists.Times;
@@ -9,7 +8,9 @@ namespace NetworkBackend.Lists.Files;
 /// <param name="RowNumbers">The numbers of hidden rows with text.</param>
 /// <param name="ColumnIndexes">The numbers of hidden columns with text, from 0.</param>
 /// <param name="RowsWithHiddenText">The numbers of visible rows with hidden text.</param>
-/// <param name="HasStrikethroughRules">True if conditional formatting can strike out text. Only Excel can tell where it does, so that text is read.</param>
+/// <param name="HasStrikethroughRules">
+/// True if conditional formatting can strike out text. Only Excel can tell where it does, so that text is read.
+/// </param>
 internal sealed record HiddenTableParts(
     ImmutableArray<int> RowNumbers,
     ImmutableArray<int> ColumnIndexes,
@@ -17,7 +18,8 @@ internal sealed record HiddenTableParts(
     bool HasStrikethroughRules
 )
 {
-    public static HiddenTableParts None { get; } = new(RowNumbers: [], ColumnIndexes: [], RowsWithHiddenText: [], HasStrikethroughRules: false);
+    public static HiddenTableParts None { get; } =
+        new(RowNumbers: [], ColumnIndexes: [], RowsWithHiddenText: [], HasStrikethroughRules: false);
 }
 
 /// <summary>Collects a sheet or a table as its author sees it. It keeps no more than a list can have.</summary>
@@ -50,7 +52,8 @@ internal sealed class VisibleTable(string name)
 
     public bool IsEmpty => rows.Count == 0 && ExceededLimit is null;
 
-    public HiddenTableParts HiddenParts => new([.. hiddenRows], [.. hiddenColumns], [.. rowsWithHiddenText], HasStrikethroughRules);
+    public HiddenTableParts HiddenParts =>
+        new([.. hiddenRows], [.. hiddenColumns], [.. rowsWithHiddenText], HasStrikethroughRules);
 
     public void Add(int number, string[] cells)
     {
@@ -98,10 +101,13 @@ internal sealed class VisibleTable(string name)
 
     public void NoteHiddenTextIn(int row) => rowsWithHiddenText.Add(row);
 
-    /// <summary>The table as tab-separated text. Row numbers stay, so that people find a row in their own file.</summary>
+    /// <summary>
+    /// The table as tab-separated text. Row numbers stay, so that people find a row in their own file.
+    /// </summary>
     public string ToTabSeparatedText()
     {
-        // A sheet that is called "Mandag" or "Partallsuker" says so nowhere else. That is worth moving its rows down by one.
+        // A sheet that is called "Mandag" or "Partallsuker" says so nowhere else. That is worth moving its rows down by
+        // one.
         StringBuilder text = new(ParsedSchedule.IsAboutRowsBelow(name) ? $"{QuoteIfNeeded(name)}\n" : "");
         var last = text.Length > 0 ? 1 : 0;
         foreach (var (number, cells) in rows)

@@ -4,13 +4,19 @@ using System.Xml;
 
 namespace NetworkBackend.Lists.Files;
 
-/// <summary>Walks through XML without keeping it. Names are compared without their namespaces, which programs write in several ways.</summary>
+/// <summary>
+/// Walks through XML without keeping it. Names are compared without their namespaces, which programs write in several
+/// ways.
+/// </summary>
 internal static class XmlWalking
 {
     /// <summary>The reader keeps every open element, and the readers of tables recurse.</summary>
     private const int Deepest = 200;
 
-    /// <summary>The names of the children of the current element. At each, the reader stands on that child; the caller may read it or not.</summary>
+    /// <summary>
+    /// The names of the children of the current element. At each, the reader stands on that child; the caller may read
+    /// it or not.
+    /// </summary>
     public static IEnumerable<string> VisitChildren(this XmlReader xml)
     {
         var depth = xml.Depth;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.Offerings;
 
@@ -97,7 +96,9 @@ internal static partial class CellWords
         return Mentions("gruppe") ? OfferingKind.OpenGroup : OfferingKind.DropIn;
     }
 
-    /// <summary>The price as people read it; null if it is free. A number gets "kr", and other words stay as they are.</summary>
+    /// <summary>
+    /// The price as people read it; null if it is free. A number gets "kr", and other words stay as they are.
+    /// </summary>
     public static string? NormalisePrice(string text)
     {
         if (text.ToLowerInvariant().Trim('.', ' ', '!') is "" or "-" or "–" or "gratis" or "free" or "ingen" or "nei")
@@ -119,7 +120,10 @@ internal static partial class CellWords
     public static string? FindCancellationWord(string text) =>
         CancellationPattern().Match(text) is { Success: true } found ? found.Value : null;
 
-    /// <summary>The same for a description, which may say "utgår i skoleferien" and is published with it. It has to be short or begin with the word.</summary>
+    /// <summary>
+    /// The same for a description, which may say "utgår i skoleferien" and is published with it. It has to be short or
+    /// begin with the word.
+    /// </summary>
     public static string? FindCancellationInDescription(string text) =>
         CancellationPattern().Match(text) is { Success: true } found
         && (text.Count(' ') < 2 || !text[..found.Index].Any(char.IsLetter))
@@ -127,17 +131,24 @@ internal static partial class CellWords
             ? found.Value
             : null;
 
-    /// <summary>The same for a line above rows: "Avsluttede tilbud" is about them, but "Kor (avlyst)" and "Stengt i jula" are not.</summary>
+    /// <summary>
+    /// The same for a line above rows: "Avsluttede tilbud" is about them, but "Kor (avlyst)" and "Stengt i jula" are
+    /// not.
+    /// </summary>
     public static string? FindCancellationInHeading(string text) =>
-        FindCancellationWord(text) is { } word && (SeveralOfferingsPattern().IsMatch(text) || text.Trim(':', '.', '!') == word)
+        FindCancellationWord(text) is { } word
+        && (SeveralOfferingsPattern().IsMatch(text) || text.Trim(':', '.', '!') == word)
             ? text
             : null;
 
     /// <summary>The amount of money that a text names; null if it has none.</summary>
-    public static string? FindPrice(string text) => MoneyPattern().Match(text) is { Success: true } found ? found.Value : null;
+    public static string? FindPrice(string text) =>
+        MoneyPattern().Match(text) is { Success: true } found ? found.Value : null;
 
     /// <summary>The words of a text that may be a town. Somebody's surname, and where a trip goes, are none.</summary>
-    /// <param name="hasFirst">False to leave out the first word, which has a capital whatever it is: "Ski og kaffe".</param>
+    /// <param name="hasFirst">
+    /// False to leave out the first word, which has a capital whatever it is: "Ski og kaffe".
+    /// </param>
     public static IEnumerable<string> PossibleTownNames(string text, bool hasFirst) =>
         PlaceNamePattern().Matches(text).Where(it => hasFirst || it.Index > 0).Take(MostNames).Select(it => it.Value);
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
 
@@ -22,7 +21,7 @@ public enum ImportedState
 /// <summary>What a row says in the cells that people can correct in the preview.</summary>
 /// <param name="Title">The name.</param>
 /// <param name="When">Days and times in words.</param>
-/// <param name="Place">The house, the room or the address.</param>
+/// <param name="Place">The venue, the room or the address.</param>
 /// <param name="Town">The town or municipality.</param>
 /// <param name="Kind">What kind of offering it is.</param>
 public sealed record RowFields(string Title, string When, string Place, string Town, string Price, OfferingKind Kind);
@@ -47,7 +46,9 @@ public sealed record ImportedRow(int Number, string Name, string Source, RowFiel
     /// <summary>Why it could not be saved; null if nobody has tried, or if it was saved.</summary>
     public Refusal? Refusal { get; init; }
 
-    /// <summary>True if it is clear and not left out, so that it is part of the list that is compared and imported.</summary>
+    /// <summary>
+    /// True if it is clear and not left out, so that it is part of the list that is compared and imported.
+    /// </summary>
     internal bool IsIncludedInImport => State is ImportedState.Ready or ImportedState.Stored;
 
     /// <summary>The row after the comparison with the centre's offerings.</summary>

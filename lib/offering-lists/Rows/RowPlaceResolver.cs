@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Centres;
@@ -7,11 +6,17 @@ using NetworkBackend.Offerings;
 namespace NetworkBackend.Lists.Rows;
 
 /// <summary>What the register of places answers for a text. A guess is no answer.</summary>
-/// <param name="Names">The name of the place. If several have it: each with its county, e.g. <c>Våler, Østfold</c>.</param>
-/// <param name="KilometresToCentre">The kilometres from the first of them to the centre; null if the centre is nowhere.</param>
+/// <param name="Names">
+/// The name of the place. If several have it: each with its county, e.g. <c>Våler, Østfold</c>.
+/// </param>
+/// <param name="KilometresToCentre">
+/// The kilometres from the first of them to the centre; null if the centre is nowhere.
+/// </param>
 internal sealed record KnownTown(ImmutableArray<string> Names, int? KilometresToCentre)
 {
-    /// <summary>Of several places with this name, the one that is nearest to the centre; null if nobody knows.</summary>
+    /// <summary>
+    /// Of several places with this name, the one that is nearest to the centre; null if nobody knows.
+    /// </summary>
     public string? NearestNamesake { get; init; }
 
     /// <summary>The name without a county.</summary>
@@ -39,9 +44,14 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
 
     private string? CentreTown { get; } = FindCentreTown(centre);
 
-    /// <summary>The centre's town with its county, if it needs one. Another address than the centre's may have no postcode that says which it is.</summary>
+    /// <summary>
+    /// The centre's town with its county, if it needs one. Another address than the centre's may have no postcode that
+    /// says which it is.
+    /// </summary>
     private string? CentreTownWithCounty =>
-        CentreTown is { } home && !home.Contains(',') ? towns.GetValueOrDefault(BareTownName(home))?.NearestNamesake ?? home : CentreTown;
+        CentreTown is { } home && !home.Contains(',')
+            ? towns.GetValueOrDefault(BareTownName(home))?.NearestNamesake ?? home
+            : CentreTown;
 
     /// <summary>The name of the centre's town, which also has to be looked up.</summary>
     public static IEnumerable<string> TownNamesToLookUp(CentreProfile? centre) =>
@@ -52,35 +62,54 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
         (
             town.Length > 0
                 ? [BareTownName(town)]
-                : TownCandidatesIn(address).Concat(TownCandidatesIn(place)).Select(it => BareTownName(it.Text)).Concat(PossibleTownNames(place, around))
+                : TownCandidatesIn(address)
+                    .Concat(TownCandidatesIn(place))
+                    .Select(it => BareTownName(it.Text))
+                    .Concat(PossibleTownNames(place, around))
         )
             .Concat(new[] { town, address, place }.Select(PostcodeIn).OfType<string>())
             .Where(it => it.Length is > 0 and <= 100);
 
-    /// <summary>Reads the cells of a row about the venue, the street address and the town, and the words around them that may be a town.</summary>
+    /// <summary>
+    /// Reads the cells of a row about the venue, the street address and the town, and the words around them that may be
+    /// a town.
+    /// </summary>
     public RowPlace Resolve(string place, string address, string town, params string[] around)
     {
         if (address.Length == 0 && (NamesOnlinePlace(place) || (place.Length == 0 && NamesOnlinePlace(town))))
         {
             return new(
-                new OfferingPlace(Town: null, Truncate(place.Length > 0 ? place : town, LongestVenue), Address: null, Facilities: [])
+                new OfferingPlace(
+                    Town: null,
+                    Truncate(place.Length > 0 ? place : town, LongestVenue),
+                    Address: null,
+                    Facilities: []
+                )
             );
         }
 
-        var (named, question, remark) = town.Length > 0 ? ResolveNamedTown(town, $"{address} {place}") : FindMentionedTown(place, address);
-        question ??= named is null ? QuestionAboutOtherTown(PossibleTownNames(IsOnCentrePremises(place) ? "" : place, around)) : null;
+        var (named, question, remark) =
+            town.Length > 0 ? ResolveNamedTown(town, $"{address} {place}") : FindMentionedTown(place, address);
+        question ??= named is null
+            ? QuestionAboutOtherTown(PossibleTownNames(IsOnCentrePremises(place) ? "" : place, around))
+            : null;
         if (question is not null || (named ?? CentreTownWithCounty) is not { } there)
         {
             return new(null, question ?? new(Unclear.NoTown));
         }
 
         var isHome = named is null || IsCentreTown(named);
-        var venue = SplitIntoParts(place).All(it => it.Length == 0 || IsOnlyTownName(it, there) || CountyNamePattern().IsMatch(it))
+        var venue = SplitIntoParts(place)
+            .All(it => it.Length == 0 || IsOnlyTownName(it, there) || CountyNamePattern().IsMatch(it))
             ? null
             : place;
         var isInHouse =
             address.Length == 0
-            && (venue is null || SplitIntoParts(venue).All(it => OwnRoomPattern().IsMatch(it) || IsOnlyTownName(it, there) || IsCentreName(it)));
+            && (
+                venue is null
+                || SplitIntoParts(venue)
+                    .All(it => OwnRoomPattern().IsMatch(it) || IsOnlyTownName(it, there) || IsCentreName(it))
+            );
         if (isInHouse && isHome && ownAddress is not null)
         {
             remark ??= new(RemarkKind.AddressOfCentre);
@@ -124,33 +153,49 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
             return (null, new(Unclear.NoSuchTown, text), null);
         }
 
-        // The county stays in the name, and the postcode in the address: without them, it would be the first place of that name again.
+        // The county stays in the name, and the postcode in the address: without them, it would be the first place of
+        // that name again.
         var county = TrailingCountyPattern().Match(WithoutPostcode(text)).Groups["county"].Value;
         var town = known.Names is [var only] ? only : ChooseNamesake();
         return (town, town is null ? new(Unclear.WhichTown, [known.NameWithoutCounty, .. known.Names]) : null, null);
 
         string? ChooseNamesake()
         {
-            if (known.Names.FirstOrDefault(it => EqualsIgnoringCase(it, $"{known.NameWithoutCounty}, {county}")) is { } inCounty)
+            if (
+                known.Names.FirstOrDefault(it => EqualsIgnoringCase(it, $"{known.NameWithoutCounty}, {county}")) is
+                { } inCounty
+            )
             {
                 return inCounty;
             }
 
             if (postcode is not null && towns.ContainsKey(postcode))
             {
-                return PostcodeIn(beside) == postcode ? known.NameWithoutCounty : $"{postcode} {known.NameWithoutCounty}";
+                return PostcodeIn(beside) == postcode
+                    ? known.NameWithoutCounty
+                    : $"{postcode} {known.NameWithoutCounty}";
             }
 
-            return county.Length == 0 && CentreTown is { } home && EqualsIgnoringCase(BareTownName(home), known.NameWithoutCounty) ? CentreTownWithCounty : null;
+            return
+                county.Length == 0
+                && CentreTown is { } home
+                && EqualsIgnoringCase(BareTownName(home), known.NameWithoutCounty)
+                ? CentreTownWithCounty
+                : null;
         }
     }
 
-    /// <summary>The town that an address or the name of a venue mentions, if any. Many other words are also the name of a place.</summary>
+    /// <summary>
+    /// The town that an address or the name of a venue mentions, if any. Many other words are also the name of a place.
+    /// </summary>
     private (string? Town, RowQuestion? Question, RowRemark? Remark) FindMentionedTown(string place, string address)
     {
         RowQuestion? doubt = null;
         var hasStreet = StreetAddressPattern().IsMatch($"{address}, {place}");
-        foreach (var (text, isSure) in TownCandidatesIn(address).Concat(TownCandidatesIn(IsOnCentrePremises(place) ? "" : place)))
+        foreach (
+            var (text, isSure) in TownCandidatesIn(address)
+                .Concat(TownCandidatesIn(IsOnCentrePremises(place) ? "" : place))
+        )
         {
             if (PostcodeIn(text) is { } postcode && towns.ContainsKey(postcode))
             {
@@ -195,12 +240,15 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
         (CentreTown is { } home && EqualsIgnoringCase(BareTownName(home), town.NameWithoutCounty))
         || centre?.Name.Split(' ').Any(it => EqualsIgnoringCase(it, town.NameWithoutCounty)) == true;
 
-    private bool IsOnCentrePremises(string place) => SplitIntoParts(place).All(it => OwnRoomPattern().IsMatch(it) || IsCentreName(it));
+    private bool IsOnCentrePremises(string place) =>
+        SplitIntoParts(place).All(it => OwnRoomPattern().IsMatch(it) || IsCentreName(it));
 
     private static IEnumerable<string> PossibleTownNames(string place, string[] around) =>
         CellWords.PossibleTownNames(place, hasFirst: false).Concat(around);
 
-    /// <summary>The parts of a text that may be a town, the likeliest first, and whether they stand where a town does.</summary>
+    /// <summary>
+    /// The parts of a text that may be a town, the likeliest first, and whether they stand where a town does.
+    /// </summary>
     private static IEnumerable<(string Text, bool IsSure)> TownCandidatesIn(string text)
     {
         if (PostcodePattern().Match(text) is { Success: true } code)
@@ -262,9 +310,11 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
         && !StreetAddressPattern().IsMatch(text[found.Length..])
         && !TownCandidatesIn(text).Any(it => it.IsSure && towns.GetValueOrDefault(BareTownName(it.Text)) is not null);
 
-    private static bool IsOnlyTownName(string part, string town) => SplitIntoParts(town).Any(it => EqualsIgnoringCase(BareTownName(it), BareTownName(part)));
+    private static bool IsOnlyTownName(string part, string town) =>
+        SplitIntoParts(town).Any(it => EqualsIgnoringCase(BareTownName(it), BareTownName(part)));
 
-    private static bool EqualsIgnoringCase(string one, string? other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
+    private static bool EqualsIgnoringCase(string one, string? other) =>
+        one.Equals(other, StringComparison.OrdinalIgnoreCase);
 
     private static string[] SplitIntoParts(string text) =>
         text.Split([',', '(', ')'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
@@ -273,7 +323,8 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
             : [""];
 
     /// <summary>The name of a town without its postcode and its county.</summary>
-    private static string BareTownName(string town) => MunicipalitySuffixPattern().Replace(SplitIntoParts(WithoutPostcode(town))[0], "");
+    private static string BareTownName(string town) =>
+        MunicipalitySuffixPattern().Replace(SplitIntoParts(WithoutPostcode(town))[0], "");
 
     private static string WithoutPostcode(string text) => PostcodePattern().Replace(text, "").Trim();
 
@@ -303,14 +354,17 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
     [GeneratedRegex(@"(?:[0-9] ?[A-Za-z]?| i| på) (?<town>\p{Lu}[\p{L} -]+)$", RegexOptions.CultureInvariant)]
     private static partial Regex TownAfterStreetPattern();
 
-    /// <summary>A word with the number of a house. A telephone number, a code and a time are none.</summary>
+    /// <summary>A word with a house number. A telephone number, a code and a time are none.</summary>
     [GeneratedRegex(
         @"\b(?!\w*(?:kode|rom|ring|telefon|klokk[ae]n?)\b)(?:\p{L}{4,}|gt|vei|veg|vn)\.? [0-9]{1,3}[a-z]?\b(?! ?[0-9]|[.:][0-9])",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
     private static partial Regex StreetAddressPattern();
 
-    /// <summary>Only whole words at the beginning: "Storgata 5 og på Teams", "Videoverkstedet" and "Digital kafé på biblioteket" are somewhere.</summary>
+    /// <summary>
+    /// Only whole words at the beginning: "Storgata 5 og på Teams", "Videoverkstedet" and "Digital kafé på biblioteket"
+    /// are somewhere.
+    /// </summary>
     [GeneratedRegex(
         """
             ^(?:(?:på|via|over|per|pr\.?|microsoft|google)\ )?

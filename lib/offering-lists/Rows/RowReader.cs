@@ -31,7 +31,12 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
 
     /// <summary>The texts that <see cref="RowPlaceResolver"/> needs the register's answers for.</summary>
     public IEnumerable<string> TownNamesToLookUp(ListedRow row, RowFields fields) =>
-        RowPlaceResolver.TownNamesToLookUp(fields.Place, JoinColumnTexts(row, ListColumn.Address), fields.Town, TownNamesAroundRow(row, fields));
+        RowPlaceResolver.TownNamesToLookUp(
+            fields.Place,
+            JoinColumnTexts(row, ListColumn.Address),
+            fields.Town,
+            TownNamesAroundRow(row, fields)
+        );
 
     /// <summary>Reads a row.</summary>
     /// <param name="fields">Its cells, with what somebody has corrected.</param>
@@ -39,7 +44,12 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     public ImportedRow ToImportedRow(ListedRow row, RowFields fields, RowPlaceResolver places)
     {
         var when = ParsedSchedule.Read(fields.When, today);
-        var place = places.Resolve(fields.Place, JoinColumnTexts(row, ListColumn.Address), fields.Town, TownNamesAroundRow(row, fields));
+        var place = places.Resolve(
+            fields.Place,
+            JoinColumnTexts(row, ListColumn.Address),
+            fields.Town,
+            TownNamesAroundRow(row, fields)
+        );
         var question = QuestionAboutTexts(row, fields)
             ?? when.Question
             ?? QuestionAboutTimes(row, fields, when.Times)
@@ -57,7 +67,10 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
 
     /// <summary>The words in the name of a row and above it that may be a town, the nearest first.</summary>
     private static string[] TownNamesAroundRow(ListedRow row, RowFields fields) =>
-        [.. CellWords.PossibleTownNames(fields.Title, hasFirst: false), .. CellWords.PossibleTownNames(row.SectionHeading, hasFirst: true)];
+        [
+            .. CellWords.PossibleTownNames(fields.Title, hasFirst: false),
+            .. CellWords.PossibleTownNames(row.SectionHeading, hasFirst: true),
+        ];
 
     private RowQuestion? QuestionAboutTexts(ListedRow row, RowFields fields)
     {
@@ -99,7 +112,11 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             about.SelectMany(it => table.TextsInColumns(row, it)).Any(it => it.Contains('\n'));
         var isSeveral = times.Times.Length > 1 || times.Times.Any(it => it.Days.Length > 1);
         var hasSeveralLines = isSeveral && HasLines(ListColumn.Title) && HasLines(ListColumn.When, ListColumn.Starts);
-        if (hasSeveralLines && fields.Title == CorrectableFieldsOf(row).Title && !ParsedSchedule.MentionsEveryWeek(fields.When))
+        if (
+            hasSeveralLines
+            && fields.Title == CorrectableFieldsOf(row).Title
+            && !ParsedSchedule.MentionsEveryWeek(fields.When)
+        )
         {
             return new(Unclear.SeveralInRow);
         }
@@ -115,8 +132,11 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             !times.Times.IsEmpty
             && times.Times.All(it => it is { Every: 1, OfMonth: null })
             && !ParsedSchedule.MentionsEveryWeek(fields.When);
-        var rhythm = isWeekly ? elsewhere.Select(ParsedSchedule.FindRhythmPhrase).FirstOrDefault(it => it is not null) : null;
-        var period = isWeekly && times is { From: null, Until: null } ? ParsedSchedule.FindPeriodPhrase(fields.Title) : null;
+        var rhythm = isWeekly
+            ? elsewhere.Select(ParsedSchedule.FindRhythmPhrase).FirstOrDefault(it => it is not null)
+            : null;
+        var period =
+            isWeekly && times is { From: null, Until: null } ? ParsedSchedule.FindPeriodPhrase(fields.Title) : null;
         var phrase = rhythm ?? period;
         return phrase is null ? null : new(Unclear.RhythmElsewhere, phrase);
     }
@@ -153,7 +173,9 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             }
         }
 
-        return fields.Price.Length == 0 && table.HasOnlyStruckText(row, ListColumn.Price) ? new(Unclear.StruckPrice) : null;
+        return fields.Price.Length == 0 && table.HasOnlyStruckText(row, ListColumn.Price)
+            ? new(Unclear.StruckPrice)
+            : null;
     }
 
     private IEnumerable<RowRemark> RemarksOn(ListedRow row, RowFields fields)
@@ -174,7 +196,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         }
 
         if (
-            table.TextsWithoutHeading(row).Where(it => it.Any(char.IsLetter) || it.Length > 3).ToArray() is { Length: > 0 } outside
+            table.TextsWithoutHeading(row).Where(it => it.Any(char.IsLetter) || it.Length > 3).ToArray() is
+            { Length: > 0 } outside
         )
         {
             yield return new(RemarkKind.OutsideColumns, [.. outside]);

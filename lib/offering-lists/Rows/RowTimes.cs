@@ -65,7 +65,8 @@ internal static class RowTimes
         ParsedSchedule.Read(text, today).Question is { } question
         && (
             question.Kind == Unclear.NoDay
-            || !text.Split([' ', ',', '.', '-', '–', '/']).Any(it => DayWords.ParseWeekdays(it.ToLowerInvariant()).Length > 0)
+            || !text.Split([' ', ',', '.', '-', '–', '/'])
+                .Any(it => DayWords.ParseWeekdays(it.ToLowerInvariant()).Length > 0)
         );
 
     private static TypedDate? ParseDate(string cell)

@@ -2,7 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Lists.Tables;
 
-/// <summary>What plain text cannot show of a cell. A list travels with the form as text, so these marks are in it, and people can change them.</summary>
+/// <summary>
+/// What plain text cannot show of a cell. A list travels with the form as text, so these marks are in it, and people
+/// can change them.
+/// </summary>
 internal static partial class CellMarks
 {
     /// <summary>The cell to the left reaches into this one.</summary>
@@ -22,8 +25,12 @@ internal static partial class CellMarks
 
     public static bool IsTick(string cell) => cell.ToLowerInvariant() is "x" or "ja" or "✓" or "✔" or "☒" or "☑" or "•";
 
-    /// <summary>What a spreadsheet shows instead of a value: an error, a column that is too narrow, or a long number cut short. Null for other texts.</summary>
-    public static string? FindSpreadsheetError(string text) => SpreadsheetErrorPattern().Match(text) is { Success: true } found ? found.Value : null;
+    /// <summary>
+    /// What a spreadsheet shows instead of a value: an error, a column that is too narrow, or a long number cut short.
+    /// Null for other texts.
+    /// </summary>
+    public static string? FindSpreadsheetError(string text) =>
+        SpreadsheetErrorPattern().Match(text) is { Success: true } found ? found.Value : null;
 
     [GeneratedRegex("~~.+?~~", RegexOptions.CultureInvariant | RegexOptions.Singleline)]
     private static partial Regex StruckTextPattern();

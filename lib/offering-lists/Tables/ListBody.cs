@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Lists.Times;
 
 namespace NetworkBackend.Lists.Tables;
@@ -16,7 +15,10 @@ internal sealed class ListBody
     private readonly ImmutableArray<string> firstHeadings;
     private readonly ImmutableArray<string> topRow;
 
-    /// <summary>For each cell of the current rows, its column in the list. A second table in the same sheet may have another order.</summary>
+    /// <summary>
+    /// For each cell of the current rows, its column in the list. A second table in the same sheet may have another
+    /// order.
+    /// </summary>
     private int[] places = [];
     private string? day;
     private string? section;
@@ -52,7 +54,9 @@ internal sealed class ListBody
         }
     }
 
-    /// <summary>Notes what a row with a single text says about those below it. Returns true if it is only their day.</summary>
+    /// <summary>
+    /// Notes what a row with a single text says about those below it. Returns true if it is only their day.
+    /// </summary>
     public bool TryReadDayHeading(ListedRow row)
     {
         string[] texts = [.. row.NonEmptyCellTexts];
@@ -64,10 +68,14 @@ internal sealed class ListBody
 
         // After a struck-out day, or "Tirsdag 5. januar", the day before does not go on.
         day =
-            (texts.Length == 0 && row.StruckColumns.Length == 1) || (texts is [var one] && ListHeadings.WeekdayTextOf(one) is not null)
+            (texts.Length == 0 && row.StruckColumns.Length == 1)
+            || (texts is [var one] && ListHeadings.WeekdayTextOf(one) is not null)
                 ? null
                 : day;
-        if (texts is [var text] && (ParsedSchedule.FindRhythmPhrase(text) is not null || ParsedSchedule.MentionsEveryWeek(text)))
+        if (
+            texts is [var text]
+            && (ParsedSchedule.FindRhythmPhrase(text) is not null || ParsedSchedule.MentionsEveryWeek(text))
+        )
         {
             section = text;
         }
@@ -94,7 +102,9 @@ internal sealed class ListBody
         }
 
         var areMostKnown = meanings.Count(it => it is not null) * 2 > row.NonEmptyCellTexts.Count();
-        return areMostKnown && !row.NonEmptyCellTexts.Any(it => it.Any(char.IsDigit)) && row.NonEmptyCellTexts.All(it => it.Count(' ') < 3);
+        return areMostKnown
+            && !row.NonEmptyCellTexts.Any(it => it.Any(char.IsDigit))
+            && row.NonEmptyCellTexts.All(it => it.Count(' ') < 3);
     }
 
     private void MapHeadingsToColumns(ImmutableArray<string> cells)

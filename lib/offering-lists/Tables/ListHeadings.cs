@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.Lists.Times;
 
@@ -117,8 +116,11 @@ internal static partial class ListHeadings
 
     /// <summary>True for a row with a column for each weekday.</summary>
     public static bool HasWeekdayColumns(ImmutableArray<string> headings) =>
-        headings.Select(it => DayWords.ParseWeekday(WordPattern().Match(it).Value)).OfType<DayOfWeek>().Distinct().Count()
-        >= FewestDays;
+        headings
+            .Select(it => DayWords.ParseWeekday(WordPattern().Match(it).Value))
+            .OfType<DayOfWeek>()
+            .Distinct()
+            .Count() >= FewestDays;
 
     /// <summary>The day or days of a heading, without a date beside them; null if it begins with none.</summary>
     public static string? WeekdayTextOf(string heading)
@@ -134,7 +136,10 @@ internal static partial class ListHeadings
 
     private static ListColumn? RecogniseColumn(string heading)
     {
-        string[] words = [.. WordPattern().Matches(heading).Take(MostWords + 1).Select(it => it.Value.ToLowerInvariant())];
+        string[] words =
+        [
+            .. WordPattern().Matches(heading).Take(MostWords + 1).Select(it => it.Value.ToLowerInvariant()),
+        ];
         return words switch
         {
             [] or { Length: > MostWords } => null,

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
@@ -7,7 +6,9 @@ using CsvHelper;
 namespace NetworkBackend.Lists.Tables;
 
 /// <summary>A row of a list.</summary>
-/// <param name="Number">Its number in the file, as spreadsheets count. Rows of a <see cref="WeekPlan"/> have numbers of their own.</param>
+/// <param name="Number">
+/// Its number in the file, as spreadsheets count. Rows of a <see cref="WeekPlan"/> have numbers of their own.
+/// </param>
 /// <param name="Cells">The texts, without what is struck out.</param>
 internal sealed record ListedRow(int Number, ImmutableArray<string> Cells)
 {
@@ -38,7 +39,10 @@ internal sealed record ListedRow(int Number, ImmutableArray<string> Cells)
 /// <summary>Splits a text into rows and cells.</summary>
 internal static partial class ListText
 {
-    /// <summary>With titles, headings and days between them, a list has more rows than offerings. One more is read, to tell that it is too long.</summary>
+    /// <summary>
+    /// With titles, headings and days between them, a list has more rows than offerings. One more is read, to tell that
+    /// it is too long.
+    /// </summary>
     public const int MostRows = 2 * ListedTable.MostRows;
 
     /// <summary>More cells in a row are none that anybody wrote.</summary>
@@ -46,7 +50,8 @@ internal static partial class ListText
 
     public static List<ListedRow> SplitIntoRows(string text, char separator)
     {
-        text = QuotedBeginningPattern().Replace(text, it => $"\"{it.Value.Replace("\"", "\"\"", StringComparison.Ordinal)}\"");
+        text = QuotedBeginningPattern()
+            .Replace(text, it => $"\"{it.Value.Replace("\"", "\"\"", StringComparison.Ordinal)}\"");
         var cells = Parse(text, separator, hasLongCells: true);
 
         // A stray quotation mark makes a single cell of what follows. In a sentence, a comma has a blank after it.
@@ -84,7 +89,10 @@ internal static partial class ListText
         ];
     }
 
-    /// <summary>A cell with single blanks and without empty lines. Macs write "å" as two characters, and web pages have characters that nobody sees.</summary>
+    /// <summary>
+    /// A cell with single blanks and without empty lines. Macs write "å" as two characters, and web pages have
+    /// characters that nobody sees.
+    /// </summary>
     public static string NormaliseCell(string cell)
     {
         var whole = string.Concat(cell.ReplaceLineEndings("\n").Replace('\v', '\n').EnumerateRunes().Where(IsVisible))
@@ -132,7 +140,8 @@ internal static partial class ListText
         return rows;
     }
 
-    private static string UnwrapCellText(string cell) => cell.Length == 0 ? cell : KeptAsTextPattern().Replace(NormaliseCell(cell), "$1");
+    private static string UnwrapCellText(string cell) =>
+        cell.Length == 0 ? cell : KeptAsTextPattern().Replace(NormaliseCell(cell), "$1");
 
     /// <summary>A pasted cell such as <c>"Åpen dør" for alle</c>, whose quotation marks are not those of CSV.</summary>
     [GeneratedRegex(
@@ -145,7 +154,9 @@ internal static partial class ListText
     [GeneratedRegex("""(?<=^|[\t;,|])"(?=[\t;,|]|\r?$)""", RegexOptions.CultureInvariant | RegexOptions.Multiline)]
     private static partial Regex LoneQuotePattern();
 
-    /// <summary>How people and programs keep Excel from making a date of "10-12": <c>'10-12</c> and <c>="10-12"</c>.</summary>
+    /// <summary>
+    /// How people and programs keep Excel from making a date of "10-12": <c>'10-12</c> and <c>="10-12"</c>.
+    /// </summary>
     [GeneratedRegex("""^(?:="(?<1>[^"]*)"|'(?<1>[0-9+=-][^']*))$""", RegexOptions.CultureInvariant)]
     private static partial Regex KeptAsTextPattern();
 }

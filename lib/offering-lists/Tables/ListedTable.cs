@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Lists.Tables;
 
 /// <summary>A list with its headings.</summary>
@@ -40,9 +38,14 @@ internal sealed record ListedTable(
             )
             .Distinct();
 
-    /// <summary>Finds the list in a text, with whatever separates its cells. Null if nothing looks like headings.</summary>
+    /// <summary>
+    /// Finds the list in a text, with whatever separates its cells. Null if nothing looks like headings.
+    /// </summary>
     public static ListedTable? FindIn(string text) =>
-        separators.Where(text.Contains).Select(it => FindIn(ListText.SplitIntoRows(text, it))).MaxBy(it => it?.KnownColumnCount ?? 0);
+        separators
+            .Where(text.Contains)
+            .Select(it => FindIn(ListText.SplitIntoRows(text, it)))
+            .MaxBy(it => it?.KnownColumnCount ?? 0);
 
     /// <summary>The texts of a row in columns about something, in their order.</summary>
     public IEnumerable<string> TextsInColumns(ListedRow row, ListColumn? about) =>
@@ -58,7 +61,8 @@ internal sealed record ListedTable(
 
     /// <summary>True if the row has text about something only under a stroke.</summary>
     public bool HasOnlyStruckText(ListedRow row, ListColumn about) =>
-        row.StruckColumns.Any(it => ColumnMeanings.ElementAtOrDefault(it) == about) && !TextsInColumns(row, about).Any();
+        row.StruckColumns.Any(it => ColumnMeanings.ElementAtOrDefault(it) == about)
+        && !TextsInColumns(row, about).Any();
 
     private static ListedTable? FindIn(List<ListedRow> all)
     {
@@ -104,7 +108,9 @@ internal sealed record ListedTable(
         {
             TextsOutsideList =
             [
-                .. outside.SelectMany(it => it.NonEmptyCellTexts).Where(it => !it.StartsWith("sep=", StringComparison.Ordinal)),
+                .. outside
+                    .SelectMany(it => it.NonEmptyCellTexts)
+                    .Where(it => !it.StartsWith("sep=", StringComparison.Ordinal)),
             ],
         };
     }

@@ -2,7 +2,10 @@ using NetworkBackend.Lists.Times;
 
 namespace NetworkBackend.Lists.Tables;
 
-/// <summary>Remembers the lines that stand above the current rows, such as "Tilbud i Gjøvik". They apply until other lines follow those rows.</summary>
+/// <summary>
+/// Remembers the lines that stand above the current rows, such as "Tilbud i Gjøvik". They apply until other lines
+/// follow those rows.
+/// </summary>
 internal sealed class SectionHeadings
 {
     private const int MostLines = 5;

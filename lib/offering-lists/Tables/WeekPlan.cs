@@ -1,12 +1,11 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.Lists.Times;
 
 namespace NetworkBackend.Lists.Tables;
 
 /// <summary>
-/// Reads a plan with a column for each weekday, as it hangs on the wall: the time stands in the cell or at the beginning of the row. What is on several days
-/// at the same time becomes one row of a list.
+/// Reads a plan with a column for each weekday, as it hangs on the wall: the time stands in the cell or at the
+/// beginning of the row. What is on several days at the same time becomes one row of a list.
 /// </summary>
 internal sealed class WeekPlan
 {
@@ -88,7 +87,11 @@ internal sealed class WeekPlan
         var cells = row.Cells.ToArray();
         for (var column = 1; column < cells.Length; column++)
         {
-            if (cells[column] == CellMarks.Merged && WeekdayOfColumn(column) is not null && WeekdayOfColumn(column - 1) is not null)
+            if (
+                cells[column] == CellMarks.Merged
+                && WeekdayOfColumn(column) is not null
+                && WeekdayOfColumn(column - 1) is not null
+            )
             {
                 cells[column] = cells[column - 1];
             }
@@ -104,7 +107,10 @@ internal sealed class WeekPlan
         {
             string[] notes =
             [
-                .. row.NonEmptyCellTexts.Where(it => PlanTimes.ParseStartTime(it) is null && !IsBlankOrSaysClosed(PlanTimes.TimeRangePattern().Replace(it, ""))),
+                .. row.NonEmptyCellTexts.Where(it =>
+                    PlanTimes.ParseStartTime(it) is null
+                    && !IsBlankOrSaysClosed(PlanTimes.TimeRangePattern().Replace(it, ""))
+                ),
             ];
             outside.AddRange(notes);
             RememberRhythmHeading(notes);
@@ -117,8 +123,9 @@ internal sealed class WeekPlan
     }
 
     private void RememberRhythmHeading(IEnumerable<string> texts) =>
-        section = texts.FirstOrDefault(it => ParsedSchedule.FindRhythmPhrase(it) is not null || ParsedSchedule.MentionsEveryWeek(it))
-            ?? section;
+        section = texts.FirstOrDefault(it =>
+            ParsedSchedule.FindRhythmPhrase(it) is not null || ParsedSchedule.MentionsEveryWeek(it)
+        ) ?? section;
 
     private void AddEntries(ListedRow row, ListedRow? next)
     {
@@ -128,7 +135,15 @@ internal sealed class WeekPlan
         ImmutableArray<string> more = [.. shared.Select(it => row[it.Column])];
         foreach (var (column, cell) in row.Cells.Index().Where(it => WeekdayOfColumn(it.Index) is not null))
         {
-            WeekPlanEntry entry = new(row.DisplayNumber, WeekdayOfColumn(column)!, rest, time, more.Add(""), section, above.CurrentLines)
+            WeekPlanEntry entry = new(
+                row.DisplayNumber,
+                WeekdayOfColumn(column)!,
+                rest,
+                time,
+                more.Add(""),
+                section,
+                above.CurrentLines
+            )
             {
                 IsEndAssumed = end is not null,
             };
@@ -167,14 +182,18 @@ internal sealed class WeekPlan
             return null;
         }
 
-        return PlanTimes.ParseStartTime(TextsBesideDays(next).Time) is { } end && PlanTimes.CanServeAsEnd(start, end) ? end : null;
+        return PlanTimes.ParseStartTime(TextsBesideDays(next).Time) is { } end && PlanTimes.CanServeAsEnd(start, end)
+            ? end
+            : null;
     }
 
     /// <summary>What a row says beside the days: its time or only its start, and anything else.</summary>
     private (string Time, string Other) TextsBesideDays(ListedRow row)
     {
         bool IsBeside(int column) =>
-            WeekdayOfColumn(column) is null && !top.StruckColumns.Contains(column) && shared.All(it => it.Column != column);
+            WeekdayOfColumn(column) is null
+            && !top.StruckColumns.Contains(column)
+            && shared.All(it => it.Column != column);
         int[] columns =
         [
             .. Enumerable
@@ -203,7 +222,9 @@ internal sealed class WeekPlan
     private bool HasTimeHeading(int column) =>
         ListHeadings.RecogniseColumns(top.Cells).ElementAtOrDefault(column) is ListColumn.When or ListColumn.Starts;
 
-    /// <summary>A cell that stands beside 10–11 and 11–12 is on from 10 to 12. If the last of its rows has no end, it has none.</summary>
+    /// <summary>
+    /// A cell that stands beside 10–11 and 11–12 is on from 10 to 12. If the last of its rows has no end, it has none.
+    /// </summary>
     private void AddOrExtendEntry(WeekPlanEntry entry)
     {
         added++;
@@ -245,7 +266,10 @@ internal sealed class WeekPlan
                         {
                             var first = same.First();
                             var all = string.Join(", ", same.Select(it => it.Day).Distinct());
-                            return new ListedRow(index + 1, [first.Title, $"{all} {first.TimeText}".Trim(), .. first.OtherCells])
+                            return new ListedRow(
+                                index + 1,
+                                [first.Title, $"{all} {first.TimeText}".Trim(), .. first.OtherCells]
+                            )
                             {
                                 DisplayNumber = $"{first.RowName}, {first.Day.ToLowerInvariant()}",
                                 RhythmHeading = first.RhythmHeading,
@@ -268,13 +292,17 @@ internal sealed class WeekPlan
         var days = new string?[headings.Cells.Length];
         foreach (var (column, heading) in headings.Cells.Index())
         {
-            days[column] = heading == CellMarks.Merged && column > 0 ? days[column - 1] : ListHeadings.WeekdayTextOf(heading);
+            days[column] =
+                heading == CellMarks.Merged && column > 0 ? days[column - 1] : ListHeadings.WeekdayTextOf(heading);
         }
 
         return days;
     }
 
-    /// <summary>What a cell says: one thing, or several with their times, e.g. "10–12 Kafé 12–14 Tur". What follows the last time belongs to it.</summary>
+    /// <summary>
+    /// What a cell says: one thing, or several with their times, e.g. "10–12 Kafé 12–14 Tur". What follows the last
+    /// time belongs to it.
+    /// </summary>
     private static IEnumerable<(string Title, string? Time)> TitlesAndTimesIn(string cell)
     {
         var times = PlanTimes.TimeRangePattern().Matches(cell);
@@ -319,17 +347,23 @@ internal sealed class WeekPlan
         string SectionHeading
     )
     {
-        /// <summary>Numbers in the cell that look like a time, but lie outside that of its row. They may be ages.</summary>
+        /// <summary>
+        /// Numbers in the cell that look like a time, but lie outside that of its row. They may be ages.
+        /// </summary>
         public string? ConflictingTimeText { get; init; }
 
         public bool IsEndAssumed { get; init; }
 
-        /// <summary>With both times if they disagree, so that somebody has to choose. A cell over several rows can agree with all of them together.</summary>
+        /// <summary>
+        /// With both times if they disagree, so that somebody has to choose. A cell over several rows can agree with
+        /// all of them together.
+        /// </summary>
         public string TimeText =>
             ConflictingTimeText switch
             {
                 null => Time,
-                _ when PlanTimes.AgreesWithRowTime(ConflictingTimeText, Time, hasEnd: !IsEndAssumed) => ConflictingTimeText,
+                _ when PlanTimes.AgreesWithRowTime(ConflictingTimeText, Time, hasEnd: !IsEndAssumed) =>
+                    ConflictingTimeText,
                 _ => $"{Time} eller {ConflictingTimeText}",
             };
 

@@ -12,7 +12,9 @@ internal static partial class ClockWords
     /// <summary>Before this hour, nobody knows whether "6–8" is in the morning.</summary>
     private const int FirstClearHour = 8;
 
-    /// <summary>What goes on overnight begins at this hour or later, and ends by the other. Otherwise, it is more likely a slip.</summary>
+    /// <summary>
+    /// What goes on overnight begins at this hour or later, and ends by the other. Otherwise, it is more likely a slip.
+    /// </summary>
     private const int Evening = 17,
         Morning = 9;
 
@@ -34,7 +36,11 @@ internal static partial class ClockWords
                 : default;
         }
 
-        if ((ParseClockTime(found, 1), ParseClockTime(found, 2)) is not (({ } from, var isSure), ({ } to, var isEndSure)))
+        if (
+            (ParseClockTime(found, 1), ParseClockTime(found, 2))
+            is not
+            (({ } from, var isSure), ({ } to, var isEndSure))
+        )
         {
             return (found.Length, null, new(Unclear.UnknownWord, found.Value.Trim()));
         }
@@ -45,7 +51,8 @@ internal static partial class ClockWords
             from = from.AddHours(Noon); // "6-8 pm"
         }
 
-        var question = found.Groups["next"].Success && to <= from ? null : QuestionAboutTimes(from, to, isSure, isEndSure, isLate);
+        var question =
+            found.Groups["next"].Success && to <= from ? null : QuestionAboutTimes(from, to, isSure, isEndSure, isLate);
         return (found.Length, new(from, to), question);
     }
 
@@ -117,7 +124,10 @@ internal static partial class ClockWords
         return (hour < 24 && minute < 60 ? new TimeOnly(hour, minute) : null, half.Length > 0 || hours[0] == '0');
     }
 
-    /// <summary>"kl. 18.00-20", "fra 18 til 20", "mellom 18 og 20", "1800-2000", "6-8 pm". Excel shows "18.30" with a comma, as in "10-12,15-17".</summary>
+    /// <summary>
+    /// "kl. 18.00-20", "fra 18 til 20", "mellom 18 og 20", "1800-2000", "6-8 pm". Excel shows "18.30" with a comma, as
+    /// in "10-12,15-17".
+    /// </summary>
     [GeneratedRegex(
         """
             \G(?:kl[.:]?|klokk[ae]n?)?\s*(?:(?<both>mellom|between)|fra|frå|from)?\s*(?:kl\.?\s*)?

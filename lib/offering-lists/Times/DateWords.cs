@@ -58,7 +58,10 @@ internal static partial class DateWords
 
     public static string Format(DateOnly date) => date.ToString("d.M.yyyy", CultureInfo.InvariantCulture);
 
-    /// <summary>The date at a position of a text in lower case; null if there is none. With a year, it may be one that does not exist.</summary>
+    /// <summary>
+    /// The date at a position of a text in lower case; null if there is none. With a year, it may be one that does not
+    /// exist.
+    /// </summary>
     public static TypedDate? ReadDateAt(string text, int at)
     {
         var found = DatePattern().Match(text, at);
@@ -68,11 +71,19 @@ internal static partial class DateWords
         }
 
         int? year = found.Groups["year"].Success ? ParseGroupNumber(found, "year") : null;
-        TypedDate date = new(found.Value, ParseGroupNumber(found, "day"), MonthNumberOf(found), year < 100 ? year + 2000 : year);
+        TypedDate date = new(
+            found.Value,
+            ParseGroupNumber(found, "day"),
+            MonthNumberOf(found),
+            year < 100 ? year + 2000 : year
+        );
         return year is not null || date.InYear(LeapYear) is not null ? date : null;
     }
 
-    /// <summary>The hours that Excel has made a month of: "10-14" becomes "okt.14". Null if the text has no such month at this position.</summary>
+    /// <summary>
+    /// The hours that Excel has made a month of: "10-14" becomes "okt.14". Null if the text has no such month at this
+    /// position.
+    /// </summary>
     public static (string Text, int From, int To)? ReadHoursShownAsMonth(string text, int at) =>
         MonthAndYearPattern().Match(text, at) is { Success: true } found
             ? (found.Value, MonthNumberOf(found), ParseGroupNumber(found, "year") % 100)
@@ -98,7 +109,10 @@ internal static partial class DateWords
         return Array.IndexOf(months, abbreviation) + 1;
     }
 
-    /// <summary>A year of two digits is joined to the month's name, because "12. januar 18 til 20" has none; so has "12. januar 1800-2000".</summary>
+    /// <summary>
+    /// A year of two digits is joined to the month's name, because "12. januar 18 til 20" has none; so has "12. januar
+    /// 1800-2000".
+    /// </summary>
     [GeneratedRegex(
         $$"""
             \G(?:(?:(?<year>[0-9]{4})(?<sign>[./-])(?<month>[0-9]{2})\k<sign>(?<day>[0-9]{2})

@@ -32,7 +32,8 @@ internal static partial class DayWords
     public static DayOfWeek? ParseWeekday(string word)
     {
         var plain = word.ToLowerInvariant();
-        return days.TryGetValue(plain, out var day) || days.TryGetValue(DayNameEndingPattern().Replace(plain, ""), out day)
+        return
+            days.TryGetValue(plain, out var day) || days.TryGetValue(DayNameEndingPattern().Replace(plain, ""), out day)
             ? day
             : null;
     }

@@ -4,12 +4,14 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Lists.Times;
 
 /// <summary>
-/// Makes every second week of even or odd weeks. The two agree until a year has 53 weeks: then two odd weeks follow each other. So the times begin in a week
-/// of the right kind, and end with such a year.
+/// Makes every second week of even or odd weeks. The two agree until a year has 53 weeks: then two odd weeks follow
+/// each other. So the times begin in a week of the right kind, and end with such a year.
 /// </summary>
 internal static class EvenAndOddWeeks
 {
-    /// <summary>An offering that would end within so many days is hardly what anybody wants, so the reader asks.</summary>
+    /// <summary>
+    /// An offering that would end within so many days is hardly what anybody wants, so the reader asks.
+    /// </summary>
     private const int Shortest = 56;
 
     public static ParsedSchedule ToEverySecondWeek(WeeklyTimes times, bool isEven, DateOnly today)
@@ -26,7 +28,12 @@ internal static class EvenAndOddWeeks
         if (times.From is { } first && days.Contains(first.DayOfWeek) && !IsRight(first))
         {
             var week = ISOWeek.GetWeekOfYear(first).ToString(CultureInfo.InvariantCulture);
-            return ParsedSchedule.FromQuestion(Unclear.OtherWeek, DateWords.Format(first), week, DateWords.Format(Next(start)));
+            return ParsedSchedule.FromQuestion(
+                Unclear.OtherWeek,
+                DateWords.Format(first),
+                week,
+                DateWords.Format(Next(start))
+            );
         }
 
         // Other times in the row must not wait for that week. What has begun can as well have begun a week earlier.

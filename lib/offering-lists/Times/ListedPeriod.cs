@@ -6,7 +6,10 @@ namespace NetworkBackend.Lists.Times;
 /// <param name="Question">What is not clear; null if all is.</param>
 internal sealed record ListedPeriod(DateOnly? FirstDay, DateOnly? LastDay, RowQuestion? Question = null)
 {
-    /// <summary>A list is about the current term or the next. Further from today, a date without a year can be last year's as well as next year's.</summary>
+    /// <summary>
+    /// A list is about the current term or the next. Further from today, a date without a year can be last year's as
+    /// well as next year's.
+    /// </summary>
     private const int MonthsBack = 3,
         MonthsAhead = 6,
         MonthsToEnd = 9;
@@ -25,8 +28,12 @@ internal sealed record ListedPeriod(DateOnly? FirstDay, DateOnly? LastDay, RowQu
         var period = (first, last) switch
         {
             (null, null) => new(FirstDay: null, LastDay: null),
-            (_, null) => ResolveSingleDate(first, today.AddMonths(-MonthsBack), today.AddMonths(MonthsAhead), today, it =>
-                new(it, null)
+            (_, null) => ResolveSingleDate(
+                first,
+                today.AddMonths(-MonthsBack),
+                today.AddMonths(MonthsAhead),
+                today,
+                it => new(it, null)
             ),
             (null, _) => ResolveSingleDate(last, today, today.AddMonths(MonthsToEnd), today, it => new(null, it)),
             _ => ResolveBothDates(first, last, today),
@@ -76,10 +83,7 @@ internal sealed record ListedPeriod(DateOnly? FirstDay, DateOnly? LastDay, RowQu
             Unclear.WhichDate,
             [
                 date.Text,
-                .. all.OrderBy(it => Math.Abs(it.DayNumber - today.DayNumber))
-                    .Take(2)
-                    .Order()
-                    .Select(DateWords.Format),
+                .. all.OrderBy(it => Math.Abs(it.DayNumber - today.DayNumber)).Take(2).Order().Select(DateWords.Format),
             ]
         );
 

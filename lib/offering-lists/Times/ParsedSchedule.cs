@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.Weekly;
 
@@ -37,15 +36,23 @@ internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Qu
         return new ScheduleReader(Normalise(text), today).Read();
     }
 
-    /// <summary>True for a text that names days and no time, such as "Mandag og torsdag". It stands above the rows of those days.</summary>
+    /// <summary>
+    /// True for a text that names days and no time, such as "Mandag og torsdag". It stands above the rows of those
+    /// days.
+    /// </summary>
     public static bool IsOnlyDays(string text) =>
         text.Length <= Longest && new ScheduleReader(Normalise(text), DateOnly.MinValue).HasOnlyDays();
 
     /// <summary>The words of a text which say that something is not on every week; null if it has none.</summary>
-    public static string? FindRhythmPhrase(string text) => RhythmPattern().Match(text) is { Success: true } found ? found.Value : null;
+    public static string? FindRhythmPhrase(string text) =>
+        RhythmPattern().Match(text) is { Success: true } found ? found.Value : null;
 
-    /// <summary>The words of a text which say that something is on in some weeks only, such as "uke 2–12" or "12.1–23.3"; null if it has none.</summary>
-    public static string? FindPeriodPhrase(string text) => PeriodPattern().Match(text) is { Success: true } found ? found.Value : null;
+    /// <summary>
+    /// The words of a text which say that something is on in some weeks only, such as "uke 2–12" or "12.1–23.3"; null
+    /// if it has none.
+    /// </summary>
+    public static string? FindPeriodPhrase(string text) =>
+        PeriodPattern().Match(text) is { Success: true } found ? found.Value : null;
 
     /// <summary>True for a heading without which the rows below it would have other times.</summary>
     public static bool IsAboutRowsBelow(string heading) => IsOnlyDays(heading) || FindRhythmPhrase(heading) is not null;

@@ -49,7 +49,10 @@ internal sealed partial class ScheduleReader
     )]
     private static partial Regex EveryOtherPattern();
 
-    /// <summary>Rhythms that weekly times cannot have, and numbers of weeks, which look like hours: "uke 10-20", but not "hver uke 10-20".</summary>
+    /// <summary>
+    /// Rhythms that weekly times cannot have, and numbers of weeks, which look like hours: "uke 10-20", but not "hver
+    /// uke 10-20".
+    /// </summary>
     [GeneratedRegex(
         """
             \G(?:(?:hver|kvar)\ (?:tredje|fjerde|femte|[3-9]\.)\ (?:uke|veke)
@@ -70,7 +73,9 @@ internal sealed partial class ScheduleReader
     [GeneratedRegex($@"\G\.?\ ?(?:-+|{UntilWord}(?=\ )|through|to(?=\ \p{{L}}+day))\ ?(?<day>\p{{L}}+)", Long)]
     private static partial Regex UntilDayPattern();
 
-    /// <summary>The word that a rhythm is about, after more weeks of the month ("1. og 3. mandag") or "uke på".</summary>
+    /// <summary>
+    /// The word that a rhythm is about, after more weeks of the month ("1. og 3. mandag") or "uke på".
+    /// </summary>
     [GeneratedRegex(
         @"\G(?:[ .,&/+]*(?:og )?(?:[1-4]\.|andre|tredje|fjerde|siste))*[ .:]*(?:(?:uke|veke|week):? )?(?:på )?(?<day>\p{L}+)",
         RegexOptions.CultureInvariant

@@ -4,7 +4,9 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Lists.Times;
 
-/// <summary>Reads a text about days and times from left to right. Every word has to be understood, or it asks.</summary>
+/// <summary>
+/// Reads a text about days and times from left to right. Every word has to be understood, or it asks.
+/// </summary>
 /// <param name="text">The text, in lower case and with single blanks.</param>
 internal sealed partial class ScheduleReader(string text, DateOnly today)
 {
@@ -25,7 +27,10 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     private TypedDate? first;
     private TypedDate? last;
 
-    /// <summary>A date that is neither the first nor the last day, and the hours that it may have been before Excel changed them.</summary>
+    /// <summary>
+    /// A date that is neither the first nor the last day, and the hours that it may have been before Excel changed
+    /// them.
+    /// </summary>
     private (string Text, int From, int To)? bare;
     private bool isAllDay;
 
@@ -72,7 +77,13 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     {
         while (at < text.Length && question is null)
         {
-            if (!ConsumeMatch(SeparatorPattern()).Success && !TryReadAllDay() && !TryReadDates() && !TryReadRhythm() && !TryReadTimes())
+            if (
+                !ConsumeMatch(SeparatorPattern()).Success
+                && !TryReadAllDay()
+                && !TryReadDates()
+                && !TryReadRhythm()
+                && !TryReadTimes()
+            )
             {
                 ReadWord();
             }
@@ -120,7 +131,9 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         );
         var isAmbiguous =
             hasSeveralTimesAndDays
-            || parts.Exists(it => it.HasOverlappingTimes || (hasDayUntilNext && it.Weekdays.Count == 2 && it.CrossesMidnight));
+            || parts.Exists(it =>
+                it.HasOverlappingTimes || (hasDayUntilNext && it.Weekdays.Count == 2 && it.CrossesMidnight)
+            );
         return isAmbiguous ? new(Unclear.WhichTimes) : null;
     }
 
@@ -140,7 +153,10 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         return rhythms.Count() > 1 ? new(Unclear.OwnRows) : null;
     }
 
-    /// <summary>"1/12/2027" is the first of December only if the weekday says so. If both readings have passed, it does not matter.</summary>
+    /// <summary>
+    /// "1/12/2027" is the first of December only if the weekday says so. If both readings have passed, it does not
+    /// matter.
+    /// </summary>
     private RowQuestion? QuestionAboutDayMonthOrder(TypedDate? date)
     {
         bool IsOn(DateOnly day) => parts.Exists(it => it.Weekdays.Contains(day.DayOfWeek));
@@ -157,7 +173,8 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
 
     private RowQuestion? QuestionAboutFirstWeek(DateOnly? day)
     {
-        // Weeks count from the week of the first day. If its meetings are over by then, "fra 1. januar" may mean either of the next two weeks.
+        // Weeks count from the week of the first day. If its meetings are over by then, "fra 1. januar" may mean either
+        // of the next two weeks.
         var days = parts.Where(it => it.Rhythm == WeekRhythm.EveryOther).SelectMany(it => it.Weekdays).ToArray();
         if (days.Length == 0 || days.Any(it => it.DaysSinceMonday() >= day?.DayOfWeek.DaysSinceMonday()))
         {
@@ -351,7 +368,11 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
 
     private void AddDays(DayOfWeek[] days)
     {
-        if (CurrentPart.Times.Count > 0 && CurrentPart.Weekdays.Count > 0 && !(CurrentPart.HasTimesFirst && parts.Count == 1))
+        if (
+            CurrentPart.Times.Count > 0
+            && CurrentPart.Weekdays.Count > 0
+            && !(CurrentPart.HasTimesFirst && parts.Count == 1)
+        )
         {
             parts.Add(new());
         }
@@ -360,7 +381,9 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         CurrentPart.Weekdays.AddRange(days);
     }
 
-    /// <summary>The part that "annenhver" or "første" is about: the days right after it, else the ones before.</summary>
+    /// <summary>
+    /// The part that "annenhver" or "første" is about: the days right after it, else the ones before.
+    /// </summary>
     private SchedulePart PartForRhythm()
     {
         if (
@@ -369,7 +392,9 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
             && DayWords.ParseWeekdays(ahead.Groups["day"].Value).Length > 0
         )
         {
-            parts.Add(CurrentPart.Times.Count == 0 || CurrentPart.HasTimesFirst ? new() { Times = CurrentPart.Times } : new());
+            parts.Add(
+                CurrentPart.Times.Count == 0 || CurrentPart.HasTimesFirst ? new() { Times = CurrentPart.Times } : new()
+            );
         }
 
         CurrentPart.HasRhythmLast = CurrentPart.Weekdays.Count > 0;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using NetworkBackend.Silo.Hosting;
@@ -7,15 +6,17 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Silo.Engine.Probes;
 
 /// <summary>
-/// Finds silos by DNS, because gateways cannot read the membership table in the database. A name server that fails or hangs takes no silo away.
-/// For one caller at a time.
+/// Finds silos by DNS, because gateways cannot read the membership table in the database. A name server that fails or
+/// hangs takes no silo away. For one caller at a time.
 /// </summary>
 internal sealed class NamedSilos(ImmutableArray<SiloHostAndPort> names, Func<string, Task<IPAddress[]>> resolve)
 {
     private readonly ConcurrentDictionary<string, IPAddress[]> _addresses = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Task> _lookups = new(StringComparer.Ordinal);
 
-    /// <summary>Resolves the names again, and returns what is known so far. Waits for the name server only if no silo is known.</summary>
+    /// <summary>
+    /// Resolves the names again, and returns what is known so far. Waits for the name server only if no silo is known.
+    /// </summary>
     public async Task<ImmutableArray<IPEndPoint>> ResolveEndpoints()
     {
         foreach (var host in names.Select(it => it.Host).Distinct())

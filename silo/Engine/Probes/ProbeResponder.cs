@@ -11,7 +11,9 @@ namespace NetworkBackend.Silo.Engine.Probes;
 /// </summary>
 internal static class ProbeResponder
 {
-    /// <summary>Orleans' connections begin with a length of at most 1,024 in four bytes, so none begins like this.</summary>
+    /// <summary>
+    /// Orleans' connections begin with a length of at most 1,024 in four bytes, so none begins like this.
+    /// </summary>
     public static ReadOnlyMemory<byte> ProbeRequest { get; } = "who?"u8.ToArray();
 
     /// <summary>Serves a probe's connection until it ends, and passes every other one on with all its bytes.</summary>

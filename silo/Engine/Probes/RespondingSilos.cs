@@ -6,8 +6,9 @@ using Orleans.Messaging;
 namespace NetworkBackend.Silo.Engine.Probes;
 
 /// <summary>
-/// Gives Orleans' client the silos that respond. By itself, the client leaves a silo only when its connection breaks, which that of a hanging process never
-/// does. When a silo is missing from this list, the client closes the connection and sends the calls for its grains through the others.
+/// Gives Orleans' client the silos that respond. By itself, the client leaves a silo only when its connection breaks,
+/// which that of a hanging process never does. When a silo is missing from this list, the client closes the connection
+/// and sends the calls for its grains through the others.
 /// </summary>
 /// <remarks>
 /// <para>A hanging process keeps both its connections and its DNS name, so one hanging silo would block some of the
@@ -33,14 +34,18 @@ internal sealed partial class RespondingSilos(
     private SiloChoice _choice = SiloChoice.Initial;
     private Task<IList<Uri>>? _round;
 
-    /// <summary>How long Orleans avoids a listed silo that has refused a connection, or has announced that it stops.</summary>
+    /// <summary>
+    /// How long Orleans avoids a listed silo that has refused a connection, or has announced that it stops.
+    /// </summary>
     public TimeSpan MaxStaleness => TimeSpan.FromSeconds(5);
 
     public bool IsUpdatable => true;
 
     public Task InitializeGatewayListProvider() => Task.CompletedTask;
 
-    /// <summary>Orleans calls this by a timer, and besides whenever it has no silo. Callers that meet share a round.</summary>
+    /// <summary>
+    /// Orleans calls this by a timer, and besides whenever it has no silo. Callers that meet share a round.
+    /// </summary>
     public Task<IList<Uri>> GetGateways()
     {
         lock (_gate)
@@ -85,7 +90,9 @@ internal sealed partial class RespondingSilos(
         }
     }
 
-    /// <summary>Only a time-out is a warning: a silo also closes its port and counts as dead when it was stopped on purpose.</summary>
+    /// <summary>
+    /// Only a time-out is a warning: a silo also closes its port and counts as dead when it was stopped on purpose.
+    /// </summary>
     private void LogChanges(SiloChoice before, (IPEndPoint Silo, ProbeResult Result)[] probes)
     {
         foreach (var (silo, result) in probes)

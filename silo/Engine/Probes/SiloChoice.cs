@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Net;
 
 namespace NetworkBackend.Silo.Engine.Probes;
@@ -11,29 +10,39 @@ internal sealed record SiloChoice
     /// <summary>As long as a call may take: a silo that is slower is of no use anyway.</summary>
     public static readonly TimeSpan LongTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>For a silo that is left out while others respond. It does not delay each round, and returns only when it is quick again.</summary>
+    /// <summary>
+    /// For a silo that is left out while others respond. It does not delay each round, and returns only when it is
+    /// quick again.
+    /// </summary>
     public static readonly TimeSpan ShortTimeout = TimeSpan.FromSeconds(1);
 
     public static SiloChoice Initial { get; } = new();
 
     public ImmutableArray<IPEndPoint> UsedSilos { get; private init; } = [];
 
-    /// <summary>False if no living silo responded in the last round, so that <see cref="UsedSilos"/> is a guess.</summary>
+    /// <summary>
+    /// False if no living silo responded in the last round, so that <see cref="UsedSilos"/> is a guess.
+    /// </summary>
     public bool HasRespondingSilo { get; private init; }
 
-    /// <summary>Kept for good: a dead silo never returns under its name, and the silo that reported it may be silent next time.</summary>
+    /// <summary>
+    /// Kept for good: a dead silo never returns under its name, and the silo that reported it may be silent next time.
+    /// </summary>
     private ImmutableHashSet<string> DeadSilos { get; init; } = [];
 
-    public TimeSpan ProbeTimeoutFor(IPEndPoint silo) => HasRespondingSilo && !UsedSilos.Contains(silo) ? ShortTimeout : LongTimeout;
+    public TimeSpan ProbeTimeoutFor(IPEndPoint silo) =>
+        HasRespondingSilo && !UsedSilos.Contains(silo) ? ShortTimeout : LongTimeout;
 
     /// <summary>
-    /// Uses the silos that responded and that none calls dead. If there is none, the gateway itself or all machines may be slow: it keeps the silos that it
-    /// had, or else tries all.
+    /// Uses the silos that responded and that none calls dead. If there is none, the gateway itself or all machines may
+    /// be slow: it keeps the silos that it had, or else tries all.
     /// </summary>
     /// <param name="probes">The result for every silo that the names resolve to.</param>
     public SiloChoice AfterProbes(IReadOnlyList<(IPEndPoint Silo, ProbeResult Result)> probes)
     {
-        var dead = DeadSilos.Union(probes.Select(it => it.Result).OfType<ProbeResult.Responded>().SelectMany(it => it.DeadSilos));
+        var dead = DeadSilos.Union(
+            probes.Select(it => it.Result).OfType<ProbeResult.Responded>().SelectMany(it => it.DeadSilos)
+        );
         var living = Where(it => it is ProbeResult.Responded responded && !dead.Contains(responded.SiloIdentity));
         if (!living.IsEmpty)
         {

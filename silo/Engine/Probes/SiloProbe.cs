@@ -5,8 +5,9 @@ using System.Text;
 namespace NetworkBackend.Silo.Engine.Probes;
 
 /// <summary>
-/// Asks one silo whether it runs, for one caller at a time. It keeps a connection to the gateway port beside that of Orleans, so a network fault that
-/// leaves open connections silent is noticed too. <see cref="ProbeResponder"/> is the other side.
+/// Asks one silo whether it runs, for one caller at a time. It keeps a connection to the gateway port beside that of
+/// Orleans, so a network fault that leaves open connections silent is noticed too. <see cref="ProbeResponder"/> is the
+/// other side.
 /// </summary>
 /// <remarks>
 /// <para>A silo that cannot reach the database still answers probes, so gateways keep using it. It serves what it has
@@ -32,8 +33,9 @@ internal sealed class SiloProbe(IPEndPoint silo) : IDisposable
             return result;
         }
 
-        // A late response must not be taken for the next one. Connecting again waits for the next round: the silo is then left out
-        // once, so Orleans connects after the probe. An older connection of Orleans could be silent without the probe noticing.
+        // A late response must not be taken for the next one. Connecting again waits for the next round: the silo is
+        // then left out once, so Orleans connects after the probe. An older connection of Orleans could be silent
+        // without the probe noticing.
         Dispose();
         return result;
     }

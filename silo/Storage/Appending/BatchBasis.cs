@@ -1,12 +1,11 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Appending;
 
 /// <summary>
-/// What a batch builds on: the end of the event log, and the events whose hashes its own include. It is read in the round trip that takes the lock, or assumed
-/// from what this process wrote last.
+/// What a batch builds on: the end of the event log, and the events whose hashes its own include. It is read in the
+/// round trip that takes the lock, or assumed from what this process wrote last.
 /// </summary>
 /// <remarks>
 /// <para>Only one batch of writes can commit at a time, so the lock on the event log must be held briefly. Part of the
@@ -36,7 +35,9 @@ internal sealed class BatchBasis
     /// <summary>The last position in the event log; null for a batch without events, which needs no lock.</summary>
     public long? EndPosition { get; private set; }
 
-    /// <summary>The statement that takes the lock, and affects no row if the basis is wrong; null if the basis was read.</summary>
+    /// <summary>
+    /// The statement that takes the lock, and affects no row if the basis is wrong; null if the basis was read.
+    /// </summary>
     public Statement? LockAndCheckStatement { get; private init; }
 
     /// <summary>True if another process has appended since this one did.</summary>
@@ -46,11 +47,17 @@ internal sealed class BatchBasis
 
     public IEnumerable<StreamHead> LastEventsOfStreams => tails.Values.OfType<StreamHead>();
 
-    /// <summary>The basis if no other process has appended since this one did; null if something has to be read.</summary>
+    /// <summary>
+    /// The basis if no other process has appended since this one did; null if something has to be read.
+    /// </summary>
     public static BatchBasis? AssumeFromCache(IReadOnlyList<WriteItem> items, StreamHeads cache, DatabaseClaim claim)
     {
         var newest = claim.KnownJournalState.Newest;
-        BatchBasis basis = new(cache) { EndPosition = newest.Position, LockAndCheckStatement = JournalSql.LockIfEndsWith(newest, claim.HolderName) };
+        BatchBasis basis = new(cache)
+        {
+            EndPosition = newest.Position,
+            LockAndCheckStatement = JournalSql.LockIfEndsWith(newest, claim.HolderName),
+        };
         return HasEvents(items) && items.All(basis.TryAddFromCache) ? basis : null;
     }
 
@@ -82,7 +89,11 @@ internal sealed class BatchBasis
         }
 
         // After the lock, so that they stay the last events until the commit.
-        foreach (var stream in AppendRequestsOf(items).SelectMany(StreamsNeedingTail).Where(it => basis.tails.TryAdd(it, null)))
+        foreach (
+            var stream in AppendRequestsOf(items)
+                .SelectMany(StreamsNeedingTail)
+                .Where(it => basis.tails.TryAdd(it, null))
+        )
         {
             queries.Add(JournalSql.SelectLastOfStream(stream));
         }
@@ -112,7 +123,9 @@ internal sealed class BatchBasis
         return basis;
     }
 
-    /// <summary>Adds what an item builds on, if that is cached. Only for a basis with an <see cref="EndPosition"/>.</summary>
+    /// <summary>
+    /// Adds what an item builds on, if that is cached. Only for a basis with an <see cref="EndPosition"/>.
+    /// </summary>
     /// <returns>False if it needs a query, and so another batch.</returns>
     public bool TryAddFromCache(WriteItem item)
     {
@@ -140,11 +153,17 @@ internal sealed class BatchBasis
     private static (string, long) LastEventKeyOf(AppendRequest request) =>
         (request.Stream, request.Events.IsEmpty ? 0 : request.ExpectedVersion + request.Events.Length);
 
-    /// <summary>The streams that get shared events, or a command without events. For other events, the insert itself checks the version.</summary>
+    /// <summary>
+    /// The streams that get shared events, or a command without events. For other events, the insert itself checks the
+    /// version.
+    /// </summary>
     private static IEnumerable<string> StreamsNeedingTail(AppendRequest request) =>
         request.SharedEvents.Select(it => it.Stream).Concat(request.Events.IsEmpty ? [request.Stream] : []);
 
-    /// <summary>Finds the event that the request's first one follows: earlier in the batch, or cached. True also if it follows none.</summary>
+    /// <summary>
+    /// Finds the event that the request's first one follows: earlier in the batch, or cached. True also if it follows
+    /// none.
+    /// </summary>
     private bool TryFindHead(AppendRequest request)
     {
         var head = (request.Stream, request.ExpectedVersion);

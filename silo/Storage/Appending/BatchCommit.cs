@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 
@@ -12,8 +11,8 @@ namespace NetworkBackend.Silo.Storage.Appending;
 internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis basis, byte[] key, IBatchInserts inserts)
 {
     private readonly AppendResult[] results = new AppendResult[items.Count];
-    private readonly Dictionary<(string Stream, long Version), StreamHead> known = basis.PrecedingEvents.ToDictionary(it =>
-        (it.Stream, it.Version)
+    private readonly Dictionary<(string Stream, long Version), StreamHead> known = basis.PrecedingEvents.ToDictionary(
+        it => (it.Stream, it.Version)
     );
     private readonly Dictionary<string, StreamHead> tails = basis.LastEventsOfStreams.ToDictionary(
         it => it.Stream,
@@ -40,7 +39,8 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         /// <summary>True if no item is the reason: the assumed basis may be outdated, and has to be read.</summary>
         public bool IsBasisOutdated { get; init; }
 
-        public static FailedItem OutdatedBasis { get; } = new(ItemIndex: null, Result: null, Error: null) { IsBasisOutdated = true };
+        public static FailedItem OutdatedBasis { get; } =
+            new(ItemIndex: null, Result: null, Error: null) { IsBasisOutdated = true };
     }
 
     public async ValueTask<BatchOutcome> Run(ISession session)
@@ -63,7 +63,9 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
 
         List<BatchStatement> steps =
         [
-            .. basis.LockAndCheckStatement is { } check ? [new(null, Expectation.AssumedBasis, check)] : Array.Empty<BatchStatement>(),
+            .. basis.LockAndCheckStatement is { } check
+                ? [new(null, Expectation.AssumedBasis, check)]
+                : Array.Empty<BatchStatement>(),
             .. position > basis.EndPosition
                 ? [new(null, Expectation.Nothing, JournalSql.SetEndPosition(position))]
                 : Array.Empty<BatchStatement>(),
@@ -96,8 +98,8 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     }
 
     /// <summary>
-    /// True when the request was decided on the current state: without events, at the expected version; after another append, exactly after that one. The
-    /// insert itself checks the version of requests with events.
+    /// True when the request was decided on the current state: without events, at the expected version; after another
+    /// append, exactly after that one. The insert itself checks the version of requests with events.
     /// </summary>
     private bool IsDecidedOnCurrentState(AppendRequest request)
     {
@@ -108,7 +110,10 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         }
 
         return request.PrecedingAppend is not { } follows
-            || (known.TryGetValue((request.Stream, request.ExpectedVersion), out var head) && head.WrittenByAppend == follows);
+            || (
+                known.TryGetValue((request.Stream, request.ExpectedVersion), out var head)
+                && head.WrittenByAppend == follows
+            );
     }
 
     private long Add(int item, long position)
@@ -134,7 +139,9 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         }
 
         batch.Texts.AddRange(request.Texts.Select(text => new TextRow(item, request.Stream, text)));
-        batch.OtherStatements.AddRange(request.ExtraStatements.Select(statement => BatchStatement.ForEventRow(item, statement, last)));
+        batch.OtherStatements.AddRange(
+            request.ExtraStatements.Select(statement => BatchStatement.ForEventRow(item, statement, last))
+        );
         if (request.OutboxJson is { } tell)
         {
             batch.OutboxMessages.Add(new OutboxRow(item, request.Stream, version, tell, at));
@@ -170,7 +177,9 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         return position;
     }
 
-    /// <summary>Appends each shared event after the last event of its stream, in the database or in this batch.</summary>
+    /// <summary>
+    /// Appends each shared event after the last event of its stream, in the database or in this batch.
+    /// </summary>
     private long AddSharedEvents(int item, AppendRequest request, long position, DateTimeOffset at)
     {
         foreach (var change in request.SharedEvents)
@@ -204,7 +213,14 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
             : HashedEvent.Beginning;
         var hash = hashed.ComputeHash(key, previous);
         batch.Events.Add(
-            new EventRow(item, position, hashed, hash, previous, FollowsEventInBatch: written.Contains((hashed.Stream, hashed.Version - 1)))
+            new EventRow(
+                item,
+                position,
+                hashed,
+                hash,
+                previous,
+                FollowsEventInBatch: written.Contains((hashed.Stream, hashed.Version - 1))
+            )
         );
         batch.OtherStatements.AddRange(rows.Select(statement => BatchStatement.ForEventRow(item, statement, position)));
         written.Add((hashed.Stream, hashed.Version));
@@ -224,7 +240,9 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         try
         {
             if (
-                await session.CommitIfExpected(steps, () => FailurePoint.TriggerIfSelected("before-commit", isRecorded)) is
+                await session.CommitIfExpected(steps, () =>
+                    FailurePoint.TriggerIfSelected("before-commit", isRecorded)
+                ) is
                 { } unmet
             )
             {
@@ -253,12 +271,21 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
             {
                 MayBeDuplicate = true,
             },
-            { ItemIndex: var item, Expectation: Expectation.CurrentVersion } => new(item, new AppendResult.VersionConflict(), null),
-            { ItemIndex: var item, Statement.ConstraintName: var rule } => new(item, new AppendResult.ConstraintViolated(rule!), null),
+            { ItemIndex: var item, Expectation: Expectation.CurrentVersion } => new(
+                item,
+                new AppendResult.VersionConflict(),
+                null
+            ),
+            { ItemIndex: var item, Statement.ConstraintName: var rule } => new(
+                item,
+                new AppendResult.ConstraintViolated(rule!),
+                null
+            ),
         };
 
     /// <summary>
-    /// The result of the first time that an item's command was carried out; stale if this is the first time. In a transaction of its own, without the lock.
+    /// The result of the first time that an item's command was carried out; stale if this is the first time. In a
+    /// transaction of its own, without the lock.
     /// </summary>
     public async ValueTask<AppendResult> ReadFirstResultOrStale(ISession session, int item) =>
         ((AppendItem)items[item]).Request.CommandToRemember is { } command

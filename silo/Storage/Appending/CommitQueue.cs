@@ -1,15 +1,14 @@
 using System.Diagnostics;
 using System.Threading.Channels;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Appending;
 
 /// <summary>
-/// Writes all waiting items in one transaction (group commit), so that the disk syncs once for many. One loop for each process, in the order of the
-/// calls.
+/// Writes all waiting items in one transaction (group commit), so that the disk syncs once for many. One loop for each
+/// process, in the order of the calls.
 /// </summary>
 internal sealed class CommitQueue : IAsyncDisposable
 {
@@ -18,11 +17,14 @@ internal sealed class CommitQueue : IAsyncDisposable
     private const int RememberedStreams = 20_000;
     private static readonly TimeSpan mostToWait = TimeSpan.FromMicroseconds(250);
 
-    /// <summary>One second, in ticks of the stopwatch. After a longer pause, another silo may well have appended.</summary>
+    /// <summary>
+    /// One second, in ticks of the stopwatch. After a longer pause, another silo may well have appended.
+    /// </summary>
     private static readonly long busyFor = Stopwatch.Frequency;
 
     /// <summary>
-    /// More than this waits only if the database cannot keep up. Further items are refused at once, because their callers would not wait that long.
+    /// More than this waits only if the database cannot keep up. Further items are refused at once, because their
+    /// callers would not wait that long.
     /// </summary>
     private const int MostWaiting = 10_000;
 
@@ -53,7 +55,9 @@ internal sealed class CommitQueue : IAsyncDisposable
     {
         cancellation.ThrowIfCancellationRequested();
         return
-            !claim.LostToken.IsCancellationRequested && waiting.Reader.Count < MostWaiting && waiting.Writer.TryWrite(item)
+            !claim.LostToken.IsCancellationRequested
+            && waiting.Reader.Count < MostWaiting
+            && waiting.Writer.TryWrite(item)
             ? item.WaitForResult(cancellation)
             : throw DatabaseFault.Unavailable.ToException();
     }
@@ -100,9 +104,10 @@ internal sealed class CommitQueue : IAsyncDisposable
     }
 
     /// <summary>
-    /// Waits a moment for callers that just got their result, because they often have another item. Otherwise the first to return would get a commit of
-    /// its own, and twice as many commits would be needed. The wait is a small part of the time of a commit, and short: callers with more to do between their
-    /// items should do it during the next commit.
+    /// Waits a moment for callers that just got their result, because they often have another item. Otherwise the first
+    /// to return would get a commit of its own, and twice as many commits would be needed. The wait is a small part of
+    /// the time of a commit, and short: callers with more to do between their items should do it during the next
+    /// commit.
     /// </summary>
     private async Task WaitForReturningCallers(int callers, TimeSpan commit)
     {
@@ -129,10 +134,13 @@ internal sealed class CommitQueue : IAsyncDisposable
     }
 
     /// <summary>
-    /// Writes items together. If one of them fails, writes those before it, it alone, and those after it. If the failing one is unknown, writes each half
-    /// on its own.
+    /// Writes items together. If one of them fails, writes those before it, it alone, and those after it. If the
+    /// failing one is unknown, writes each half on its own.
     /// </summary>
-    /// <param name="mayGrow">True if items that arrive while it waits for the lock are added. False for a part of a batch, whose rest comes first.</param>
+    /// <param name="mayGrow">
+    /// True if items that arrive while it waits for the lock are added. False for a part of a batch, whose rest comes
+    /// first.
+    /// </param>
     private async Task WriteBatchSplittingOnFailure(List<WriteItem> items, bool mayGrow = false)
     {
         for (; items.Count > 0; mayGrow = false)
@@ -215,12 +223,19 @@ internal sealed class CommitQueue : IAsyncDisposable
         }
     }
 
-    /// <summary>The timestamp until which this process counts as busy. There is no limit while writes are waiting.</summary>
+    /// <summary>
+    /// The timestamp until which this process counts as busy. There is no limit while writes are waiting.
+    /// </summary>
     private long BusyUntilTimestamp() => waiting.Reader.Count > 0 ? long.MaxValue : Stopwatch.GetTimestamp() + busyFor;
 
-    /// <summary>Commits in one round trip, if this process is busy and nobody else has appended; otherwise null, and nothing is written.</summary>
+    /// <summary>
+    /// Commits in one round trip, if this process is busy and nobody else has appended; otherwise null, and nothing is
+    /// written.
+    /// </summary>
     /// <exception cref="StorageException">The database is unavailable, or the outcome is unknown.</exception>
-    private async Task<(BatchCommit Commit, BatchCommit.BatchOutcome Outcome)?> CommitOnAssumedBasis(List<WriteItem> items)
+    private async Task<(BatchCommit Commit, BatchCommit.BatchOutcome Outcome)?> CommitOnAssumedBasis(
+        List<WriteItem> items
+    )
     {
         var basis = Stopwatch.GetTimestamp() < assumesUntil ? BatchBasis.AssumeFromCache(items, heads, claim) : null;
         assumesUntil = 0;
@@ -247,7 +262,9 @@ internal sealed class CommitQueue : IAsyncDisposable
         return attempts == 1 ? null : throw DatabaseFault.Unavailable.ToException();
     }
 
-    /// <summary>Begins anew each time, because another process may have taken the positions of an earlier attempt.</summary>
+    /// <summary>
+    /// Begins anew each time, because another process may have taken the positions of an earlier attempt.
+    /// </summary>
     private async ValueTask<(BatchCommit Commit, BatchCommit.BatchOutcome Outcome)> ReadBasisAndCommit(
         List<WriteItem> items,
         bool mayGrow,

@@ -5,7 +5,10 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// <summary>Writes a counted row once for a commit, however many of its items add to it. Pure.</summary>
 internal static class Increments
 {
-    /// <summary>The same statements, with each increment folded into the one before it unless another uses the table between them.</summary>
+    /// <summary>
+    /// The same statements, with each increment folded into the one before it unless another uses the table between
+    /// them.
+    /// </summary>
     public static List<BatchStatement> MergeByRow(IReadOnlyList<BatchStatement> statements)
     {
         List<BatchStatement> result = new(statements.Count);

@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 
@@ -7,7 +6,10 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// <summary>Statements for the event log that are the same on both databases.</summary>
 internal static class JournalSql
 {
-    /// <summary>Takes the lock of all appends, and reads the end of the log. It is held until the commit, so positions become visible in order.</summary>
+    /// <summary>
+    /// Takes the lock of all appends, and reads the end of the log. It is held until the commit, so positions become
+    /// visible in order.
+    /// </summary>
     /// <param name="known">An event that the log must contain.</param>
     public static Statement LockAndReadEnd(KnownEvent known) =>
         Statement.Of(
@@ -17,7 +19,10 @@ internal static class JournalSql
             """
         );
 
-    /// <summary>Takes the same lock. Affects no row unless the log ends with this event, and the database still belongs to this holder.</summary>
+    /// <summary>
+    /// Takes the same lock. Affects no row unless the log ends with this event, and the database still belongs to this
+    /// holder.
+    /// </summary>
     public static Statement LockIfEndsWith(KnownEvent last, string holder) =>
         Statement.Of(
             $"""
@@ -27,7 +32,8 @@ internal static class JournalSql
         );
 
     /// <summary>Moves the end of the log; needs the lock.</summary>
-    public static Statement SetEndPosition(long position) => Statement.Of($"UPDATE journal_head SET position = {position}");
+    public static Statement SetEndPosition(long position) =>
+        Statement.Of($"UPDATE journal_head SET position = {position}");
 
     /// <summary>The last event.</summary>
     public static Statement SelectNewestEvent() =>
@@ -46,7 +52,9 @@ internal static class JournalSql
     public static Statement SelectCommandById(string id) =>
         Statement.Of($"SELECT id, stream, fingerprint, version, position FROM command WHERE id = {id}");
 
-    /// <summary>Changes no data. PostgreSQL waits for a standby only if a commit has changed a row, so this one does.</summary>
+    /// <summary>
+    /// Changes no data. PostgreSQL waits for a standby only if a commit has changed a row, so this one does.
+    /// </summary>
     public static Statement TouchJournalHead() => Statement.Of($"UPDATE journal_head SET position = position");
 
     public static Statement DeleteOutboxMessages(string stream, long version) =>
@@ -56,7 +64,9 @@ internal static class JournalSql
     public static StreamHead ToHead(IRow row) =>
         new(row.Text("stream"), row.Long("version"), row.Long("position"), row.Bytes("hash"), ToPredecessor(row));
 
-    /// <summary>Identifies the append that wrote an event. An append without a command can never be a predecessor.</summary>
+    /// <summary>
+    /// Identifies the append that wrote an event. An append without a command can never be a predecessor.
+    /// </summary>
     private static Predecessor ToPredecessor(IRow row) =>
         new(row.TextOrNull("command") ?? string.Empty, row.Time("at"));
 

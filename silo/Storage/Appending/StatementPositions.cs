@@ -1,5 +1,3 @@
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Silo.Storage.Appending;
 
 internal static class StatementPositions

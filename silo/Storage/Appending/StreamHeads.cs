@@ -1,10 +1,8 @@
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Silo.Storage.Appending;
 
 /// <summary>
-/// Caches the last events of recently written streams, so that an append to them needs no query. Used by one loop only. Outdated entries are harmless,
-/// because the insert checks version and hash.
+/// Caches the last events of recently written streams, so that an append to them needs no query. Used by one loop only.
+/// Outdated entries are harmless, because the insert checks version and hash.
 /// </summary>
 internal sealed class StreamHeads(int capacity)
 {

@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Chain;
 
 namespace NetworkBackend.Silo.Storage.Appending;
@@ -9,7 +8,14 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// <param name="Event">The event.</param>
 /// <param name="PreviousHash">The hash of the event before it in its stream.</param>
 /// <param name="FollowsEventInBatch">True if the same batch inserts the event before it.</param>
-internal sealed record EventRow(int ItemIndex, long Position, HashedEvent Event, byte[] Hash, byte[] PreviousHash, bool FollowsEventInBatch);
+internal sealed record EventRow(
+    int ItemIndex,
+    long Position,
+    HashedEvent Event,
+    byte[] Hash,
+    byte[] PreviousHash,
+    bool FollowsEventInBatch
+);
 
 internal sealed record CommandRow(
     int ItemIndex,
@@ -38,7 +44,10 @@ internal sealed class WriteBatch
 
     public List<OutboxRow> OutboxMessages { get; } = [];
 
-    /// <summary>Commands first, so that a repeated command is detected before anything else; then the rows that others refer to; then the rest.</summary>
+    /// <summary>
+    /// Commands first, so that a repeated command is detected before anything else; then the rows that others refer to;
+    /// then the rest.
+    /// </summary>
     public List<BatchStatement> ToStatements(IBatchInserts inserts) =>
         [
             .. inserts.StatementsForCommands(Commands),

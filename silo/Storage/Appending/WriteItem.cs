@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Storage.Appending;
 
@@ -15,7 +14,9 @@ internal abstract class WriteItem
     /// <summary>The span of the caller.</summary>
     public ActivityContext? CallerTraceContext { get; } = Activity.Current?.Context;
 
-    /// <summary>The result. The caller can cancel until the item is in a batch; after that it is written anyway.</summary>
+    /// <summary>
+    /// The result. The caller can cancel until the item is in a batch; after that it is written anyway.
+    /// </summary>
     public async Task<AppendResult> WaitForResult(CancellationToken cancellation)
     {
         await using var withdrawal = cancellation.Register(() =>

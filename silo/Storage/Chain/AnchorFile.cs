@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 
@@ -6,7 +5,9 @@ namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>Proves the state of the event log at a position.</summary>
 /// <param name="Digest">A keyed digest over the previous anchor and the hashes of all events since.</param>
-/// <param name="StartsChain">True if it has no previous anchor: the very first one, and the first after a restore.</param>
+/// <param name="StartsChain">
+/// True if it has no previous anchor: the very first one, and the first after a restore.
+/// </param>
 internal sealed record Anchor(long Position, string Digest, bool StartsChain)
 {
     /// <summary>The predecessor of the first anchor.</summary>
@@ -14,8 +15,8 @@ internal sealed record Anchor(long Position, string Digest, bool StartsChain)
 }
 
 /// <summary>
-/// <c>anchors.log</c>: one line for each anchor, with position, digest and time, and after a restore also <c>restored</c> and the new epoch.
-/// A crash can leave an incomplete line at the end, which is ignored.
+/// <c>anchors.log</c>: one line for each anchor, with position, digest and time, and after a restore also
+/// <c>restored</c> and the new epoch. A crash can leave an incomplete line at the end, which is ignored.
 /// </summary>
 internal sealed class AnchorFile(string file)
 {
@@ -39,7 +40,9 @@ internal sealed class AnchorFile(string file)
         return [.. lines[Math.Max(0, lines.Length - 2)..].Select(Parse)];
     }
 
-    /// <summary>All lines up to a length, so without those that are added meanwhile; null for an unreadable line.</summary>
+    /// <summary>
+    /// All lines up to a length, so without those that are added meanwhile; null for an unreadable line.
+    /// </summary>
     public IEnumerable<Anchor?> ReadUpTo(long length) => ReadLines(length).Where(it => it.Length > 0).Select(Parse);
 
     /// <summary>The length of the lines before the first restore at or after an offset, in bytes.</summary>

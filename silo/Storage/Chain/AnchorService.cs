@@ -1,14 +1,14 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>
-/// Writes an anchor after a number of events, after a maximum delay, and at the stop. While the database does not respond, it stores the newest known event in
-/// the data folder instead, because the process may be killed before the database is back.
+/// Writes an anchor after a number of events, after a maximum delay, and at the stop. While the database does not
+/// respond, it stores the newest known event in the data folder instead, because the process may be killed before the
+/// database is back.
 /// </summary>
 internal sealed partial class AnchorService(
     StorageOptions options,
@@ -22,7 +22,10 @@ internal sealed partial class AnchorService(
 {
     private static readonly TimeSpan pollInterval = TimeSpan.FromSeconds(5);
 
-    /// <summary>The time limit for the anchor at the stop. It is separate from the host's limit, which running requests or Orleans may have used up.</summary>
+    /// <summary>
+    /// The time limit for the anchor at the stop. It is separate from the host's limit, which running requests or
+    /// Orleans may have used up.
+    /// </summary>
     private static readonly TimeSpan atTheStop = TimeSpan.FromSeconds(5);
 
     public override async Task StopAsync(CancellationToken cancellationToken)

@@ -1,13 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>
-/// Anchors prove the state of the event log at some positions. They are outside of the database, in <c>anchors.log</c>, and reveal a truncated log and a
-/// database that was replaced by an older copy.
+/// Anchors prove the state of the event log at some positions. They are outside of the database, in <c>anchors.log</c>,
+/// and reveal a truncated log and a database that was replaced by an older copy.
 /// </summary>
 internal sealed class Anchors(
     StorageOptions options,
@@ -175,7 +174,11 @@ internal sealed class Anchors(
     public void Dispose() => writing.Dispose();
 
     private int IndexOfLastRestore(long length) =>
-        file.ReadUpTo(length).Index().Where(it => it.Item is { StartsChain: true }).Select(it => it.Index).LastOrDefault();
+        file.ReadUpTo(length)
+            .Index()
+            .Where(it => it.Item is { StartsChain: true })
+            .Select(it => it.Index)
+            .LastOrDefault();
 
     /// <summary>The keyed digest over an anchor and the hashes after it; null if an event is missing.</summary>
     private async Task<string?> ComputeDigest(Anchor from, long to, CancellationToken cancellation)

@@ -21,7 +21,10 @@ internal sealed record HashedEvent(
     /// <summary>The previous hash of the first event in a stream.</summary>
     public static readonly byte[] Beginning = new byte[HMACSHA256.HashSizeInBytes];
 
-    /// <summary>HMAC-SHA256 over the previous hash and every field with its length, so that different events never give the same input.</summary>
+    /// <summary>
+    /// HMAC-SHA256 over the previous hash and every field with its length, so that different events never give the same
+    /// input.
+    /// </summary>
     public byte[] ComputeHash(byte[] key, byte[] previous)
     {
         var bytes = new ArrayBufferWriter<byte>(512 + Payload.Length);

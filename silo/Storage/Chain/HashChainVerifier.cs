@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;
@@ -44,7 +42,8 @@ internal sealed class HashChainVerifier(IDatabase database, JournalKey key)
                 last = new(hashed.Stream, 0, 0, HashedEvent.Beginning);
             }
 
-            var defect = DescribeBreak(last, position, hash, hashed) ?? (lacks ? "The event's texts are missing." : null);
+            var defect = DescribeBreak(last, position, hash, hashed)
+                ?? (lacks ? "The event's texts are missing." : null);
             if (defect is not null)
             {
                 return new(

@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Silo.Storage.Secrets;
 
@@ -30,7 +29,9 @@ internal sealed class JournalKey(StorageOptions options, IDatabase database)
     /// <inheritdoc cref="VerifiedSecret.VerifyOrRestoreFile"/>
     public SecretFileState EnsureKeyFile() => secret.VerifyOrRestoreFile(Bytes);
 
-    /// <summary>Replaces a lost key. Execute the returned statement in the transaction that computes all hashes again.</summary>
+    /// <summary>
+    /// Replaces a lost key. Execute the returned statement in the transaction that computes all hashes again.
+    /// </summary>
     /// <exception cref="StartRefusedException">The right key is available.</exception>
     public async Task<Statement> ReplaceLostKey()
     {

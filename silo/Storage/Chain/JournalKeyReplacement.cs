@@ -1,13 +1,12 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>
-/// Replaces a lost journal key and computes the hash of every event again. The proof that nobody changed the event log before is lost with the old key. The
-/// anchors depend on it, too, so the next start begins a new epoch, as after a restore. The old hashes are not kept, because a row in the database would have
-/// to say where the new ones begin, and the verification would have to trust it.
+/// Replaces a lost journal key and computes the hash of every event again. The proof that nobody changed the event log
+/// before is lost with the old key. The anchors depend on it, too, so the next start begins a new epoch, as after a
+/// restore. The old hashes are not kept, because a row in the database would have to say where the new ones begin, and
+/// the verification would have to trust it.
 /// </summary>
 internal sealed class JournalKeyReplacement(
     StorageOptions options,
@@ -21,7 +20,9 @@ internal sealed class JournalKeyReplacement(
     /// <summary>Runs in one transaction. If it is interrupted, run it again.</summary>
     /// <param name="progress">Called with the number of finished events, and of all events.</param>
     /// <param name="cancellation">Cancels the wait for the lock on the database.</param>
-    /// <exception cref="StartRefusedException">There is no event log, its key is not lost, or another server runs on the database.</exception>
+    /// <exception cref="StartRefusedException">
+    /// There is no event log, its key is not lost, or another server runs on the database.
+    /// </exception>
     public async Task Run(Action<long, long> progress, CancellationToken cancellation)
     {
         await claim.Acquire(cancellation);

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Audit;
 using NetworkBackend.Shared.Audit;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;
@@ -15,10 +14,16 @@ namespace NetworkBackend.Silo.Storage.Chain;
 internal sealed record JournalBreak(long? Position, string? Stream, long? Version, string Problem);
 
 /// <summary>The result of a complete verification.</summary>
-internal sealed record JournalVerificationResult(long EventCount, long StreamCount, long TextCount, JournalBreak? Break);
+internal sealed record JournalVerificationResult(
+    long EventCount,
+    long StreamCount,
+    long TextCount,
+    JournalBreak? Break
+);
 
 /// <summary>
-/// Verifies the hash chains, the sequence of positions, the anchors and the texts, in one run or in slices. Appends can continue meanwhile.
+/// Verifies the hash chains, the sequence of positions, the anchors and the texts, in one run or in slices. Appends can
+/// continue meanwhile.
 /// </summary>
 internal sealed partial class JournalVerifier(
     StorageOptions options,
@@ -31,7 +36,9 @@ internal sealed partial class JournalVerifier(
 {
     private const int PositionsAtOnce = 10_000;
 
-    /// <summary>In events. An anchor has one digest over all its events, and larger ones take too long for a request.</summary>
+    /// <summary>
+    /// In events. An anchor has one digest over all its events, and larger ones take too long for a request.
+    /// </summary>
     private const long LargestAnchor = 100_000;
 
     /// <summary>The parts of a verification, in order.</summary>
@@ -50,8 +57,12 @@ internal sealed partial class JournalVerifier(
     /// <param name="seen">Called after each event with their number so far.</param>
     public async Task<JournalVerificationResult> Verify(CancellationToken cancellation, Action<long>? seen = null)
     {
-        VerificationProgress walk = new(new VerificationCursor(VerificationPart.Chains, 0, ""), await ReadHeadPosition(cancellation), null, long.MaxValue, () =>
-            false
+        VerificationProgress walk = new(
+            new VerificationCursor(VerificationPart.Chains, 0, ""),
+            await ReadHeadPosition(cancellation),
+            null,
+            long.MaxValue,
+            () => false
         )
         {
             OnEventVerified = seen,
@@ -103,10 +114,16 @@ internal sealed partial class JournalVerifier(
 
     private async Task VerifyChains(VerificationProgress walk, CancellationToken cancellation)
     {
-        var last = walk.LastLink ?? await chains.ReadLinkAt(walk.Cursor.StreamOrLastText, walk.Cursor.VersionOrPosition, cancellation);
+        var last = walk.LastLink
+            ?? await chains.ReadLinkAt(walk.Cursor.StreamOrLastText, walk.Cursor.VersionOrPosition, cancellation);
         if (last is null)
         {
-            walk.Break = new(null, walk.Cursor.StreamOrLastText, walk.Cursor.VersionOrPosition, $"Version {walk.Cursor.VersionOrPosition} is missing.");
+            walk.Break = new(
+                null,
+                walk.Cursor.StreamOrLastText,
+                walk.Cursor.VersionOrPosition,
+                $"Version {walk.Cursor.VersionOrPosition} is missing."
+            );
             return;
         }
 
@@ -158,17 +175,27 @@ internal sealed partial class JournalVerifier(
             walk.Break = new(missing, Stream: null, Version: null, "An event is missing: positions have no gaps.");
         }
 
-        walk.Cursor = until < walk.HeadPosition ? new(VerificationPart.Positions, until, "") : new(VerificationPart.Anchors, 0, "");
+        walk.Cursor =
+            until < walk.HeadPosition
+                ? new(VerificationPart.Positions, until, "")
+                : new(VerificationPart.Anchors, 0, "");
     }
 
     private async Task VerifyAnchors(VerificationProgress walk, CancellationToken cancellation)
     {
-        var found = await anchors.VerifyAgainstJournal(walk.Cursor.VersionOrPosition, walk.MaxEventsPerAnchor, walk.IsOutOfTime, cancellation);
+        var found = await anchors.VerifyAgainstJournal(
+            walk.Cursor.VersionOrPosition,
+            walk.MaxEventsPerAnchor,
+            walk.IsOutOfTime,
+            cancellation
+        );
         walk.Break = found.Break;
         walk.SkippedAnchorNote ??= found.Left is { } position
             ? $"The anchor at {position} covers too many events for a request: --verify compares it."
             : null;
-        walk.Cursor = found.Next is { } next ? new(VerificationPart.Anchors, next, "") : new(VerificationPart.Texts, 0, "");
+        walk.Cursor = found.Next is { } next
+            ? new(VerificationPart.Anchors, next, "")
+            : new(VerificationPart.Texts, 0, "");
     }
 
     private async Task VerifyTexts(VerificationProgress walk, CancellationToken cancellation)
@@ -212,7 +239,11 @@ internal sealed partial class JournalVerifier(
                 return null;
             }
 
-            if (!Enum.TryParse<VerificationPart>(part, out var known) || !Enum.IsDefined(known) || known == VerificationPart.End)
+            if (
+                !Enum.TryParse<VerificationPart>(part, out var known)
+                || !Enum.IsDefined(known)
+                || known == VerificationPart.End
+            )
             {
                 return null;
             }
@@ -227,7 +258,13 @@ internal sealed partial class JournalVerifier(
     }
 
     /// <summary>The state of a running verification.</summary>
-    private sealed class VerificationProgress(VerificationCursor at, long head, string? only, long largestAnchor, Func<bool> isLate)
+    private sealed class VerificationProgress(
+        VerificationCursor at,
+        long head,
+        string? only,
+        long largestAnchor,
+        Func<bool> isLate
+    )
     {
         public VerificationCursor Cursor { get; set; } = at;
 

@@ -5,9 +5,9 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>
-/// Detects a database that was replaced by an older copy, after a restore or a failover to an outdated standby. It compares the event log with what is known
-/// outside of the database: the anchors, and the newest event that this process found at its start or recorded itself
-/// (docs/design/storage.md#restores).
+/// Detects a database that was replaced by an older copy, after a restore or a failover to an outdated standby. It
+/// compares the event log with what is known outside of the database: the anchors, and the newest event that this
+/// process found at its start or recorded itself (docs/design/storage.md#restores).
 /// </summary>
 internal sealed partial class KnownJournal(
     StorageOptions options,
@@ -57,7 +57,9 @@ internal sealed partial class KnownJournal(
     /// <summary>Called after the commit of an event.</summary>
     public void RememberNewest(KnownEvent known) => newest = known;
 
-    /// <summary>Why nothing may be recorded on the database any more, as a sentence; null if the event log matches.</summary>
+    /// <summary>
+    /// Why nothing may be recorded on the database any more, as a sentence; null if the event log matches.
+    /// </summary>
     public async Task<string?> FindContradiction(CancellationToken cancellation) =>
         hasBegun ? await FindContradiction(Process, newest, cancellation) : null;
 
@@ -70,7 +72,10 @@ internal sealed partial class KnownJournal(
             _ => null,
         };
 
-    /// <summary>Writes the newest event to a file for the next start, when no anchor can be written. Does nothing if it is already there.</summary>
+    /// <summary>
+    /// Writes the newest event to a file for the next start, when no anchor can be written. Does nothing if it is
+    /// already there.
+    /// </summary>
     public void SaveNewestToFile()
     {
         try
@@ -119,7 +124,9 @@ internal sealed partial class KnownJournal(
     private Task<JournalEnd> CompareAndMarkLoss(KnownEvent known, bool lacksAnchor) =>
         database.RunInTransaction(async session =>
         {
-            var end = (await session.Query([JournalSql.LockAndReadEnd(known)], row => JournalSql.ToJournalEnd(row, known)))[0];
+            var end = (
+                await session.Query([JournalSql.LockAndReadEnd(known)], row => JournalSql.ToJournalEnd(row, known))
+            )[0];
             var lacksEvents = lacksAnchor || end.Mismatch is not null;
             if (lacksEvents && siloEpoch.ReadSaved() is { } epoch)
             {
@@ -152,7 +159,10 @@ internal sealed partial class KnownJournal(
         }
         catch (FormatException error)
         {
-            throw new StartRefusedException(FormatMismatch($"'{file}'", "the file cannot be read", AfterRestore), error);
+            throw new StartRefusedException(
+                FormatMismatch($"'{file}'", "the file cannot be read", AfterRestore),
+                error
+            );
         }
     }
 

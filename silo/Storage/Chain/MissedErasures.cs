@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;
@@ -33,9 +32,17 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
         const string Select = "SELECT number, kind, owner, id FROM erasure WHERE id IN";
         foreach (var page in file.ReadErasures().Chunk(Page))
         {
-            var rows = await database.Read(Statements.WithInList(Select, page.Select(it => it.ErasedId)), Erasure.Of, cancellation);
+            var rows = await database.Read(
+                Statements.WithInList(Select, page.Select(it => it.ErasedId)),
+                Erasure.Of,
+                cancellation
+            );
             var numbers = rows.ToDictionary(it => (it.Kind, it.ActivityOrStream, it.ErasedId), it => it.SequenceNumber);
-            if (page.Any(it => numbers.GetValueOrDefault((it.Kind, it.ActivityOrStream, it.ErasedId)) < it.SequenceNumber))
+            if (
+                page.Any(it =>
+                    numbers.GetValueOrDefault((it.Kind, it.ActivityOrStream, it.ErasedId)) < it.SequenceNumber
+                )
+            )
             {
                 return true;
             }

@@ -1,12 +1,11 @@
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>
-/// Detects at the start that the database was replaced by an older copy. Followers of changes may have seen events that no longer exist, so a new epoch has to
-/// begin, which makes them resync (docs/design/storage.md#restores).
+/// Detects at the start that the database was replaced by an older copy. Followers of changes may have seen events that
+/// no longer exist, so a new epoch has to begin, which makes them resync (docs/design/storage.md#restores).
 /// </summary>
 internal sealed class RestoreDetector(
     StorageOptions options,
@@ -23,8 +22,8 @@ internal sealed class RestoreDetector(
     public void DemandNoInterruptedRestore() => due.DemandNoInterruptedRestore();
 
     /// <summary>
-    /// After a declared restore, erases again what was erased since the copy was made, and begins a new epoch. Otherwise checks that the event log is the
-    /// known one.
+    /// After a declared restore, erases again what was erased since the copy was made, and begins a new epoch.
+    /// Otherwise checks that the event log is the known one.
     /// </summary>
     /// <exception cref="StartRefusedException">The event log differs, and no restore was declared.</exception>
     public async Task BeginEpochOrVerify(CancellationToken cancellation)
@@ -57,7 +56,10 @@ internal sealed class RestoreDetector(
         await record.LoadLastRestore(cancellation);
     }
 
-    /// <summary>The same before <c>--prepare</c>. It leaves the new epoch to the start, because each declared restore begins one.</summary>
+    /// <summary>
+    /// The same before <c>--prepare</c>. It leaves the new epoch to the start, because each declared restore begins
+    /// one.
+    /// </summary>
     /// <exception cref="StartRefusedException">The event log differs, and no restore was declared.</exception>
     public async Task CheckBeforePreparation(CancellationToken cancellation)
     {
@@ -68,7 +70,8 @@ internal sealed class RestoreDetector(
     }
 
     /// <summary>
-    /// An epoch is the second in which it began. A counter could repeat: the copy may be older than another restore, whose epoch it does not know.
+    /// An epoch is the second in which it began. A counter could repeat: the copy may be older than another restore,
+    /// whose epoch it does not know.
     /// </summary>
     private Task<long> RaiseEpoch() =>
         database.RunInTransaction(async session =>

@@ -1,17 +1,18 @@
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>
-/// The file <c>restored.due</c> in the data folder, which makes the next start begin a new epoch. The file decides and not the database row, so that write
-/// access to the database alone cannot begin an epoch. Both contain the name of the restore, so the file works for that database only. Until the epoch has
-/// begun, the database refuses every start without the file.
+/// The file <c>restored.due</c> in the data folder, which makes the next start begin a new epoch. The file decides and
+/// not the database row, so that write access to the database alone cannot begin an epoch. Both contain the name of the
+/// restore, so the file works for that database only. Until the epoch has begun, the database refuses every start
+/// without the file.
 /// </summary>
 internal sealed class RestoreDueFile(StorageOptions options, IDatabase database)
 {
-    // The row of the table "installation" with the name of the last restore, and the suffix of the name until the epoch has begun.
+    // The row of the table "installation" with the name of the last restore, and the suffix of the name until the epoch
+    // has begun.
     private const string Row = "restored";
     private const string Due = " due";
 
@@ -23,10 +24,15 @@ internal sealed class RestoreDueFile(StorageOptions options, IDatabase database)
     public static Statement MarkBegunStatement =>
         Statement.Of($"UPDATE installation SET value = replace(value, {Due}, '') WHERE name = {Row}");
 
-    /// <summary>True until the epoch has begun. Anchors beyond the end of the event log are no problem until then.</summary>
+    /// <summary>
+    /// True until the epoch has begun. Anchors beyond the end of the event log are no problem until then.
+    /// </summary>
     public bool Exists => System.IO.File.Exists(FilePath);
 
-    /// <summary>The length of the anchors that apply to the restored event log, in bytes, until the epoch has begun; null for all.</summary>
+    /// <summary>
+    /// The length of the anchors that apply to the restored event log, in bytes, until the epoch has begun; null for
+    /// all.
+    /// </summary>
     public long? AnchorsLength =>
         Exists && ReadFields() is [_, var length]
             ? long.Parse(length, NumberStyles.None, CultureInfo.InvariantCulture)
@@ -35,7 +41,9 @@ internal sealed class RestoreDueFile(StorageOptions options, IDatabase database)
     /// <summary>True if the epoch begins only because the journal key was replaced, so that nothing was lost.</summary>
     public bool IsOnlyNewKey => Exists && ReadFields()[0].StartsWith(OfNewKey, StringComparison.Ordinal);
 
-    /// <summary>A name for replacing the journal key. If a restore is due as well, it is the name of a restore.</summary>
+    /// <summary>
+    /// A name for replacing the journal key. If a restore is due as well, it is the name of a restore.
+    /// </summary>
     public string NameForNewKey() => $"{(Exists && !IsOnlyNewKey ? "" : OfNewKey)}{Guid.NewGuid():N}";
 
     /// <summary>Writes the name of a restore to the database.</summary>

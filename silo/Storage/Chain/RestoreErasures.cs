@@ -1,11 +1,9 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Activities;
 using NetworkBackend.Files;
 using NetworkBackend.Keys;
 using NetworkBackend.Persons;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.UnsavedTexts;
@@ -13,8 +11,9 @@ using NetworkBackend.UnsavedTexts;
 namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>
-/// Repeats on a restored database what was erased after the copy was made, as <c>erased.log</c> in the data folder lists it. This happens before anybody can
-/// read the database. The event log follows when the grains run, see <see cref="Hosting.RepeatedErasures"/>.
+/// Repeats on a restored database what was erased after the copy was made, as <c>erased.log</c> in the data folder
+/// lists it. This happens before anybody can read the database. The event log follows when the grains run, see
+/// <see cref="Hosting.RepeatedErasures"/>.
 /// </summary>
 internal sealed partial class RestoreErasures(
     StorageOptions options,
@@ -25,7 +24,10 @@ internal sealed partial class RestoreErasures(
 {
     private const int Page = 200;
 
-    /// <summary>Safe to repeat. Erasures that the restored database knows of are skipped: what was erased before and written again later stays.</summary>
+    /// <summary>
+    /// Safe to repeat. Erasures that the restored database knows of are skipped: what was erased before and written
+    /// again later stays.
+    /// </summary>
     public async Task EraseAgain(CancellationToken cancellation)
     {
         ErasureFile file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
@@ -72,11 +74,20 @@ internal sealed partial class RestoreErasures(
         database.RunInTransaction(async session =>
         {
             var rows = await session.Query(
-                [Statements.WithInList("SELECT number, kind, owner, id FROM erasure WHERE id IN", page.Select(it => it.ErasedId))],
+                [
+                    Statements.WithInList(
+                        "SELECT number, kind, owner, id FROM erasure WHERE id IN",
+                        page.Select(it => it.ErasedId)
+                    ),
+                ],
                 Erasure.Of
             );
             var known = rows.ToDictionary(it => it with { SequenceNumber = 0 }, it => it.SequenceNumber);
-            foreach (var erasure in page.Where(it => known.GetValueOrDefault(it with { SequenceNumber = 0 }) < it.SequenceNumber))
+            foreach (
+                var erasure in page.Where(it =>
+                    known.GetValueOrDefault(it with { SequenceNumber = 0 }) < it.SequenceNumber
+                )
+            )
             {
                 known[erasure with { SequenceNumber = 0 }] = ++number;
                 await session.Execute([RegisterErasures(erasure with { SequenceNumber = number })]);

@@ -1,7 +1,6 @@
 using NetworkBackend.Restores;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Installations;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Silo.Storage.Databases;
 
@@ -52,7 +51,10 @@ internal sealed class RestoreRecord(
             ]);
         }
 
-        await ExecuteAndCommit([InstallationTimes.SetStatement(LostUntil, now), InstallationTimes.SetStatement(Unfinished, now)]);
+        await ExecuteAndCommit([
+            InstallationTimes.SetStatement(LostUntil, now),
+            InstallationTimes.SetStatement(Unfinished, now),
+        ]);
     }
 
     /// <summary>Reads the last restore, for the grains.</summary>
@@ -77,7 +79,9 @@ internal sealed class RestoreRecord(
             """
         );
 
-    /// <summary>True if staff are still checking a recent restore, as when <c>erased.log</c> was found only after it.</summary>
+    /// <summary>
+    /// True if staff are still checking a recent restore, as when <c>erased.log</c> was found only after it.
+    /// </summary>
     private async Task<bool> ContinuesEarlierRestore(DateTimeOffset now, CancellationToken cancellation)
     {
         var open = await readModel.Query(

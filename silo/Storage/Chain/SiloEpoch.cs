@@ -1,5 +1,4 @@
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;

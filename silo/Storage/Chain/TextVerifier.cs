@@ -1,14 +1,12 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>
-/// Compares every text with its hash in the event log. A redacted text is empty, and needs an event that lists it, of a type that ends in <c>.redacted</c>.
-/// Every text of every revision of an update must exist, redacted or not.
+/// Compares every text with its hash in the event log. A redacted text is empty, and needs an event that lists it, of a
+/// type that ends in <c>.redacted</c>. Every text of every revision of an update must exist, redacted or not.
 /// </summary>
 internal sealed class TextVerifier(IDatabase database)
 {
@@ -34,7 +32,10 @@ internal sealed class TextVerifier(IDatabase database)
     {
         var (hash, stream) = after.Split(' ') is [var one, var other] ? (one, other) : ("", "");
         var page = await ReadAndCompare(
-            new Statement($"{Select} WHERE (hash, stream) > (@p0, @p1) ORDER BY hash, stream LIMIT @p2", [hash, stream, Page]),
+            new Statement(
+                $"{Select} WHERE (hash, stream) > (@p0, @p1) ORDER BY hash, stream LIMIT @p2",
+                [hash, stream, Page]
+            ),
             cancellation
         );
         return FirstBreakIn(page) is { } found
@@ -68,11 +69,16 @@ internal sealed class TextVerifier(IDatabase database)
         return (texts, null);
     }
 
-    /// <summary>Checks that the texts of the next updates exist, by update, revision and place, up to the first missing one.</summary>
+    /// <summary>
+    /// Checks that the texts of the next updates exist, by update, revision and place, up to the first missing one.
+    /// </summary>
     /// <param name="after">The last entry of the previous page; empty to begin.</param>
     /// <param name="cancellation">Stops the query.</param>
     /// <returns>The last entry if there are more, and the first missing text.</returns>
-    public async Task<(string? Last, JournalBreak? Break)> VerifyNextRevisionTexts(string after, CancellationToken cancellation)
+    public async Task<(string? Last, JournalBreak? Break)> VerifyNextRevisionTexts(
+        string after,
+        CancellationToken cancellation
+    )
     {
         var place = after.Split(' ') is [var id, var number, var index]
             ? (Id: id, Revision: Number(number), At: Number(index))

@@ -31,7 +31,10 @@ internal static class DatabaseFaultExtensions
                 "The database is unavailable. Send the same request again, with the same `Idempotency-Key`. It is carried out only once."
             );
 
-    /// <summary>The same with PostgreSQL's error code, if any. It is in the message, because gateways cannot deserialise the driver's types.</summary>
+    /// <summary>
+    /// The same with PostgreSQL's error code, if any. It is in the message, because gateways cannot deserialise the
+    /// driver's types.
+    /// </summary>
     public static StorageException ToException(this DatabaseFault fault, string? sqlState)
     {
         var error = fault.ToException();

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 

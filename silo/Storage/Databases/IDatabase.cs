@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Data.Common;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 
 namespace NetworkBackend.Silo.Storage.Databases;
@@ -19,8 +17,9 @@ internal interface IDatabase : IAsyncDisposable
     string ConnectionString { get; }
 
     /// <summary>
-    /// The connections for Orleans' providers. On PostgreSQL they come from the pool of this process, so that one limit applies to all; a connection string
-    /// would create a second pool. On SQLite they overwrite what they delete. Null if there is only a connection string.
+    /// The connections for Orleans' providers. On PostgreSQL they come from the pool of this process, so that one limit
+    /// applies to all; a connection string would create a second pool. On SQLite they overwrite what they delete. Null
+    /// if there is only a connection string.
     /// </summary>
     DbDataSource? OrleansDataSource { get; }
 
@@ -31,12 +30,14 @@ internal interface IDatabase : IAsyncDisposable
     IBatchInserts InsertStatements { get; }
 
     /// <summary>Opens the database for the first time and checks its settings.</summary>
-    /// <exception cref="StartRefusedException">It cannot be reached, or its settings could lose acknowledged data.</exception>
+    /// <exception cref="StartRefusedException">
+    /// It cannot be reached, or its settings could lose acknowledged data.
+    /// </exception>
     Task Open(CancellationToken cancellation);
 
     /// <summary>
-    /// Tries to lock the database for this process, exclusively or shared with a cluster. The lock only prevents other starts, not reads and writes. It ends
-    /// with the process, however that ends.
+    /// Tries to lock the database for this process, exclusively or shared with a cluster. The lock only prevents other
+    /// starts, not reads and writes. It ends with the process, however that ends.
     /// </summary>
     /// <returns>The lock, or null if another process prevents it.</returns>
     /// <exception cref="StorageException">The database is unavailable.</exception>
@@ -46,15 +47,17 @@ internal interface IDatabase : IAsyncDisposable
     string TranslateScript(string script);
 
     /// <summary>
-    /// Runs work in one transaction, which is rolled back unless the work commits it. The work may await calls of its session only.
+    /// Runs work in one transaction, which is rolled back unless the work commits it. The work may await calls of its
+    /// session only.
     /// </summary>
     /// <param name="hasNoTimeLimit">True for rare long work, which has no time limit for statements.</param>
     /// <exception cref="StorageException">The database is unavailable.</exception>
     Task<T> RunInTransaction<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false);
 
     /// <summary>
-    /// Like <see cref="RunInTransaction"/>, but runs the work once more if the database failed and certainly did not commit it. The work must keep no
-    /// state from its first attempt. A time-out is not repeated, and SQLite has no connection that could be lost.
+    /// Like <see cref="RunInTransaction"/>, but runs the work once more if the database failed and certainly did not
+    /// commit it. The work must keep no state from its first attempt. A time-out is not repeated, and SQLite has no
+    /// connection that could be lost.
     /// </summary>
     /// <exception cref="StorageException">The database is unavailable.</exception>
     Task<T> WriteWithRetry<T>(Func<ISession, ValueTask<T>> work) => RunInTransaction(work);
@@ -81,12 +84,21 @@ internal interface IProcessLock : IAsyncDisposable
 /// <summary>A transaction. On SQLite, every call is complete when it returns.</summary>
 internal interface ISession
 {
-    /// <summary>Lets <see cref="IDatabase.WriteWithRetry"/> run the work again also if the connection broke after the commit was sent.</summary>
+    /// <summary>
+    /// Lets <see cref="IDatabase.WriteWithRetry"/> run the work again also if the connection broke after the commit was
+    /// sent.
+    /// </summary>
     void AllowRetry() { }
 
-    /// <summary>Runs statements in order, on PostgreSQL in one round trip, and returns the number of rows that each affected.</summary>
-    /// <exception cref="StatementFailedException">A statement failed; the transaction can only be rolled back.</exception>
-    /// <exception cref="StorageException">The database is unavailable; the transaction can only be rolled back.</exception>
+    /// <summary>
+    /// Runs statements in order, on PostgreSQL in one round trip, and returns the number of rows that each affected.
+    /// </summary>
+    /// <exception cref="StatementFailedException">
+    /// A statement failed; the transaction can only be rolled back.
+    /// </exception>
+    /// <exception cref="StorageException">
+    /// The database is unavailable; the transaction can only be rolled back.
+    /// </exception>
     ValueTask<int[]> Execute(IReadOnlyList<Statement> statements);
 
     /// <summary>Runs queries in order, on PostgreSQL in one round trip, and returns all their rows.</summary>
@@ -95,11 +107,14 @@ internal interface ISession
     /// <summary>Runs SQL of this database, which may have several statements.</summary>
     ValueTask RunScript(string text);
 
-    /// <summary>Waits until no other process migrates the schema, and prevents it until the end of the transaction.</summary>
+    /// <summary>
+    /// Waits until no other process migrates the schema, and prevents it until the end of the transaction.
+    /// </summary>
     ValueTask LockSchema();
 
     /// <summary>
-    /// The hosts of other processes that hold the database's lock. Empty if all of them wait for the schema: they are only starting, and will find it migrated.
+    /// The hosts of other processes that hold the database's lock. Empty if all of them wait for the schema: they are
+    /// only starting, and will find it migrated.
     /// </summary>
     ValueTask<ImmutableArray<string>> ReadOtherLockHolders();
 
@@ -110,12 +125,18 @@ internal interface ISession
     ValueTask Commit();
 
     /// <summary>
-    /// Runs statements in order, and commits if each meets its expectation. On PostgreSQL that is one round trip, so no lock is held while a message travels.
+    /// Runs statements in order, and commits if each meets its expectation. On PostgreSQL that is one round trip, so no
+    /// lock is held while a message travels.
     /// </summary>
     /// <param name="steps">The statements.</param>
     /// <param name="beforeCommit">Called at the last moment at which this process can still prevent the commit.</param>
-    /// <returns>The index of the first statement that affected too few rows, which leaves only a rollback; null after the commit.</returns>
-    /// <exception cref="StatementFailedException">A statement failed; the transaction can only be rolled back.</exception>
+    /// <returns>
+    /// The index of the first statement that affected too few rows, which leaves only a rollback; null after the
+    /// commit.
+    /// </returns>
+    /// <exception cref="StatementFailedException">
+    /// A statement failed; the transaction can only be rolled back.
+    /// </exception>
     ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit);
 }
 

@@ -1,7 +1,9 @@
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>What PostgreSQL allows this installation.</summary>
-/// <param name="AvailableConnections">The lowest limit of the server, the database and the role, without what other roles use.</param>
+/// <param name="AvailableConnections">
+/// The lowest limit of the server, the database and the role, without what other roles use.
+/// </param>
 /// <param name="IsBehindPooler">True behind PgBouncer or the like, whose own limit no ordinary role can read.</param>
 /// <param name="RunningSilos">The number of processes that already use the database.</param>
 internal sealed record ConnectionLimits(int AvailableConnections, bool IsBehindPooler, int RunningSilos);

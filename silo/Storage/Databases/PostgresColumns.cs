@@ -1,12 +1,11 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>
-/// Inserts several rows with one statement, whose parameters are arrays, one for each column. The type of a null is unknown, but prepared statements
-/// require fixed types: a column that was always null so far is a literal NULL. One instance for each statement text, used by one loop only.
+/// Inserts several rows with one statement, whose parameters are arrays, one for each column. The type of a null is
+/// unknown, but prepared statements require fixed types: a column that was always null so far is a literal NULL. One
+/// instance for each statement text, used by one loop only.
 /// </summary>
 internal sealed class PostgresColumns(InsertedRow row)
 {
@@ -33,7 +32,8 @@ internal sealed class PostgresColumns(InsertedRow row)
         return new(sql, [.. TypedColumnIndexes.Select(place => BuildColumnArray(types[place]!, rows, place))], rule);
     }
 
-    private IEnumerable<int> TypedColumnIndexes => Enumerable.Range(0, types.Length).Where(place => types[place] is not null);
+    private IEnumerable<int> TypedColumnIndexes =>
+        Enumerable.Range(0, types.Length).Where(place => types[place] is not null);
 
     private string BuildSql()
     {

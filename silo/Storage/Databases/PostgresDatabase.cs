@@ -1,13 +1,13 @@
-using System.Collections.Immutable;
 using System.Data.Common;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 using Npgsql;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
-/// <summary>One connection pool for this process, and a small one for writes, so that reads never delay a commit.</summary>
+/// <summary>
+/// One connection pool for this process, and a small one for writes, so that reads never delay a commit.
+/// </summary>
 internal sealed partial class PostgresDatabase : IDatabase
 {
     /// <summary>The SQLSTATE with which PostgreSQL ends a transaction that was idle for too long.</summary>
@@ -91,7 +91,10 @@ internal sealed partial class PostgresDatabase : IDatabase
     public Task<T> WriteWithRetry<T>(Func<ISession, ValueTask<T>> work) =>
         RunInTransaction(work, hasNoTimeLimit: false, mayRetry: true);
 
-    /// <summary>Does nothing: <see cref="PostgresErasurePurger"/> writes the tables anew at night, because that blocks everybody.</summary>
+    /// <summary>
+    /// Does nothing: <see cref="PostgresErasurePurger"/> writes the tables anew at night, because that blocks
+    /// everybody.
+    /// </summary>
     public Task<bool> TryPurgeErased() => Task.FromResult(true);
 
     public ValueTask<ImmutableArray<T>> Read<T>(
@@ -140,7 +143,9 @@ internal sealed partial class PostgresDatabase : IDatabase
                 mayRetry && canBeRepeated && fault == DatabaseFault.Unavailable && (hasFreedLock || !IsTimeout(error));
             Failed(willRetry ? LogLevel.Warning : LogLevel.Error, error);
             ClearPoolIfConnectionLost(source, error);
-            return willRetry ? await RunInTransaction(work, hasNoTimeLimit, mayRetry: false) : throw fault.ToException(state);
+            return willRetry
+                ? await RunInTransaction(work, hasNoTimeLimit, mayRetry: false)
+                : throw fault.ToException(state);
         }
     }
 
@@ -179,7 +184,8 @@ internal sealed partial class PostgresDatabase : IDatabase
                 await using var connection = await source.OpenConnectionAsync(cancellation);
                 return await work(connection);
             }
-            catch (Exception error) when (PostgresDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
+            catch (Exception error)
+                when (PostgresDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
             {
                 Failed(LogLevel.Error, error);
 

@@ -59,7 +59,8 @@ internal static partial class PostgresDialect
             long?[] column => new NpgsqlParameter<long?[]> { TypedValue = column },
             bool?[] column => new NpgsqlParameter<bool?[]> { TypedValue = column },
 
-            // Without a value, the driver would take it for timestamps without a time zone, and could not use the prepared statement.
+            // Without a value, the driver would take it for timestamps without a time zone, and could not use the
+            // prepared statement.
             DateTime?[] column => new NpgsqlParameter<DateTime?[]>
             {
                 TypedValue = column,
@@ -80,7 +81,9 @@ internal static partial class PostgresDialect
             _ => DatabaseFault.Wrong,
         };
 
-    /// <summary>The connection string for reads. Sessions are not reset, so they keep what <see cref="PostgresPool"/> has set.</summary>
+    /// <summary>
+    /// The connection string for reads. Sessions are not reset, so they keep what <see cref="PostgresPool"/> has set.
+    /// </summary>
     public static NpgsqlConnectionStringBuilder ReaderConnection(StorageOptions options)
     {
         var builder = new NpgsqlConnectionStringBuilder(options.PostgresConnectionString)
@@ -91,7 +94,9 @@ internal static partial class PostgresDialect
             IncludeFailedBatchedCommand = true, // says which request of a batch failed
         };
         SetUnlessConfigured(builder, "Application Name", () => builder.ApplicationName = "network-backend");
-        SetUnlessConfigured(builder, "Maximum Pool Size", () => builder.MaxPoolSize = PoolSizes.Default.ReadConnections);
+        SetUnlessConfigured(builder, "Maximum Pool Size", () =>
+            builder.MaxPoolSize = PoolSizes.Default.ReadConnections
+        );
         SetUnlessConfigured(builder, "Command Timeout", () =>
             builder.CommandTimeout = (int)options.StatementTimeout.TotalSeconds + 5
         );
@@ -99,15 +104,17 @@ internal static partial class PostgresDialect
         if (HasSeveralHosts(builder))
         {
             // A standby would return outdated data.
-            SetUnlessConfigured(builder, "Target Session Attributes", () => builder.TargetSessionAttributes = "primary");
+            SetUnlessConfigured(builder, "Target Session Attributes", () =>
+                builder.TargetSessionAttributes = "primary"
+            );
         }
 
         return builder;
     }
 
     /// <summary>
-    /// The connection string for writes. The driver must not cancel a slow commit, because PostgreSQL would then stop waiting for a standby.
-    /// Keepalives detect a dead connection.
+    /// The connection string for writes. The driver must not cancel a slow commit, because PostgreSQL would then stop
+    /// waiting for a standby. Keepalives detect a dead connection.
     /// </summary>
     public static NpgsqlConnectionStringBuilder WriterConnection(StorageOptions options)
     {

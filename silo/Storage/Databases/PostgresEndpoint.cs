@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using Npgsql;
 
@@ -8,8 +7,8 @@ namespace NetworkBackend.Silo.Storage.Databases;
 internal readonly record struct PostgresEndpoint(string Host, int Port)
 {
     /// <summary>
-    /// All hosts of a connection string, each with its own port or the common one. A name with several colons is an IPv6 address, in brackets if a port
-    /// follows.
+    /// All hosts of a connection string, each with its own port or the common one. A name with several colons is an
+    /// IPv6 address, in brackets if a port follows.
     /// </summary>
     public static ImmutableArray<PostgresEndpoint> ParseAll(NpgsqlConnectionStringBuilder connection) =>
         [

@@ -3,7 +3,8 @@ using NetworkBackend.Silo.Storage.Appending;
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>
-/// Inserts all rows of a kind with one statement and a column of values for each parameter. For single rows, the cost of a statement would dominate.
+/// Inserts all rows of a kind with one statement and a column of values for each parameter. For single rows, the cost
+/// of a statement would dominate.
 /// </summary>
 internal sealed class PostgresInserts : IBatchInserts
 {
@@ -13,7 +14,8 @@ internal sealed class PostgresInserts : IBatchInserts
     private const string InsertTexts =
         "INSERT INTO content (hash, stream, title, summary, body, terms, redacted) SELECT *, FALSE FROM unnest(@p0, @p1, @p2, @p3, @p4, @p5) ON CONFLICT (hash, stream) DO NOTHING";
 
-    // A row without a previous hash begins its stream or follows another row of this statement. The number of inserted rows shows whether that one exists.
+    // A row without a previous hash begins its stream or follows another row of this statement. The number of inserted
+    // rows shows whether that one exists.
     private const string InsertEvents = """
         INSERT INTO journal (position, stream, version, type, payload, person, organisation, role, command, at, hash)
         SELECT n.position, n.stream, n.version, n.type, n.payload, n.person, n.organisation, n.role, n.command, n.at, n.hash
@@ -99,7 +101,10 @@ internal sealed class PostgresInserts : IBatchInserts
         IReadOnlyList<TRow> rows,
         Func<TRow, int> work,
         params object?[] columns
-    ) => rows.Count == 0 ? [] : [new BatchStatement(CommonItemIndex(rows, work), demand, new(sql, [.. columns]), rows.Count)];
+    ) =>
+        rows.Count == 0
+            ? []
+            : [new BatchStatement(CommonItemIndex(rows, work), demand, new(sql, [.. columns]), rows.Count)];
 
     /// <summary>The index of the item that all rows belong to; null if there are several.</summary>
     private static int? CommonItemIndex<TRow>(IReadOnlyList<TRow> rows, Func<TRow, int> work) =>

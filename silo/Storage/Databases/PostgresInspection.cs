@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using Npgsql;
 
 namespace NetworkBackend.Silo.Storage.Databases;
@@ -31,7 +30,10 @@ internal static class PostgresInspection
     );
 
     /// <exception cref="StartRefusedException">It cannot be reached, or data would not be safe in it.</exception>
-    public static async Task<ConnectionLimits> InspectAndReadLimits(StorageOptions options, CancellationToken cancellation)
+    public static async Task<ConnectionLimits> InspectAndReadLimits(
+        StorageOptions options,
+        CancellationToken cancellation
+    )
     {
         try
         {
@@ -75,7 +77,9 @@ internal static class PostgresInspection
         return (int)(await command.ExecuteScalarAsync(cancellation))!;
     }
 
-    /// <summary>At some providers, the owner of a database does not own its schema. One that has the tables is left alone.</summary>
+    /// <summary>
+    /// At some providers, the owner of a database does not own its schema. One that has the tables is left alone.
+    /// </summary>
     private static async Task DemandRightToCreate(NpgsqlConnection connection, CancellationToken cancellation)
     {
         var query = Statement.Of(

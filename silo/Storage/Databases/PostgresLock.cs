@@ -3,7 +3,9 @@ using Npgsql;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
-/// <summary>An advisory lock in a session of its own. PostgreSQL releases it with the connection, which ends with the process.</summary>
+/// <summary>
+/// An advisory lock in a session of its own. PostgreSQL releases it with the connection, which ends with the process.
+/// </summary>
 /// <remarks>
 /// <para>If the connection string names several hosts, only the connection that holds the lock searches for the
 /// primary, and all other connections use the host that it finds. Queries that are still running on the former primary
@@ -37,7 +39,11 @@ internal sealed class PostgresLock : IProcessLock
     public int SessionProcessId { get; }
 
     /// <summary>The lock, or null if another process holds a conflicting one.</summary>
-    public static async Task<PostgresLock?> TryAcquire(NpgsqlDataSource source, bool alone, CancellationToken cancellation)
+    public static async Task<PostgresLock?> TryAcquire(
+        NpgsqlDataSource source,
+        bool alone,
+        CancellationToken cancellation
+    )
     {
         var connection = source.CreateConnection();
         try
@@ -48,7 +54,10 @@ internal sealed class PostgresLock : IProcessLock
             command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = PostgresDialect.ProcessLock });
             if (await command.ExecuteScalarAsync(cancellation) is true)
             {
-                PostgresLock held = new(connection, await PostgresInspection.ReadSessionProcessId(connection, cancellation));
+                PostgresLock held = new(
+                    connection,
+                    await PostgresInspection.ReadSessionProcessId(connection, cancellation)
+                );
                 await using NpgsqlCommand listen = new($"LISTEN {Channel}", connection);
                 await listen.ExecuteNonQueryAsync(cancellation);
                 return held;

@@ -4,8 +4,9 @@ using Npgsql;
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>
-/// Connections for one purpose. Each gets its settings by <c>SET</c> when it opens: poolers refuse or ignore start parameters.
-/// The driver's pool has a fixed size, and Orleans takes this one before the database is reached, so the driver's is replaced to shrink it.
+/// Connections for one purpose. Each gets its settings by <c>SET</c> when it opens: poolers refuse or ignore start
+/// parameters. The driver's pool has a fixed size, and Orleans takes this one before the database is reached, so the
+/// driver's is replaced to shrink it.
 /// </summary>
 internal sealed class PostgresPool : DbDataSource
 {
@@ -56,7 +57,9 @@ internal sealed class PostgresPool : DbDataSource
             $"{CommonSettingsSql(options)} SET enable_seqscan = off; SET jit = off; SET client_min_messages = warning"
         );
 
-    /// <summary>PostgreSQL must not close the idle session of a lock, and must release that of a lost machine within seconds.</summary>
+    /// <summary>
+    /// PostgreSQL must not close the idle session of a lock, and must release that of a lost machine within seconds.
+    /// </summary>
     public static PostgresPool ForLocks(StorageOptions options) =>
         new(
             "locks",
@@ -67,7 +70,9 @@ internal sealed class PostgresPool : DbDataSource
             """
         );
 
-    /// <summary>Connections that leave no setting or prepared statement in a session, which a pooler might share.</summary>
+    /// <summary>
+    /// Connections that leave no setting or prepared statement in a session, which a pooler might share.
+    /// </summary>
     public static PostgresPool ForInspection(StorageOptions options)
     {
         var target = PostgresDialect.LockConnection(options);
@@ -90,7 +95,9 @@ internal sealed class PostgresPool : DbDataSource
         }
     }
 
-    /// <summary>Sends new connections to one of several hosts. Running work is left alone. One call at a time.</summary>
+    /// <summary>
+    /// Sends new connections to one of several hosts. Running work is left alone. One call at a time.
+    /// </summary>
     public void FollowPrimary(PostgresEndpoint primary)
     {
         if (!PostgresDialect.HasSeveralHosts(target))
@@ -107,7 +114,9 @@ internal sealed class PostgresPool : DbDataSource
         DataSource = source;
     }
 
-    /// <summary>Gives a connection the settings of this pool. <c>RESET</c> would return to those of the database instead.</summary>
+    /// <summary>
+    /// Gives a connection the settings of this pool. <c>RESET</c> would return to those of the database instead.
+    /// </summary>
     public async Task ApplySettings(NpgsqlConnection connection)
     {
         await using var command = SettingsCommand(connection);
@@ -126,7 +135,9 @@ internal sealed class PostgresPool : DbDataSource
         await base.DisposeAsyncCore();
     }
 
-    /// <summary>Random reads are cheap on SSDs, and the planner must know that: otherwise it scans and joins whole tables.</summary>
+    /// <summary>
+    /// Random reads are cheap on SSDs, and the planner must know that: otherwise it scans and joins whole tables.
+    /// </summary>
     private static string CommonSettingsSql(StorageOptions options) =>
         FormattableString.Invariant(
             $"""
@@ -177,7 +188,9 @@ internal sealed class PostgresPool : DbDataSource
         command.ExecuteNonQuery();
     }
 
-    /// <summary>It has the time limit for connecting, because a full pooler accepts a client and lets its first statement wait.</summary>
+    /// <summary>
+    /// It has the time limit for connecting, because a full pooler accepts a client and lets its first statement wait.
+    /// </summary>
     private NpgsqlCommand SettingsCommand(NpgsqlConnection connection) =>
         new(settings, connection) { CommandTimeout = target.Timeout };
 }

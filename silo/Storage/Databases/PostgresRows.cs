@@ -1,13 +1,11 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>
-/// Merges the single-row inserts of a batch that have the same text into one statement, because the overhead of a statement is most of the cost of a
-/// row. A row moves ahead of other statements only if they cannot affect it.
+/// Merges the single-row inserts of a batch that have the same text into one statement, because the overhead of a
+/// statement is most of the cost of a row. A row moves ahead of other statements only if they cannot affect it.
 /// </summary>
 internal sealed class PostgresRows
 {
@@ -18,7 +16,9 @@ internal sealed class PostgresRows
     private readonly List<List<BatchStatement>> rounds = [];
     private readonly Dictionary<string, int> roundsOfKeys = new(StringComparer.Ordinal);
 
-    /// <summary>Updates and deletes since the first row: the column and value that select their rows, and their item.</summary>
+    /// <summary>
+    /// Updates and deletes since the first row: the column and value that select their rows, and their item.
+    /// </summary>
     private readonly List<(int Column, string Value, int? Item)> between = [];
     private bool isClosed;
 
@@ -67,7 +67,11 @@ internal sealed class PostgresRows
     private bool TryMergeInsert(BatchStatement statement)
     {
         var values = statement.Statement.Values;
-        if (isClosed || statement.Statement.Sql != first.Sql || statement.Statement.ConstraintName != first.ConstraintName)
+        if (
+            isClosed
+            || statement.Statement.Sql != first.Sql
+            || statement.Statement.ConstraintName != first.ConstraintName
+        )
         {
             return false;
         }
@@ -86,7 +90,9 @@ internal sealed class PostgresRows
         {
             var key = string.Join(
                 '\n',
-                row.ConflictColumnIndexes.Select(column => Convert.ToString(ColumnValue(values, column), CultureInfo.InvariantCulture))
+                row.ConflictColumnIndexes.Select(column =>
+                    Convert.ToString(ColumnValue(values, column), CultureInfo.InvariantCulture)
+                )
             );
             round = roundsOfKeys.GetValueOrDefault(key);
             roundsOfKeys[key] = round + 1;
@@ -102,14 +108,17 @@ internal sealed class PostgresRows
     }
 
     /// <summary>
-    /// Notes a statement that follows the rows so far. A later row of another item may still move ahead of an update or delete that selects its rows by
-    /// another value. If they violate a unique key that way, the batch fails, and its items are written one by one.
+    /// Notes a statement that follows the rows so far. A later row of another item may still move ahead of an update or
+    /// delete that selects its rows by another value. If they violate a unique key that way, the batch fails, and its
+    /// items are written one by one.
     /// </summary>
     private void NoteInterveningStatement(ChangedRows? changed, BatchStatement statement)
     {
         var column = changed is null ? -1 : row.Columns.IndexOf(changed.Column);
         var isComparable =
-            column >= 0 && row.Values[column].Place is not null && (row.ConflictColumnIndexes.IsEmpty || row.ConflictColumnIndexes.Contains(column));
+            column >= 0
+            && row.Values[column].Place is not null
+            && (row.ConflictColumnIndexes.IsEmpty || row.ConflictColumnIndexes.Contains(column));
         if (isComparable && statement.Statement.Values[changed!.ValueIndex] is string value)
         {
             between.Add((column, value, statement.ItemIndex));

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 using Npgsql;
 
@@ -14,7 +12,7 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// normally cancels that wait after its <c>Command Timeout</c>, and then reports success, although a failover could
 /// lose the commit.</para>
 /// <para>The server therefore sends <c>COMMIT</c> without the driver's time-out. If the commit takes too long, the
-/// server leaves it running and tells the caller that the outcome is unknown.</para>
+/// server leaves it running and reports to the caller that the outcome is unknown.</para>
 /// <para>Writes of Orleans' own data (snapshots, reminders and cluster membership) never wait for the standby, because
 /// losing them does no harm.</para>
 /// <para>Rejected alternative: Keep the driver's time-out, and only check for PostgreSQL's warning. Every write that
@@ -42,7 +40,9 @@ internal sealed class PostgresSession(
     private bool hasFailedBeforeCommit;
     private bool isRepeatAllowed;
 
-    /// <summary>True as long as PostgreSQL cannot have committed the transaction, or if a second one would do no harm.</summary>
+    /// <summary>
+    /// True as long as PostgreSQL cannot have committed the transaction, or if a second one would do no harm.
+    /// </summary>
     public bool CanBeRetried => committing is null || hasFailedBeforeCommit || isRepeatAllowed;
 
     /// <summary>Begins a transaction, which has its connection to itself until it is disposed.</summary>
@@ -74,7 +74,8 @@ internal sealed class PostgresSession(
         {
             await batch.ExecuteNonQueryAsync();
         }
-        catch (PostgresException error) when (PostgresDialect.ToFault(error) is DatabaseFault.Constraint or DatabaseFault.Wrong)
+        catch (PostgresException error)
+            when (PostgresDialect.ToFault(error) is DatabaseFault.Constraint or DatabaseFault.Wrong)
         {
             throw new StatementFailedException(
                 FailedStatementIndex(batch, error) ?? 0,
@@ -121,7 +122,8 @@ internal sealed class PostgresSession(
             : [];
     }
 
-    public ValueTask InterruptOtherLockHolders() => RunScript($"NOTIFY {PostgresLock.Channel}, '{held?.SessionProcessId}'");
+    public ValueTask InterruptOtherLockHolders() =>
+        RunScript($"NOTIFY {PostgresLock.Channel}, '{held?.SessionProcessId}'");
 
     public async ValueTask Commit() => await Commit([]);
 
@@ -144,8 +146,8 @@ internal sealed class PostgresSession(
     }
 
     /// <summary>
-    /// False if the connection ended. A pooler reports that with an error of its own, which the driver blames on the first
-    /// unanswered statement, although the commit may have run.
+    /// False if the connection ended. A pooler reports that with an error of its own, which the driver blames on the
+    /// first unanswered statement, although the commit may have run.
     /// </summary>
     internal static bool ProvesRollback(PostgresException error) =>
         error switch
@@ -156,7 +158,10 @@ internal sealed class PostgresSession(
             _ => (error.InvariantSeverity ?? error.Severity) is not ("FATAL" or "PANIC"),
         };
 
-    /// <summary>The same statement, but it fails if it affects too few rows. PostgreSQL then skips the rest, also the commit, and releases the locks.</summary>
+    /// <summary>
+    /// The same statement, but it fails if it affects too few rows. PostgreSQL then skips the rest, also the commit,
+    /// and releases the locks.
+    /// </summary>
     private static Statement WithRowCountCheck(BatchStatement step) =>
         new(
             $"WITH done AS ({step.Statement.Sql} RETURNING 1) SELECT too_few_rows() FROM done HAVING count(*) < @p{step.Statement.Values.Length}",
@@ -167,8 +172,9 @@ internal sealed class PostgresSession(
         error.BatchCommand is NpgsqlBatchCommand command ? batch.BatchCommands.IndexOf(command) : null;
 
     /// <summary>
-    /// Waits for the commit only as long as for a statement; then the outcome is unknown. The commit continues, and PostgreSQL hides its data until the standby
-    /// has it. A warning means that somebody cancelled the wait for the standby.
+    /// Waits for the commit only as long as for a statement; then the outcome is unknown. The commit continues, and
+    /// PostgreSQL hides its data until the standby has it. A warning means that somebody cancelled the wait for the
+    /// standby.
     /// </summary>
     /// <param name="before">Statements to send with the commit.</param>
     /// <returns>The index of a statement that affected too few rows; null after the commit.</returns>
@@ -188,7 +194,10 @@ internal sealed class PostgresSession(
             : unmet;
     }
 
-    /// <summary>Sends statements that end with COMMIT, without the driver's time-out, which would cancel it. PostgreSQL limits the others.</summary>
+    /// <summary>
+    /// Sends statements that end with COMMIT, without the driver's time-out, which would cancel it. PostgreSQL limits
+    /// the others.
+    /// </summary>
     private async Task<int?> CommitWithoutTimeout(IReadOnlyList<Statement> statements)
     {
         await using var batch = CreateBatch(connection, transaction, statements, hasNoTimeLimit: true);
@@ -198,7 +207,10 @@ internal sealed class PostgresSession(
             return null;
         }
         catch (PostgresException error)
-            when (ProvesRollback(error) && FailedStatementIndex(batch, error) is { } failed && failed < statements.Count - 1)
+            when (ProvesRollback(error)
+                && FailedStatementIndex(batch, error) is { } failed
+                && failed < statements.Count - 1
+            )
         {
             hasFailedBeforeCommit = true;
             if (error.SqlState == TooFewRows)

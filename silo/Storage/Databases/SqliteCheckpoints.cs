@@ -4,13 +4,17 @@ using SQLitePCL;
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>
-/// Copies the write-ahead log into the database file beside the writer, so that writes do not wait for it. The writer still does it itself when the log has
-/// become long: a log that others write to is never copied whole, and only then can it start from its beginning again.
+/// Copies the write-ahead log into the database file beside the writer, so that writes do not wait for it. The writer
+/// still does it itself when the log has become long: a log that others write to is never copied whole, and only then
+/// can it start from its beginning again.
 /// </summary>
 /// <param name="open">Opens a connection.</param>
 internal sealed class SqliteCheckpoints(Func<PreparedConnection> open) : IAsyncDisposable
 {
-    /// <summary>Pages of 4 KiB. Later transactions change most pages again, so that each is copied less often than it is written.</summary>
+    /// <summary>
+    /// Pages of 4 KiB. Later transactions change most pages again, so that each is copied less often than it is
+    /// written.
+    /// </summary>
     private const int PagesBetween = 8192;
 
     private const int CacheWrites = 9; // SQLITE_DBSTATUS_CACHE_WRITE

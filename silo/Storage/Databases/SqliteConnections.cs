@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
@@ -35,7 +33,9 @@ internal sealed class PreparedConnection : IDisposable
         command.ExecuteNonQuery();
     }
 
-    /// <summary>Runs a statement that may have to wait for another process, such as the begin of a transaction.</summary>
+    /// <summary>
+    /// Runs a statement that may have to wait for another process, such as the begin of a transaction.
+    /// </summary>
     public void Execute(Statement statement) => PrepareAndBind(statement).ExecuteNonQuery();
 
     /// <summary>Runs a statement within a transaction, and returns the number of rows that it changed.</summary>

@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Data.Common;
 using System.Diagnostics;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 using SQLitePCL;
 
@@ -23,8 +21,9 @@ internal sealed partial class SqliteDatabase : IDatabase
     private PreparedConnection? writer;
 
     /// <summary>
-    /// Configures the library for the whole process, before its first connection. Each connection has one user at a time and needs no locks, and statistics
-    /// about memory would need one that all threads share. Publishing is a fifth faster without them.
+    /// Configures the library for the whole process, before its first connection. Each connection has one user at a
+    /// time and needs no locks, and statistics about memory would need one that all threads share. Publishing is a
+    /// fifth faster without them.
     /// </summary>
     static SqliteDatabase()
     {
@@ -48,10 +47,11 @@ internal sealed partial class SqliteDatabase : IDatabase
     }
 
     /// <summary>
-    /// The connection string for the connections of this class. The driver's pool keeps the settings of a closed connection, so a writer could get a read-only
-    /// one.
+    /// The connection string for the connections of this class. The driver's pool keeps the settings of a closed
+    /// connection, so a writer could get a read-only one.
     /// </summary>
-    private string UnpooledConnectionString => new SqliteConnectionStringBuilder(ConnectionString) { Pooling = false }.ToString();
+    private string UnpooledConnectionString =>
+        new SqliteConnectionStringBuilder(ConnectionString) { Pooling = false }.ToString();
 
     public string Dialect => "sqlite";
 
@@ -132,7 +132,8 @@ internal sealed partial class SqliteDatabase : IDatabase
                     session.RollBackIfUncommitted();
                 }
             }
-            catch (Exception error) when (SqliteDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
+            catch (Exception error)
+                when (SqliteDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
             {
                 // The next write opens a new connection.
                 CloseWriter();
@@ -191,7 +192,8 @@ internal sealed partial class SqliteDatabase : IDatabase
         SqliteConnection.ClearPool(closed);
     }
 
-    private PreparedConnection WriterConnection => writer ??= new(UnpooledConnectionString, SqliteDialect.WriterPragmas(options));
+    private PreparedConnection WriterConnection =>
+        writer ??= new(UnpooledConnectionString, SqliteDialect.WriterPragmas(options));
 
     private async ValueTask<T> Read<T>(Func<PreparedConnection, ValueTask<T>> work, CancellationToken cancellation)
     {
@@ -207,7 +209,8 @@ internal sealed partial class SqliteDatabase : IDatabase
             reader = null;
             return answer;
         }
-        catch (SqliteException error) when (SqliteDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
+        catch (SqliteException error)
+            when (SqliteDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
         {
             Failed(error);
             throw DatabaseFault.Unavailable.ToException();
@@ -219,7 +222,9 @@ internal sealed partial class SqliteDatabase : IDatabase
         }
     }
 
-    /// <summary>Restricts the file and its companions to their owner. SQLite gives new companions the permissions of the file.</summary>
+    /// <summary>
+    /// Restricts the file and its companions to their owner. SQLite gives new companions the permissions of the file.
+    /// </summary>
     private void RestrictFilesToOwner()
     {
         var file = Path.Combine(options.DataFolder, DataFiles.Sqlite);
@@ -243,7 +248,8 @@ internal sealed partial class SqliteDatabase : IDatabase
     /// <summary>Never breaks: the process holds the lock on the data folder as long as it runs.</summary>
     private sealed class FolderLock : IProcessLock
     {
-        public Task WaitUntilBroken(CancellationToken cancellation) => Task.Delay(Timeout.InfiniteTimeSpan, cancellation);
+        public Task WaitUntilBroken(CancellationToken cancellation) =>
+            Task.Delay(Timeout.InfiniteTimeSpan, cancellation);
 
         public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }

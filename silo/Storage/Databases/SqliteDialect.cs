@@ -54,7 +54,9 @@ internal static class SqliteDialect
             _ => DatabaseFault.Wrong,
         };
 
-    /// <summary>The settings of every connection. The journal mode is stored in the file, the others apply to one connection.</summary>
+    /// <summary>
+    /// The settings of every connection. The journal mode is stored in the file, the others apply to one connection.
+    /// </summary>
     public static string ConnectionPragmas(StorageOptions options) =>
         options.IsReadOnly
             ? BusyTimeoutPragma(options)
@@ -64,8 +66,8 @@ internal static class SqliteDialect
             );
 
     /// <summary>
-    /// The settings of the writing connection: also a page cache of 16 MB for the indexes that every append checks, and a checkpoint after 64 MB of
-    /// write-ahead log, most of which <see cref="SqliteCheckpoints"/> has copied by then.
+    /// The settings of the writing connection: also a page cache of 16 MB for the indexes that every append checks, and
+    /// a checkpoint after 64 MB of write-ahead log, most of which <see cref="SqliteCheckpoints"/> has copied by then.
     /// </summary>
     public static string WriterPragmas(StorageOptions options) =>
         $"{ConnectionPragmas(options)} PRAGMA cache_size = -16384; PRAGMA wal_autocheckpoint = 16384;";
@@ -80,7 +82,10 @@ internal static class SqliteDialect
             : $"journal_mode is {journal} and synchronous is {synchronous}";
     }
 
-    /// <summary>Moves everything from the write-ahead log into the file and empties the log. Returns false if a reader still needs it.</summary>
+    /// <summary>
+    /// Moves everything from the write-ahead log into the file and empties the log. Returns false if a reader still
+    /// needs it.
+    /// </summary>
     public static bool TryTruncateLog(SqliteConnection connection, StorageOptions options)
     {
         // Writes must not wait for readers.

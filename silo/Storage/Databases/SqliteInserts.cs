@@ -1,9 +1,10 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
-/// <summary>Inserts each row with its own statement. Within one process, a prepared statement costs little more than its row.</summary>
+/// <summary>
+/// Inserts each row with its own statement. Within one process, a prepared statement costs little more than its row.
+/// </summary>
 internal sealed class SqliteInserts : IBatchInserts
 {
     private const string Columns =

@@ -1,11 +1,12 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
-/// <summary>A transaction on the writing connection. It takes the write lock at the beginning, because raising a lock later can fail.</summary>
+/// <summary>
+/// A transaction on the writing connection. It takes the write lock at the beginning, because raising a lock later can
+/// fail.
+/// </summary>
 internal sealed class SqliteSession(PreparedConnection writer, Activity? callerSpan) : ISession
 {
     private static readonly Statement begin = new("BEGIN IMMEDIATE", []);
@@ -54,7 +55,10 @@ internal sealed class SqliteSession(PreparedConnection writer, Activity? callerS
         using var span = SqliteSpans.StartSpan(callerSpan, steps.Select(it => it.Statement.Sql));
         for (var i = 0; i < steps.Count; i++)
         {
-            if (ExecuteStatement(steps[i].Statement, i) < steps[i].ExpectedRows && steps[i].Expectation != Expectation.Nothing)
+            if (
+                ExecuteStatement(steps[i].Statement, i) < steps[i].ExpectedRows
+                && steps[i].Expectation != Expectation.Nothing
+            )
             {
                 return new(i);
             }
@@ -65,7 +69,9 @@ internal sealed class SqliteSession(PreparedConnection writer, Activity? callerS
         return new((int?)null);
     }
 
-    /// <summary>Rolls back unless the transaction was committed. After some errors SQLite has already done so.</summary>
+    /// <summary>
+    /// Rolls back unless the transaction was committed. After some errors SQLite has already done so.
+    /// </summary>
     public void RollBackIfUncommitted()
     {
         if (SqliteDialect.IsInTransaction(writer.Connection))

@@ -3,7 +3,10 @@ using Microsoft.Data.Sqlite;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
-/// <summary>The connections for Orleans. They overwrite what they delete: a grain's snapshot can have texts that are erased later.</summary>
+/// <summary>
+/// The connections for Orleans. They overwrite what they delete: a grain's snapshot can have texts that are erased
+/// later.
+/// </summary>
 internal sealed class SqliteSource(string connectionString) : DbDataSource
 {
     public override string ConnectionString => connectionString;

@@ -2,7 +2,10 @@ using System.Collections.Concurrent;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
-/// <summary>One thread for all writes. SQLite blocks the calling thread during a disk sync, which should not be one of the thread pool.</summary>
+/// <summary>
+/// One thread for all writes. SQLite blocks the calling thread during a disk sync, which should not be one of the
+/// thread pool.
+/// </summary>
 internal sealed class SqliteThread : IAsyncDisposable
 {
     private readonly BlockingCollection<Action> work = [];

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
@@ -6,8 +5,8 @@ using SQLitePCL;
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>
-/// A prepared statement without results, for one thread. It calls SQLite directly, because an update takes about forty statements, and the driver's commands
-/// add to the time of each.
+/// A prepared statement without results, for one thread. It calls SQLite directly, because an update takes about forty
+/// statements, and the driver's commands add to the time of each.
 /// </summary>
 internal sealed class SqliteWriteStatement : IDisposable
 {

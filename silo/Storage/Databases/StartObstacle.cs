@@ -1,8 +1,9 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Silo.Storage.Databases;
 
-/// <summary>Tables that prevent every start on a database during a restore or a migration. No schema has tables with these names.</summary>
+/// <summary>
+/// Tables that prevent every start on a database during a restore or a migration. No schema has tables with these
+/// names.
+/// </summary>
 internal static class StartObstacle
 {
     /// <summary>Exists while a backup is restored into the database.</summary>
@@ -39,7 +40,11 @@ internal static class StartObstacle
     public static IEnumerable<string> TableNames => sentences.Keys;
 
     /// <summary>Why no server may start on the database, as a sentence; null if one may.</summary>
-    public static async Task<string?> FindRefusalReason(IDatabase database, CancellationToken cancellation, bool isTrial = false) =>
+    public static async Task<string?> FindRefusalReason(
+        IDatabase database,
+        CancellationToken cancellation,
+        bool isTrial = false
+    ) =>
         (await Tables.ListNames(database, cancellation))
             .Where(it => !isTrial || it != Trial)
             .Select(it => sentences.GetValueOrDefault(it))

@@ -1,14 +1,13 @@
 using System.Collections.Concurrent;
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>
-/// Which rows a statement reads and writes, as far as its text shows. Any statement that is not a plain insert, update or delete may concern all tables
-/// that it names.
+/// Which rows a statement reads and writes, as far as its text shows. Any statement that is not a plain insert, update
+/// or delete may concern all tables that it names.
 /// </summary>
 internal sealed partial class StatementText
 {
@@ -137,5 +136,6 @@ internal sealed record InsertedRow(
     private static int? ParseParameterIndex(string value) =>
         value.StartsWith("@p", StringComparison.Ordinal) && int.TryParse(value.AsSpan(2), out var place) ? place : null;
 
-    private static ImmutableArray<string> SplitList(string list) => [.. list.Split(',', StringSplitOptions.TrimEntries)];
+    private static ImmutableArray<string> SplitList(string list) =>
+        [.. list.Split(',', StringSplitOptions.TrimEntries)];
 }

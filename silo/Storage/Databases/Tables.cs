@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>Lists the tables of a database, without those of a full-text index or an extension.</summary>

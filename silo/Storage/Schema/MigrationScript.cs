@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Shared.Texts;
@@ -6,11 +5,13 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Silo.Storage.Schema;
 
 /// <summary>
-/// A schema migration: <c>NNNN-name.sql</c>, or <c>NNNN-name.sqlite.sql</c> and <c>NNNN-name.postgres.sql</c> if the databases need different SQL.
+/// A schema migration: <c>NNNN-name.sql</c>, or <c>NNNN-name.sqlite.sql</c> and <c>NNNN-name.postgres.sql</c> if the
+/// databases need different SQL.
 /// </summary>
 /// <remarks>
-/// Its first lines may contain <c>-- form N</c>: the database then refuses servers below compatibility level N. They may also contain <c>-- rebuild</c>: the
-/// read model has to be rebuilt, because the migration adds data that only events contain.
+/// Its first lines may contain <c>-- form N</c>: the database then refuses servers below compatibility level N. They
+/// may also contain <c>-- rebuild</c>: the read model has to be rebuilt, because the migration adds data that only
+/// events contain.
 /// </remarks>
 internal sealed partial record MigrationScript(int Number, string Name, string Sql)
 {

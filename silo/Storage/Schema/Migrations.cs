@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Schema;
@@ -20,8 +19,9 @@ namespace NetworkBackend.Silo.Storage.Schema;
 internal sealed class Migrations(IDatabase database, ImmutableArray<MigrationScript> scripts, TimeProvider clock)
 {
     /// <summary>
-    /// The schema compatibility level of this server. Raise it with each release after which a migration may remove something that the previous release needs.
-    /// That migration names the level in its first line, and the database then refuses older servers, also after a rollback.
+    /// The schema compatibility level of this server. Raise it with each release after which a migration may remove
+    /// something that the previous release needs. That migration names the level in its first line, and the database
+    /// then refuses older servers, also after a rollback.
     /// </summary>
     public const int Form = 12;
 
@@ -32,10 +32,15 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<MigrationScr
 
     /// <summary>Applies all missing migrations in one transaction, in one process at a time.</summary>
     /// <param name="tell">Called with each applied migration, before the commit.</param>
-    /// <param name="progress">Hears of each migration before it runs, unless the database is empty.</param>
+    /// <param name="progress">Is notified of each migration before it runs, unless the database is empty.</param>
     /// <returns>The schema version, and whether the database was empty.</returns>
-    /// <exception cref="StartRefusedException">The database has other migrations than this server, or one needs all other servers to stop.</exception>
-    public Task<(int Version, bool Fresh)> ApplyMissing(Action<MigrationScript>? tell = null, PreparationProgress? progress = null) =>
+    /// <exception cref="StartRefusedException">
+    /// The database has other migrations than this server, or one needs all other servers to stop.
+    /// </exception>
+    public Task<(int Version, bool Fresh)> ApplyMissing(
+        Action<MigrationScript>? tell = null,
+        PreparationProgress? progress = null
+    ) =>
         database.RunInTransaction(
             async session =>
             {
@@ -64,7 +69,8 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<MigrationScr
                     .Where(script => !applied.Any(one => one.Script.Number == script.Number))
                     .ToImmutableArray();
                 var needsDowntime = missing.FirstOrDefault(script =>
-                    !applied.IsEmpty && (script.NeedsRebuild || script.CompatibilityLevel > applied.Max(one => one.Form))
+                    !applied.IsEmpty
+                    && (script.NeedsRebuild || script.CompatibilityLevel > applied.Max(one => one.Form))
                 );
                 if (needsDowntime is not null)
                 {
@@ -128,7 +134,10 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<MigrationScr
         }
     }
 
-    /// <summary>Accepts newer migrations unless their compatibility level is higher, so that servers can be upgraded one at a time.</summary>
+    /// <summary>
+    /// Accepts newer migrations unless their compatibility level is higher, so that servers can be upgraded one at a
+    /// time.
+    /// </summary>
     private void VerifyAppliedMigration(MigrationScript applied, string checksum, long form)
     {
         var last = scripts.IsEmpty ? 0 : scripts[^1].Number;

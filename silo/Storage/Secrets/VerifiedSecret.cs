@@ -1,13 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Secrets;
 
 /// <summary>
-/// A secret of 64 hex digits outside of the database. The database has a check value, which proves that it is the right one. A secret is created only for a
-/// database without a check value.
+/// A secret of 64 hex digits outside of the database. The database has a check value, which proves that it is the right
+/// one. A secret is created only for a database without a check value.
 /// </summary>
 /// <param name="NameInDatabase">Its name in the database.</param>
 /// <param name="FilePath">The file that contains it.</param>
@@ -63,12 +62,17 @@ internal sealed record VerifiedSecret(string NameInDatabase, string FilePath, st
         return (known, found) switch
         {
             ([_], null) => throw new StartRefusedException(MissingMessage),
-            ([var proof], not null) when proof != ComputeCheckValue(found) => throw new StartRefusedException(WrongSecretMessage),
+            ([var proof], not null) when proof != ComputeCheckValue(found) => throw new StartRefusedException(
+                WrongSecretMessage
+            ),
             _ => found,
         };
     }
 
-    /// <summary>Checks that the file still has the secret of this process, and writes a missing file again: the next start needs it.</summary>
+    /// <summary>
+    /// Checks that the file still has the secret of this process, and writes a missing file again: the next start needs
+    /// it.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be read or written.</exception>
     /// <exception cref="UnauthorizedAccessException">The file cannot be read or written.</exception>
     public SecretFileState VerifyOrRestoreFile(byte[] secret)
@@ -89,7 +93,9 @@ internal sealed record VerifiedSecret(string NameInDatabase, string FilePath, st
         return SecretFileState.WrittenAgain;
     }
 
-    /// <summary>Replaces a lost secret by the one in the file, or by a new one. The returned statement stores its check value.</summary>
+    /// <summary>
+    /// Replaces a lost secret by the one in the file, or by a new one. The returned statement stores its check value.
+    /// </summary>
     /// <param name="database">The database with the check value.</param>
     /// <param name="needless">The message if the secret is not lost.</param>
     /// <exception cref="StartRefusedException">The right secret is available.</exception>
@@ -145,7 +151,8 @@ internal sealed record VerifiedSecret(string NameInDatabase, string FilePath, st
         }
     }
 
-    // Written directly to its final name: of several processes only one can create it, and syncing a new file also syncs its name.
+    // Written directly to its final name: of several processes only one can create it, and syncing a new file also
+    // syncs its name.
     private byte[] CreateFile()
     {
         var made = RandomNumberGenerator.GetBytes(Size);

@@ -6,7 +6,8 @@ namespace NetworkBackend.Bench.Loading;
 internal sealed record Progress(string What, int Done, int Of);
 
 /// <summary>
-/// Creates a network through the API. Each request has an idempotency key that is derived from its content, so a repeated load creates only what is missing.
+/// Creates a network through the API. Each request has an idempotency key that is derived from its content, so a
+/// repeated load creates only what is missing.
 /// </summary>
 internal sealed class Load(HttpClient client, Size size, Action<Progress> report)
 {
@@ -124,7 +125,10 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
         }
     }
 
-    /// <summary>Repeats a request until it succeeds: after rate limiting, while the server is unavailable, and after a lost connection.</summary>
+    /// <summary>
+    /// Repeats a request until it succeeds: after rate limiting, while the server is unavailable, and after a lost
+    /// connection.
+    /// </summary>
     private async Task<(string? Address, string? Tag)> Send(
         HttpMethod method,
         string address,
@@ -175,7 +179,8 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
                 throw new LoadException(problem);
             }
 
-            // Waits as long as the server requests, otherwise with growing intervals, so that a restarting server is not overloaded.
+            // Waits as long as the server requests, otherwise with growing intervals, so that a restarting server is
+            // not overloaded.
             var now = wait ?? pause;
             await Task.Delay(now, cancellation);
             (pause, waited) = (pause < TimeSpan.FromSeconds(5) ? pause * 2 : pause, waited + now);

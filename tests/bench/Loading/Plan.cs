@@ -14,8 +14,9 @@ internal sealed record Size(int Centres, int Members, int Updates, int Seed = 1)
 }
 
 /// <summary>
-/// The requests that create the network, numbered from 0. Each depends only on the seed and its number, not on the size, so a larger network contains the
-/// smaller one. The exception are updates beyond the square of the number of centres, which also depend on that number.
+/// The requests that create the network, numbered from 0. Each depends only on the seed and its number, not on the
+/// size, so a larger network contains the smaller one. The exception are updates beyond the square of the number of
+/// centres, which also depend on that number.
 /// </summary>
 internal sealed class Plan(Size size)
 {
@@ -89,7 +90,8 @@ internal sealed class Plan(Size size)
     public string Regional(int n) => $"last{size.Seed}-region-{n}";
 
     /// <summary>
-    /// The networks with their request bodies: a national one, and for each region either a permanent network or a temporary learning network.
+    /// The networks with their request bodies: a national one, and for each region either a permanent network or a
+    /// temporary learning network.
     /// </summary>
     public IEnumerable<(string Id, object Body)> Networks()
     {
@@ -232,8 +234,8 @@ internal sealed class Plan(Size size)
     }
 
     /// <summary>
-    /// A different number with nine digits for each organisation, the last of which is the check digit. Skips numbers without a valid check digit, of which
-    /// there are never two in a row.
+    /// A different number with nine digits for each organisation, the last of which is the check digit. Skips numbers
+    /// without a valid check digit, of which there are never two in a row.
     /// </summary>
     public static string OrganisationNumber(int n)
     {

@@ -1,6 +1,5 @@
 using NetworkBackend.Keys;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Access;
 
@@ -58,7 +57,8 @@ public sealed partial class AccessStory
     {
         var municipality = await gateway.Member();
         async Task Partners(params object[] more) =>
-            await gateway.Operator.Patch(
+            await gateway
+                .Operator.Patch(
                     ActivityPath,
                     new
                     {
@@ -70,7 +70,8 @@ public sealed partial class AccessStory
                         },
                     },
                     IfMatch.Any
-                ).IsStatus(200);
+                )
+                .IsStatus(200);
 
         await Partners(new { id = municipality, role = "co-organiser" });
         var leader = await Leader("former partner", municipality);

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Access;
 
 /// <summary>Member organisations in the centre's network.</summary>
@@ -15,11 +13,9 @@ public sealed partial class AccessStory
         var members = new[] { owner, coOrganiser, invited, former }.Select(member => new { member, role = "member" });
         await gateway.Operator.Put($"{network}/members:sync", new { members }).IsStatus(200);
 
-        await gateway.Operator.Patch(
-                ActivityPath,
-                new { inviteMembers = new[] { coOrganiser, invited, former } },
-                IfMatch.Any
-            ).IsStatus(200);
+        await gateway
+            .Operator.Patch(ActivityPath, new { inviteMembers = new[] { coOrganiser, invited, former } }, IfMatch.Any)
+            .IsStatus(200);
         await gateway.Operator.Post($"{ActivityPath}/organisers/{coOrganiser}/accept", null).IsStatus(200);
         await gateway.Operator.Post($"{ActivityPath}/organisers/{former}/accept", null).IsStatus(200);
         await gateway.Operator.Post($"{ActivityPath}/organisers/{former}/leave", null).IsStatus(200);
@@ -56,7 +52,9 @@ public sealed partial class AccessStory
         );
         var path = $"/v1/activities/{names["hosted"]}";
         await gateway.Operator.Post($"{path}/organisers/{coOrganiser}/accept", null).IsStatus(200);
-        await gateway.Operator.Patch(path, new { meetingUrl = "https://example.org/hemmelig-rom" }, IfMatch.Any).IsStatus(200);
+        await gateway
+            .Operator.Patch(path, new { meetingUrl = "https://example.org/hemmelig-rom" }, IfMatch.Any)
+            .IsStatus(200);
         await gateway.Operator.Post($"{path}/organisers/{names["declined"]}/leave", null).IsStatus(200);
         await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
         await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);

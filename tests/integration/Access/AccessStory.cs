@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.IO.Compression;
 using System.Net.Http.Headers;
 using System.Text;
@@ -6,7 +5,6 @@ using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Activities;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Files;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Webhooks;
 
@@ -21,7 +19,8 @@ namespace NetworkBackend.Tests.Access;
 internal sealed record Asking(string Name, string? Key, string Cookies, string Self, string? Code);
 
 /// <summary>
-/// A centre with a colleague, drafts, participants and corrected texts, and everybody who may ask about them. Each secret has words of its own.
+/// A centre with a colleague, drafts, participants and corrected texts, and everybody who may ask about them. Each
+/// secret has words of its own.
 /// </summary>
 public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
 {
@@ -72,10 +71,9 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             .. await Members(),
         ];
         await gateway.Begin($"/v1/activities/{names["activity"]}");
-        await gateway.Operator.Post(
-                $"/v1/activities/{names["activity"]}/registrations/{names["registration"]}/attend",
-                null
-            ).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/activities/{names["activity"]}/registrations/{names["registration"]}/attend", null)
+            .IsStatus(200);
     }
 
     public async Task DisposeAsync()
@@ -178,7 +176,9 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             "/v1/persons",
             new { name = "Karianne Fjell", email = "karianne.fjell@senteret.example" }
         );
-        await gateway.Operator.Put($"/v1/centres/{names["home"]}/staff/{names["person"]}", new { role = "editor" }).IsStatus(200);
+        await gateway
+            .Operator.Put($"/v1/centres/{names["home"]}/staff/{names["person"]}", new { role = "editor" })
+            .IsStatus(200);
     }
 
     private async Task Drafts()
@@ -210,7 +210,9 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         );
         var recommended = new { items = new[] { new { text = "Utkastet", name = "Klinikken" } } };
         await gateway.Operator.Put($"/v1/updates/{names["draft"]}/recommendations", recommended, isNew).IsStatus(201);
-        await gateway.Operator.Post($"/v1/updates/{names["draft"]}/consents/{declined}", new { answer = "decline" }).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{names["draft"]}/consents/{declined}", new { answer = "decline" })
+            .IsStatus(200);
         var post = new { publish = false, texts = ExampleItems.InBokmal("Utkastet fra nettstedet", "") };
         await gateway.Operator.Put($"/v1/external-updates/{home}/Utkastet", post).IsStatus(201);
         await gateway.Operator.Put($"/v1/external-updates/{home}/post-17", post).IsStatus(201);
@@ -235,9 +237,9 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         );
         var edit = new { summary = "Endret etter invitasjonen." };
         await gateway.Operator.Patch($"/v1/activities/{names["proposed"]}", edit, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Post($"/v1/activities/{names["proposed"]}/organisers/{declined}/leave", null).IsStatus(
-            200
-        );
+        await gateway
+            .Operator.Post($"/v1/activities/{names["proposed"]}/organisers/{declined}/leave", null)
+            .IsStatus(200);
         names["offering"] = await Made(
             "/v1/offerings",
             new
@@ -256,7 +258,8 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         names[name] = await Made("/v1/consultations", ExampleItems.Consultation(names["home"]));
         var there = $"/v1/consultations/{names[name]}";
         await gateway.Operator.Post($"{there}/open", null).IsStatus(200);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"{there}/response",
                 new
                 {
@@ -265,9 +268,11 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
                     quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
                     sections = new[] { new { title = "En", text } },
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         await gateway.Operator.Post($"{there}/response/sections/1/comments", new { text }).IsStatus(201);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"{there}/response/sections/1/amendments",
                 new
                 {
@@ -276,7 +281,8 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
                     to = 2,
                     replacement = text,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         return there;
     }
 
@@ -287,25 +293,27 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         await gateway.Operator.Post($"{there}/amendments/1/reject", new { reason = "Nei" }).IsStatus(200);
         await gateway.Operator.Post($"{there}/comments/1/resolve", null).IsStatus(200);
         var version = (await gateway.Operator.Get($"{there}/sections/1")).Tag!;
-        await gateway.Operator.Put(
-                $"{there}/sections/1",
-                new { title = "En", text = "Rettet mening." },
-                ("If-Match", version)
-            ).IsStatus(200);
+        await gateway
+            .Operator.Put($"{there}/sections/1", new { title = "En", text = "Rettet mening." }, ("If-Match", version))
+            .IsStatus(200);
         var leader = await gateway.PersonFor(names["home"], "leader");
         await leader.Post($"{there}/freeze", null).IsStatus(200);
         await leader.Post($"{there}/signing", null).IsStatus(200);
         var hash = (await leader.Get($"{there}/sections/1")).Text("hash");
-        await leader.Put(
+        await leader
+            .Put(
                 $"{there}/verdicts/{names["home"]}",
                 new { verdict = "sign", read = new[] { new { section = 1, hash } } }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         names["hash"] = (await leader.Post($"{there}/submit", new { channel = "regjeringen.no" }))
             .IsStatus(201)
             .Text("sha256");
     }
 
-    /// <summary>An activity with somebody who signed up and somebody who signed off again, both with a private link.</summary>
+    /// <summary>
+    /// An activity with somebody who signed up and somebody who signed off again, both with a private link.
+    /// </summary>
     private async Task<(string Participant, string Left, string? Key)> Activity()
     {
         var seat = await gateway.PersonFor(names["elsewhere"], "reader");
@@ -357,33 +365,34 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     /// <summary>Minutes and notes, corrected after the first version.</summary>
     private async Task Minutes(string there)
     {
-        await gateway.Operator.Put(
-                $"{there}/minutes",
-                new { title = "Referat", text = "Uredigert referat." },
-                isNew
-            ).IsStatus(201);
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put($"{there}/minutes", new { title = "Referat", text = "Uredigert referat." }, isNew)
+            .IsStatus(201);
+        await gateway
+            .Operator.Put(
                 $"{there}/minutes",
                 new { title = "Referat", text = "Rettet referat." },
                 ("If-Match", "\"1\"")
-            ).IsStatus(200);
-        await gateway.Operator.Put($"{there}/groupwork/1", new { question = "Uredigert spørsmål?" }, isNew).IsStatus(
-            201
-        );
-        await gateway.Operator.Put(
-                $"{there}/groupwork/1",
-                new { question = "Hva er mulig?" },
-                ("If-Match", "\"1\"")
-            ).IsStatus(200);
-        await gateway.Operator.Put($"{there}/groupwork/1/tables/1", new { notes = "Uredigert notat." }, isNew).IsStatus(201);
-        await gateway.Operator.Put(
-                $"{there}/groupwork/1/tables/1",
-                new { notes = "Rettet notat." },
-                ("If-Match", "\"1\"")
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
+        await gateway
+            .Operator.Put($"{there}/groupwork/1", new { question = "Uredigert spørsmål?" }, isNew)
+            .IsStatus(201);
+        await gateway
+            .Operator.Put($"{there}/groupwork/1", new { question = "Hva er mulig?" }, ("If-Match", "\"1\""))
+            .IsStatus(200);
+        await gateway
+            .Operator.Put($"{there}/groupwork/1/tables/1", new { notes = "Uredigert notat." }, isNew)
+            .IsStatus(201);
+        await gateway
+            .Operator.Put($"{there}/groupwork/1/tables/1", new { notes = "Rettet notat." }, ("If-Match", "\"1\""))
+            .IsStatus(200);
     }
 
-    /// <summary>An activity whose texts were corrected before its report, and an update that was corrected before its publication.</summary>
+    /// <summary>
+    /// An activity whose texts were corrected before its report, and an update that was corrected before its
+    /// publication.
+    /// </summary>
     private async Task Corrected()
     {
         names["reported"] = await Made(
@@ -398,7 +407,9 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
 
         names["corrected"] = (await RunningGateway.Draft(gateway.Operator, names["home"], "Uredigert sak")).Text("id");
         var update = $"/v1/updates/{names["corrected"]}";
-        await gateway.Operator.Patch(update, new { texts = ExampleItems.InBokmal("Rettet sak", "") }, IfMatch.Any).IsStatus(200);
+        await gateway
+            .Operator.Patch(update, new { texts = ExampleItems.InBokmal("Rettet sak", "") }, IfMatch.Any)
+            .IsStatus(200);
         await gateway.Operator.Post($"{update}/publish", null, IfMatch.Any).IsStatus(200);
     }
 
@@ -416,11 +427,13 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             .GetProperty("address")
             .GetString()!;
         names["page"] = gateway.Name("side");
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/pages/{names["page"]}",
                 new { texts = ExampleItems.InBokmal("Om oss", "Tekst.") },
                 isNew
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
     }
 
     private async Task<ImmutableArray<Asking>> Everybody(string participant, string left, string? key)

@@ -1,5 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Sources.Fetching;
 
 namespace NetworkBackend.Tests.Access;
@@ -17,14 +16,12 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
         var there = $"/v1/updates/{(await RunningGateway.Published(gateway.Operator, owner, "Riktig")).Text("id")}";
-        await writer.Patch(there, new { texts = ExampleItems.InBokmal("Feil", "") }, IfMatch.Any).IsProblem(
-            403,
-            OutOfScope
-        );
-        await writer.Put($"{there}/texts/nn", new { title = "Feil", body = "" }, IfMatch.Any).IsProblem(
-            403,
-            OutOfScope
-        );
+        await writer
+            .Patch(there, new { texts = ExampleItems.InBokmal("Feil", "") }, IfMatch.Any)
+            .IsProblem(403, OutOfScope);
+        await writer
+            .Put($"{there}/texts/nn", new { title = "Feil", body = "" }, IfMatch.Any)
+            .IsProblem(403, OutOfScope);
         await writer.Patch(there, new { inviteCentres = new[] { other } }, IfMatch.Any).IsProblem(403, OutOfScope);
         Assert.Equal(
             "Riktig",
@@ -42,9 +39,9 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
         var there = $"/v1/updates/{(await RunningGateway.Draft(writer, owner)).Text("id")}";
         await writer.Patch(there, new { tags = new[] { "en" } }, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Put($"{there}/schedule", new { publishAt = "2099-01-01T09:00" }, IfMatch.Any).IsStatus(
-            200
-        );
+        await gateway
+            .Operator.Put($"{there}/schedule", new { publishAt = "2099-01-01T09:00" }, IfMatch.Any)
+            .IsStatus(200);
         await writer.Patch(there, new { tags = new[] { "to" } }, IfMatch.Any).IsProblem(403, OutOfScope);
     }
 
@@ -68,7 +65,8 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
 
         await arranger.Patch(activity, new { profile = Profile(place: "Biblioteket") }, IfMatch.Any).IsStatus(200);
         await Announces(activity, "Sommerkurs", "Biblioteket");
-        await arranger.Post(
+        await arranger
+            .Post(
                 $"{activity}/shape",
                 new
                 {
@@ -77,11 +75,12 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
                     reason = "Maling",
                 },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await Announces(activity, "Sommerkurs", "21. mai");
-        await arranger.Post($"{activity}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any).IsStatus(
-            200
-        );
+        await arranger
+            .Post($"{activity}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any)
+            .IsStatus(200);
         await Announces(activity, "Avlyst: Sommerkurs", "Sykdom");
     }
 
@@ -111,10 +110,9 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         await keeper.Patch(there, new { held = false }, IfMatch.Any).IsProblem(403, OutOfScope);
 
         await gateway.Operator.Patch(there, new { held = false }, IfMatch.Any).IsStatus(200);
-        await keeper.Patch(there, new { address = server.At("/tre").AbsoluteUri }, IfMatch.Any).IsProblem(
-            403,
-            OutOfScope
-        );
+        await keeper
+            .Patch(there, new { address = server.At("/tre").AbsoluteUri }, IfMatch.Any)
+            .IsProblem(403, OutOfScope);
         await keeper.Patch(there, new { label = "Bloggen" }, IfMatch.Any).IsStatus(200);
     }
 

@@ -1,6 +1,4 @@
 using NetworkBackend.Api;
-using NetworkBackend.Callers;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Access;
 
@@ -28,7 +26,8 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
 
     /// <summary>One example of each.</summary>
     [Fact]
-    public Task each_secret_is_shown_only_to_the_callers_in_the_visibility_table() => Compare(table.Parts.Values.Select(it => it[0]));
+    public Task each_secret_is_shown_only_to_the_callers_in_the_visibility_table() =>
+        Compare(table.Parts.Values.Select(it => it[0]));
 
     [Fact]
     public Task no_operation_shows_a_participant_to_an_unauthorised_caller()
@@ -50,7 +49,8 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
     public Task every_operation_and_page_matches_the_visibility_table() => Compare(table.Rows);
 
     [Fact]
-    public Task a_key_scoped_to_reading_registrations_sees_only_the_permitted_data() => ComparePermissions(["registrations.read"]);
+    public Task a_key_scoped_to_reading_registrations_sees_only_the_permitted_data() =>
+        ComparePermissions(["registrations.read"]);
 
     [Fact, Trait("Size", "long")]
     public Task a_key_with_any_single_scope_sees_only_the_permitted_data() =>

@@ -1,6 +1,4 @@
 using NetworkBackend.Api;
-using NetworkBackend.Callers;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Access;
 
@@ -20,7 +18,8 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
     [InlineData("updates.read", true)]
     [InlineData("updates.write", true)]
     [InlineData("updates.publish", true)]
-    public Task only_a_key_with_an_updates_scope_sees_drafts_and_members_only_news(string permission, bool sees) => Sees(permission, sees);
+    public Task only_a_key_with_an_updates_scope_sees_drafts_and_members_only_news(string permission, bool sees) =>
+        Sees(permission, sees);
 
     [Fact, Trait("Size", "long")]
     public async Task of_all_scopes_only_the_updates_scopes_reveal_drafts_and_members_only_news()
@@ -34,7 +33,10 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
     [Theory]
     [InlineData("consents.write", true)]
     [InlineData("sources.read", false)]
-    public async Task an_invited_centres_key_sees_the_draft_only_with_a_scope_for_answering(string permission, bool sees)
+    public async Task an_invited_centres_key_sees_the_draft_only_with_a_scope_for_answering(
+        string permission,
+        bool sees
+    )
     {
         var (owner, invited) = (await gateway.Centre(), await gateway.Centre());
         var draft = (await RunningGateway.Draft(gateway.Operator, owner, invite: [invited])).Text("id");
@@ -76,20 +78,21 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
         var centre = await gateway.Centre();
         var proposed = ExampleItems.Activity(centre, format: "digital", period: "2020-01");
         var activity = (await gateway.Operator.Post("/v1/activities", proposed)).IsStatus(201).Text("id");
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/activities/{activity}/minutes",
                 new { title = "Referat", text = "Hemmelig." },
                 ("If-None-Match", "*")
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var draft = new { owner = centre, source = new { activity, part = "minutes" } };
         Assert.Equal(
             404,
             (await (await gateway.KeyFor(centre, "editor", "updates.write")).Post("/v1/updates", draft)).Status
         );
-        await (await gateway.KeyFor(centre, "editor", "updates.write", "activities.write")).Post(
-                "/v1/updates",
-                draft
-            ).IsStatus(201);
+        await (await gateway.KeyFor(centre, "editor", "updates.write", "activities.write"))
+            .Post("/v1/updates", draft)
+            .IsStatus(201);
     }
 
     private async Task Sees(string permission, bool sees)

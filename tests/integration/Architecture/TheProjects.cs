@@ -5,7 +5,9 @@ namespace NetworkBackend.Tests.Architecture;
 
 public class TheProjects
 {
-    /// <summary>Without <c>artifacts</c>, where the test of the installation keeps a whole Debian with links that lead outside.</summary>
+    /// <summary>
+    /// Without <c>artifacts</c>, where the test of the installation keeps a whole Debian with links that lead outside.
+    /// </summary>
     private static readonly IReadOnlyList<string> files =
     [
         .. from folder in Directory.EnumerateDirectories(Repository.Root)

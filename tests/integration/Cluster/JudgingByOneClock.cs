@@ -1,7 +1,6 @@
 using System.Net;
 using NetworkBackend.Silo.Engine;
 using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Cluster;
 
@@ -64,7 +63,9 @@ public class JudgingByOneClock
         );
         SiloSettings settings = new() { DataFolder = database.Folder, Cluster = new(IPAddress.Loopback, 11111, 30000) };
 
-        await new ClusterJoinDelay(settings, silo, storage.Database, TestClock.Real).WaitUntilSilosAreKnown(CancellationToken.None);
+        await new ClusterJoinDelay(settings, silo, storage.Database, TestClock.Real).WaitUntilSilosAreKnown(
+            CancellationToken.None
+        );
 
         Assert.Equal(
             new long[] { 5, later },

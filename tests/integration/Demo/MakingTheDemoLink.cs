@@ -1,9 +1,6 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Demo;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Demo;
 

@@ -2,14 +2,12 @@ using System.Globalization;
 using System.Xml.Linq;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Silo.Demo;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Waiting;
 using NetworkBackend.Web.Desk.Demo;
@@ -39,7 +37,8 @@ public sealed class TryingTheDemo : IAsyncLifetime
     [InlineData("2027-03-27T16:00+01:00")]
     [InlineData("2027-07-18T12:00+02:00")]
     [InlineData("2027-10-31T02:30+01:00")]
-    public Task the_demo_walkthrough_succeeds_at_new_year_easter_july_and_the_autumn_clock_change(string moment) => Try(moment);
+    public Task the_demo_walkthrough_succeeds_at_new_year_easter_july_and_the_autumn_clock_change(string moment) =>
+        Try(moment);
 
     private async Task Try(string moment)
     {
@@ -209,7 +208,9 @@ public sealed class TryingTheDemo : IAsyncLifetime
             Assert.StartsWith("/logg-inn", newcomer.Address, StringComparison.Ordinal);
         }
 
-        await newcomer.Open($"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(none)}");
+        await newcomer.Open(
+            $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(none)}"
+        );
         await newcomer.Press("Logg inn");
         newcomer.Shows("Demonettverket er lastet inn");
     }

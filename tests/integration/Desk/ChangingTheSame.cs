@@ -1,5 +1,4 @@
 using AngleSharp.Dom;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Desk;
 

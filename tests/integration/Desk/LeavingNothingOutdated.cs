@@ -1,6 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Desk;
 

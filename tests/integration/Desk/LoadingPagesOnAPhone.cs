@@ -1,4 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 
 namespace NetworkBackend.Tests.Desk;

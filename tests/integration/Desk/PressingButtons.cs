@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Activities;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.Desk;

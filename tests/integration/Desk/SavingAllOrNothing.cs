@@ -1,11 +1,7 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
 using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 using NetworkBackend.Tests.Updates.Desk;
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 
@@ -13,7 +12,9 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     private const string SaveDraft = "Lagre uten å publisere",
         Film = "https://example.org/film";
 
-    /// <summary>The request is that of release 0.4: the digests are of empty fields, and news had hidden fields of their own.</summary>
+    /// <summary>
+    /// The request is that of release 0.4: the digests are of empty fields, and news had hidden fields of their own.
+    /// </summary>
     [Fact]
     public async Task unsaved_text_sent_by_a_page_of_the_previous_release_is_restored()
     {

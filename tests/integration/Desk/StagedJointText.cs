@@ -1,11 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Tests.Consultations;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Desk;
 

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
@@ -31,7 +29,8 @@ public class AskingForWhatIsNotThere(RunningGateway gateway)
     [InlineData("/v1/feeds/networks/nobody", "feed.not_found")]
     [InlineData("/v1/feeds/topics/nothing", "feed.not_found")]
     [InlineData("/v1/feeds/things/kbt", "feed.not_found")]
-    public async Task an_unknown_path_or_id_gets_404_with_its_problem_code(string path, string code) => await gateway.Public.Get(path).IsProblem(404, code);
+    public async Task an_unknown_path_or_id_gets_404_with_its_problem_code(string path, string code) =>
+        await gateway.Public.Get(path).IsProblem(404, code);
 
     [Fact]
     public async Task a_percent_encoded_id_finds_the_resource()

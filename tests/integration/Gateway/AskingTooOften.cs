@@ -1,7 +1,6 @@
 using NetworkBackend.Api;
 using NetworkBackend.Tests.Activities;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 

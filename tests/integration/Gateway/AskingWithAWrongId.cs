@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
@@ -27,7 +25,12 @@ public class AskingWithAWrongId(RunningGateway gateway)
         "centre",
         "1 to 64 of a-z, 0-9 and hyphen, starting and ending with a letter or digit"
     )]
-    public async Task a_malformed_id_gets_404_with_the_expected_format(string method, string path, string name, string form) =>
+    public async Task a_malformed_id_gets_404_with_the_expected_format(
+        string method,
+        string path,
+        string name,
+        string form
+    ) =>
         Assert.Equal(
             $"The {name} in the URL has the wrong format. It must be {form}.",
             (await gateway.Operator.Send(method, path, method == "POST" ? Client.Raw("{}") : null))

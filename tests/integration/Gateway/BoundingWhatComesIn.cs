@@ -1,6 +1,5 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Gateway.Described;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 

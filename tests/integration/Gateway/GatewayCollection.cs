@@ -1,9 +1,8 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>
-/// Tests that share one running gateway; xunit looks for this in each test assembly. Those of one collection run one after the other, so there are several.
+/// Tests that share one running gateway; xunit looks for this in each test assembly. Those of one collection run one
+/// after the other, so there are several.
 /// </summary>
 [CollectionDefinition("gateway")]
 public class GatewayCollection : ICollectionFixture<RunningGateway>;

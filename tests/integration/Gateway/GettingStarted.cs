@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Changes;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -14,7 +13,9 @@ public partial class GettingStarted(RunningGateway gateway)
     public async Task the_current_key_endpoint_shows_organisation_role_and_permissions()
     {
         var centre = await gateway.Centre();
-        var current = await (await gateway.KeyFor(centre, "editor", "updates.write", "consents.write")).Get("/v1/keys/current").IsStatus(200);
+        var current = await (await gateway.KeyFor(centre, "editor", "updates.write", "consents.write"))
+            .Get("/v1/keys/current")
+            .IsStatus(200);
         Assert.Equal((centre, "editor"), (current.Text("organisation"), current.Text("role")));
         Assert.Equal(
             ["consents.write", "updates.write"],
@@ -44,27 +45,20 @@ public partial class GettingStarted(RunningGateway gateway)
         ];
         var draft = await gateway.Operator.Post("/v1/updates", new { owner = centre, texts = both }).IsStatus(201);
         var there = $"/v1/updates/{draft.Text("id")}";
-        var changed = await gateway.Operator.Put(
-                $"{there}/texts/nb",
-                new { title = "Kafé", body = "Vi stenger." },
-                ("If-Match", draft.Tag!)
-            ).IsStatus(200);
+        var changed = await gateway
+            .Operator.Put($"{there}/texts/nb", new { title = "Kafé", body = "Vi stenger." }, ("If-Match", draft.Tag!))
+            .IsStatus(200);
         Assert.Equal(
             ["Vi stenger.", "Vi opnar."],
             changed.Json.GetProperty("texts").EnumerateArray().Select(it => it.GetProperty("body").GetString()!.Trim())
         );
-        await gateway.Operator.Put(
-                $"{there}/texts/se",
-                new { title = "Káfea", body = "" },
-                ("If-Match", draft.Tag!)
-            ).IsProblem(412, "precondition.failed");
-        await gateway.Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, IfMatch.Any).IsStatus(
-            200
-        );
-        await gateway.Operator.Put($"{there}/texts/xx", new { title = "X", body = "" }, IfMatch.Any).IsProblem(
-            422,
-            "update.unknown_language"
-        );
+        await gateway
+            .Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, ("If-Match", draft.Tag!))
+            .IsProblem(412, "precondition.failed");
+        await gateway.Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, IfMatch.Any).IsStatus(200);
+        await gateway
+            .Operator.Put($"{there}/texts/xx", new { title = "X", body = "" }, IfMatch.Any)
+            .IsProblem(422, "update.unknown_language");
         Assert.Equal(3, (await gateway.Operator.Get(there)).Json.GetProperty("texts").GetArrayLength());
     }
 
@@ -83,10 +77,9 @@ public partial class GettingStarted(RunningGateway gateway)
         );
 
         var published = await RunningGateway.Published(gateway.Operator, centre);
-        await gateway.Operator.Delete($"/v1/updates/{published.Text("id")}", ("If-Match", published.Tag!)).IsProblem(
-            409,
-            "update.was_published"
-        );
+        await gateway
+            .Operator.Delete($"/v1/updates/{published.Text("id")}", ("If-Match", published.Tag!))
+            .IsProblem(409, "update.was_published");
     }
 
     [Fact]
@@ -103,11 +96,9 @@ public partial class GettingStarted(RunningGateway gateway)
     {
         var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre());
         var end = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
-        await gateway.Operator.Post(
-                $"/v1/updates/{update.Text("id")}/withdraw",
-                new { reason = "r" },
-                ("If-Match", update.Tag!)
-            ).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{update.Text("id")}/withdraw", new { reason = "r" }, ("If-Match", update.Tag!))
+            .IsStatus(200);
         foreach (
             var change in (await gateway.Public.Get("/v1/changes?limit=100")).Items.Concat(
                 (await gateway.Public.Get(end)).Items

@@ -1,11 +1,12 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Gateway.Described;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Gateway;
 
-/// <summary>The OpenAPI document has an example of everything that can be sent and received, and each example fits its schema.</summary>
+/// <summary>
+/// The OpenAPI document has an example of everything that can be sent and received, and each example fits its schema.
+/// </summary>
 [Collection("gateway")]
 public class GivingExamples(RunningGateway gateway)
 {

@@ -1,11 +1,10 @@
 using System.Text;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>
-/// Every request of these tests is held against the description. <see cref="Walking.ComparingWithTheTable"/> carries out every operation, so that none is left
-/// out.
+/// Every request of these tests is held against the description. <see cref="Walking.ComparingWithTheTable"/> carries
+/// out every operation, so that none is left out.
 /// </summary>
 [Collection("gateway")]
 public class KeepingToTheDescription(RunningGateway gateway)

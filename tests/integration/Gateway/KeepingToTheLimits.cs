@@ -1,11 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
 using NetworkBackend.Tests.Gateway.Described;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
-/// <summary>The server takes a query parameter at the limits that the description gives, and refuses it beyond them.</summary>
+/// <summary>
+/// The server takes a query parameter at the limits that the description gives, and refuses it beyond them.
+/// </summary>
 [Collection("gateway")]
 [Trait("Size", "rest")]
 public class KeepingToTheLimits(RunningGateway gateway)
@@ -64,7 +65,9 @@ public class KeepingToTheLimits(RunningGateway gateway)
         }
     }
 
-    /// <summary>True if the parameter is wrong. A cursor, region or place of the right length can still be none.</summary>
+    /// <summary>
+    /// True if the parameter is wrong. A cursor, region or place of the right length can still be none.
+    /// </summary>
     private static bool IsNamed(Reply reply, string name) =>
         reply.Status == 400
         && reply.Json.TryGetProperty("errors", out var errors)

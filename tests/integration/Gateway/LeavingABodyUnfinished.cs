@@ -5,11 +5,12 @@ using Microsoft.Extensions.Logging;
 using NetworkBackend.Api;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
-/// <summary>A phone that loses its network in the middle of a request is no error of the server, and must not wake an operator.</summary>
+/// <summary>
+/// A phone that loses its network in the middle of a request is no error of the server, and must not wake an operator.
+/// </summary>
 [Trait("Size", "rest")]
 public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway)
     : IClassFixture<LeavingABodyUnfinished.Watched>

@@ -1,13 +1,14 @@
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
-/// <summary>What goes out and in has the gateway's own records, so that a name inside can change and the API does not. Words are the same inside.</summary>
+/// <summary>
+/// What goes out and in has the gateway's own records, so that a name inside can change and the API does not. Words are
+/// the same inside.
+/// </summary>
 [Collection("gateway")]
 public class NamingThingsForItself(RunningGateway gateway)
 {

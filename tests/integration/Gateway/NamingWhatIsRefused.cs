@@ -7,14 +7,13 @@ using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Tests.Gateway.Described;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>
-/// Which problems an operation can answer with stands in a file, and so does what each of them means. Both are in the API's description. The file is what the
-/// code can come to; each answer that a test gets is held against it.
+/// Which problems an operation can answer with stands in a file, and so does what each of them means. Both are in the
+/// API's description. The file is what the code can come to; each answer that a test gets is held against it.
 /// </summary>
 [Collection("gateway")]
 [Trait("Size", "rest")]
@@ -39,7 +38,9 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     private static readonly (string Operation, string Code)[] discarded = [("closeCentre", "source.list_not_yours")];
 
     // csharpier-ignore
-    /// <summary>Rules that an operation reaches only with facts that pass them, as when its view lists the allowed actions.</summary>
+    /// <summary>
+    /// Rules that an operation reaches only with facts that pass them, as when its view lists the allowed actions.
+    /// </summary>
     private static readonly (string Operation, string Code)[] neverBroken =
     [
         .. ForEach("centre.closed", "changeConsultation", "closeConsultation", "declineConsultation", "getConsultation", "reconsiderConsultation"),
@@ -52,7 +53,9 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     ];
 
     // csharpier-ignore
-    /// <summary>Codes that the operation cannot reach. A released description lists them, so generated clients can name them.</summary>
+    /// <summary>
+    /// Codes that the operation cannot reach. A released description lists them, so generated clients can name them.
+    /// </summary>
     private static readonly (string Operation, string Code)[] released =
     [
         ("leaveNetwork", "centre.closed"),
@@ -186,7 +189,9 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     private IEnumerable<string> Codes(Reachable reachable, string operation)
     {
         var of = endpoints.Where(it => NameOf(it) == operation).ToArray();
-        var common = of.SelectMany(it => OperationErrors.SharedCodesOf(it.Metadata.GetMetadata<Operation>()!, MethodOf(it)));
+        var common = of.SelectMany(it =>
+            OperationErrors.SharedCodesOf(it.Metadata.GetMetadata<Operation>()!, MethodOf(it))
+        );
         return reachable
             .From(of.SelectMany(Begins))
             .Concat(ListedIn(byTheDatabase))
@@ -202,7 +207,10 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     private static IEnumerable<(string Operation, string Code)> ForEach(string code, params string[] operations) =>
         operations.Select(operation => (operation, code));
 
-    /// <summary>Where the work on a request begins: its handler, and what binds the handler's parameters. That of a body is the same for all.</summary>
+    /// <summary>
+    /// Where the work on a request begins: its handler, and what binds the handler's parameters. That of a body is the
+    /// same for all.
+    /// </summary>
     private static IEnumerable<MethodBase> Begins(RouteEndpoint endpoint)
     {
         var handler = endpoint.Metadata.GetRequiredMetadata<MethodInfo>();

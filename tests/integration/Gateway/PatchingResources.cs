@@ -1,7 +1,5 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -20,16 +18,14 @@ public class PatchingResources(RunningGateway gateway)
             """{ "venue": null, "until": null, "tags": [] }"""
         );
         await gateway.Operator.Patch(path, new { until = "2099-02-31" }, IfMatch.Any).IsStatus(422);
-        await gateway.Operator.Patch(path, new { town = "Finnesikke" }, IfMatch.Any).IsProblem(
-            422,
-            "offering.no_such_place"
-        );
+        await gateway
+            .Operator.Patch(path, new { town = "Finnesikke" }, IfMatch.Any)
+            .IsProblem(422, "offering.no_such_place");
         await gateway.Operator.Patch(path, new { price = new string('x', 201) }, IfMatch.Any).IsStatus(400);
         await gateway.Operator.Patch(path, new { price = "1" }, ("If-Match", "\"1\"")).IsStatus(412);
-        await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" }).IsProblem(
-            409,
-            "offering.not_ended"
-        );
+        await gateway
+            .Operator.Post($"{path}/redactions", new { reason = "Et navn" })
+            .IsProblem(409, "offering.not_ended");
     }
 
     [Fact]
@@ -75,7 +71,8 @@ public class PatchingResources(RunningGateway gateway)
             email = "post@example.org",
             address = "Storgata 1",
         };
-        await gateway.Operator.Patch(
+        await gateway
+            .Operator.Patch(
                 path,
                 new
                 {
@@ -84,21 +81,19 @@ public class PatchingResources(RunningGateway gateway)
                     site = "https://example.org",
                 },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await Changes(
             path,
             """{ "contact": { "email": "" }, "site": "" }""",
             """{ "contact": { "telephone": "62 50 97 55 (dagtid)", "email": null, "address": "Storgata 1", "openingHours": null }, "site": null }"""
         );
-        await gateway.Operator.Patch($"{path}/hours", new { visits = "walk-in" }, IfMatch.Any).IsProblem(
-            404,
-            "hours.not_found"
-        );
-        await gateway.Operator.Put(
-                $"{path}/hours",
-                new { visits = "walk-in", firstVisit = "Bare kom." },
-                ("If-None-Match", "*")
-            ).IsStatus(201);
+        await gateway
+            .Operator.Patch($"{path}/hours", new { visits = "walk-in" }, IfMatch.Any)
+            .IsProblem(404, "hours.not_found");
+        await gateway
+            .Operator.Put($"{path}/hours", new { visits = "walk-in", firstVisit = "Bare kom." }, ("If-None-Match", "*"))
+            .IsStatus(201);
         await Changes(
             $"{path}/hours",
             """{ "holidays": "open", "address": "" }""",

@@ -1,5 +1,4 @@
 using NetworkBackend.Api.Http.Auth;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -70,10 +69,9 @@ public class PresentingACredential(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var reader = await gateway.KeyFor(centre, "reader");
-        var reply = await reader.Post("/v1/updates", RunningGateway.Drafted(centre)).IsProblem(
-            403,
-            "role.editor_required"
-        );
+        var reply = await reader
+            .Post("/v1/updates", RunningGateway.Drafted(centre))
+            .IsProblem(403, "role.editor_required");
         Assert.False(reply.Json.TryGetProperty("permission", out var _));
     }
 
@@ -83,7 +81,9 @@ public class PresentingACredential(RunningGateway gateway)
         var centre = await gateway.Centre();
         var writer = await gateway.KeyFor(centre, "editor", "updates.write");
         var draft = await RunningGateway.Draft(writer, centre);
-        var reply = await writer.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsProblem(403, "auth.out_of_scope");
+        var reply = await writer
+            .Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+            .IsProblem(403, "auth.out_of_scope");
         Assert.Equal("updates.publish", reply.Text("permission"));
         Assert.Equal(200, (await writer.Get("/v1/centres")).Status);
     }

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using NetworkBackend.Api;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -11,7 +10,9 @@ public class CrowdedGateway : RunningGateway
 {
     internal override GatewayOptions Options => new() { RequestsAtOnce = 4, RequestsWaiting = 4 };
 
-    /// <summary>Repeats a refused request. Others hold a slot for a moment, also those that give it up to wait.</summary>
+    /// <summary>
+    /// Repeats a refused request. Others hold a slot for a moment, also those that give it up to wait.
+    /// </summary>
     internal static async Task<Reply> Admitted(Func<Task<Reply>> send)
     {
         Reply? reply = null;
@@ -37,7 +38,8 @@ public class ReadingALot(CrowdedGateway gateway) : IClassFixture<CrowdedGateway>
     ];
 
     /// <summary>
-    /// Four times as many as there is room for ask for what is dear, one after the other as fast as they are answered; some from where staff is, too.
+    /// Four times as many as there is room for ask for what is dear, one after the other as fast as they are answered;
+    /// some from where staff is, too.
     /// </summary>
     [Fact]
     public async Task writes_succeed_while_an_overload_of_reads_gets_503()

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -196,7 +195,8 @@ public class ReadingAndCaching(RunningGateway gateway)
     [Theory]
     [InlineData("/health/live")]
     [InlineData("/health/ready")]
-    public async Task the_liveness_and_readiness_checks_answer_200(string path) => Assert.Equal(200, (await gateway.Public.Get(path)).Status);
+    public async Task the_liveness_and_readiness_checks_answer_200(string path) =>
+        Assert.Equal(200, (await gateway.Public.Get(path)).Status);
 
     private static byte[] Unpacked(byte[] body, string coding)
     {

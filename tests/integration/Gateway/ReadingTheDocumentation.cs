@@ -2,12 +2,13 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using NetworkBackend.Api.Http.Documents.Pages;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Gateway;
 
-/// <summary>Every page that one comes to from the root, as somebody's browser has it who has no other network.</summary>
+/// <summary>
+/// Every page that one comes to from the root, as somebody's browser has it who has no other network.
+/// </summary>
 [Collection("gateway")]
 [Trait("Size", "rest")]
 public partial class ReadingTheDocumentation(RunningGateway gateway)
@@ -89,7 +90,9 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         );
     }
 
-    /// <summary>What screen readers go by (WCAG 2.2: 1.3.1, 2.4.1, 2.4.2, 3.1.1), and what keeps a page as wide as a phone.</summary>
+    /// <summary>
+    /// What screen readers go by (WCAG 2.2: 1.3.1, 2.4.1, 2.4.2, 3.1.1), and what keeps a page as wide as a phone.
+    /// </summary>
     [Fact]
     public async Task every_docs_page_has_a_language_a_title_landmarks_and_ordered_headings()
     {
@@ -160,7 +163,9 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         var pages = await Pages();
         var links = pages["/docs/manual"].QuerySelectorAll("nav a");
 
-        Assert.Empty(Manual.PagesByFileName.Values.Select(it => it.Address).Except(links.Select(it => it.GetAttribute("href"))));
+        Assert.Empty(
+            Manual.PagesByFileName.Values.Select(it => it.Address).Except(links.Select(it => it.GetAttribute("href")))
+        );
     }
 
     [Fact]
@@ -176,7 +181,10 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
             Assert.All(target.Skip(1), heading => Assert.NotNull(pages[target[0]].GetElementById(heading)));
         }
 
-        Assert.Equal("/docs/manual/design/storage#positions", MovedPages.FindNewAddress("/docs/manual/adr/0005-positions"));
+        Assert.Equal(
+            "/docs/manual/design/storage#positions",
+            MovedPages.FindNewAddress("/docs/manual/adr/0005-positions")
+        );
         await gateway.Public.Get("/docs/manual/adr/0099-nothing").IsProblem(404, "route.not_found");
     }
 
@@ -272,7 +280,9 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         return pages;
     }
 
-    /// <summary>The path with the place on the page, as a browser finds it; other servers keep their whole address.</summary>
+    /// <summary>
+    /// The path with the place on the page, as a browser finds it; other servers keep their whole address.
+    /// </summary>
     private static string Absolute(string page, string address)
     {
         Uri to = new(new Uri($"http://here{page}"), address);

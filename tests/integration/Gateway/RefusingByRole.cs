@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
@@ -18,7 +16,11 @@ public class RefusingByRole(RunningGateway gateway)
 
     [Theory]
     [MemberData(nameof(Writes))]
-    public async Task an_outsiders_request_about_a_draft_gets_the_same_404_as_a_missing_update(string method, string path, string body)
+    public async Task an_outsiders_request_about_a_draft_gets_the_same_404_as_a_missing_update(
+        string method,
+        string path,
+        string body
+    )
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner);
@@ -89,7 +91,11 @@ public class RefusingByRole(RunningGateway gateway)
     [InlineData("PATCH", "", """{"tags":["a"]}""")]
     [InlineData("POST", "/publish", "{}")]
     [InlineData("POST", "/withdraw", """{"reason":"r"}""")]
-    public async Task a_reader_of_the_owning_centre_gets_403_for_changing_a_draft(string method, string path, string body)
+    public async Task a_reader_of_the_owning_centre_gets_403_for_changing_a_draft(
+        string method,
+        string path,
+        string body
+    )
     {
         var owner = await gateway.Centre();
         var draft = await RunningGateway.Draft(gateway.Operator, owner);
@@ -107,7 +113,11 @@ public class RefusingByRole(RunningGateway gateway)
     [InlineData("/v1/centres/quite-new", "local", "centre.not_operator")]
     [InlineData("/v1/members/quite-new", "ngo", "member.not_operator")]
     [InlineData("/v1/networks/quite-new", "national", "network.not_operator")]
-    public async Task a_leader_gets_403_for_creating_a_centre_a_member_or_a_national_network(string path, string kind, string code)
+    public async Task a_leader_gets_403_for_creating_a_centre_a_member_or_a_national_network(
+        string path,
+        string kind,
+        string code
+    )
     {
         var leader = await gateway.KeyFor(await gateway.Centre(), "leader");
         await leader.Put(path, new { kind, name = "n" }, ("If-None-Match", "*")).IsProblem(403, code);
@@ -117,16 +127,14 @@ public class RefusingByRole(RunningGateway gateway)
     public async Task a_leader_gets_403_for_writing_on_behalf_of_another_centre()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
-        await (await gateway.KeyFor(other, "leader")).Post("/v1/updates", RunningGateway.Drafted(owner)).IsProblem(
-            403,
-            "update.not_owner"
-        );
-        await (await gateway.KeyFor(other, "leader")).Put(
-                $"/v1/centres/{owner}",
-                new { kind = "local", name = "n" },
-                ("If-Match", "\"1\"")
-            ).IsStatus(403);
-        await (await gateway.KeyFor(other, "leader")).Post(
+        await (await gateway.KeyFor(other, "leader"))
+            .Post("/v1/updates", RunningGateway.Drafted(owner))
+            .IsProblem(403, "update.not_owner");
+        await (await gateway.KeyFor(other, "leader"))
+            .Put($"/v1/centres/{owner}", new { kind = "local", name = "n" }, ("If-Match", "\"1\""))
+            .IsStatus(403);
+        await (await gateway.KeyFor(other, "leader"))
+            .Post(
                 "/v1/keys",
                 new
                 {
@@ -134,7 +142,8 @@ public class RefusingByRole(RunningGateway gateway)
                     organisation = owner,
                     role = "reader",
                 }
-            ).IsStatus(403);
+            )
+            .IsStatus(403);
     }
 
     [Fact]
@@ -150,22 +159,18 @@ public class RefusingByRole(RunningGateway gateway)
         Assert.Equal(200, published.Status);
         var consents = $"/v1/updates/{draft.Text("id")}/consents";
         var accept = new { answer = "accept" };
-        await (await gateway.KeyFor(other, "editor")).Post($"{consents}/{other}", accept).IsProblem(
-            403,
-            "update.not_invited"
-        );
-        await (await gateway.KeyFor(other, "editor")).Post($"{consents}/{invited}", accept).IsProblem(
-            403,
-            "consent.not_your_centre"
-        );
-        await (await gateway.KeyFor(owner, "editor")).Post($"{consents}/{invited}", accept).IsProblem(
-            403,
-            "consent.not_your_centre"
-        );
-        await (await gateway.KeyFor(invited, "reader")).Post($"{consents}/{invited}", accept).IsProblem(
-            403,
-            "role.editor_required"
-        );
+        await (await gateway.KeyFor(other, "editor"))
+            .Post($"{consents}/{other}", accept)
+            .IsProblem(403, "update.not_invited");
+        await (await gateway.KeyFor(other, "editor"))
+            .Post($"{consents}/{invited}", accept)
+            .IsProblem(403, "consent.not_your_centre");
+        await (await gateway.KeyFor(owner, "editor"))
+            .Post($"{consents}/{invited}", accept)
+            .IsProblem(403, "consent.not_your_centre");
+        await (await gateway.KeyFor(invited, "reader"))
+            .Post($"{consents}/{invited}", accept)
+            .IsProblem(403, "role.editor_required");
         Assert.Equal(
             200,
             (await (await gateway.KeyFor(invited, "editor")).Post($"{consents}/{invited}", accept)).Status

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
@@ -27,10 +25,9 @@ public class RepeatingARequest(RunningGateway gateway)
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
         await editor.Post("/v1/updates", RunningGateway.Drafted(centre, "A"), ("Idempotency-Key", "k-1"));
-        await editor.Post("/v1/updates", RunningGateway.Drafted(centre, "B"), ("Idempotency-Key", "k-1")).IsProblem(
-            422,
-            "idempotency.mismatch"
-        );
+        await editor
+            .Post("/v1/updates", RunningGateway.Drafted(centre, "B"), ("Idempotency-Key", "k-1"))
+            .IsProblem(422, "idempotency.mismatch");
     }
 
     [Theory]
@@ -47,11 +44,9 @@ public class RepeatingARequest(RunningGateway gateway)
         );
         var refused = Assert.Single(replies, reply => reply.Status != 201);
         refused.IsProblem(422, "idempotency.mismatch");
-        await gateway.Operator.Post(
-                path,
-                new { member = refused == replies[0] ? one : other },
-                ("Idempotency-Key", network)
-            ).IsProblem(422, "idempotency.mismatch");
+        await gateway
+            .Operator.Post(path, new { member = refused == replies[0] ? one : other }, ("Idempotency-Key", network))
+            .IsProblem(422, "idempotency.mismatch");
         Assert.Single((await gateway.Operator.Get($"/v1/networks/{network}/members")).Items);
     }
 
@@ -111,7 +106,9 @@ public class RepeatingARequest(RunningGateway gateway)
     public async Task a_malformed_idempotency_key_gets_400(string key)
     {
         var centre = await gateway.Centre();
-        await gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", key)).IsProblem(400, "idempotency.key_invalid");
+        await gateway
+            .Operator.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", key))
+            .IsProblem(400, "idempotency.key_invalid");
     }
 
     [Fact]
@@ -141,10 +138,9 @@ public class RepeatingARequest(RunningGateway gateway)
         };
         var issued = await gateway.Operator.Post("/v1/keys", body, ("Idempotency-Key", centre));
         Assert.Equal(204, (await gateway.Operator.Delete($"/v1/keys/{issued.Text("id")}")).Status);
-        var again = await gateway.Operator.Post("/v1/keys", body, ("Idempotency-Key", centre)).IsProblem(
-            410,
-            "key.gone"
-        );
+        var again = await gateway
+            .Operator.Post("/v1/keys", body, ("Idempotency-Key", centre))
+            .IsProblem(410, "key.gone");
         Assert.DoesNotContain("rbs_", System.Text.Encoding.UTF8.GetString(again.Body), StringComparison.Ordinal);
     }
 }

@@ -5,7 +5,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using NetworkBackend.Api;
 using NetworkBackend.Api.Http.Limits;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -45,7 +44,10 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
             gateway.Services.GetRequiredService<IOptions<KestrelServerOptions>>().Value.Limits.MinRequestBodyDataRate
         );
 
-    /// <summary>Ten times as much as one key gets: most are told at once that it is too much, the others in time, and all of them end.</summary>
+    /// <summary>
+    /// Ten times as much as one key gets: most are told at once that it is too much, the others in time, and all of
+    /// them end.
+    /// </summary>
     [Fact]
     public async Task many_slow_request_bodies_do_not_block_other_callers()
     {
@@ -84,7 +86,9 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
 
     [Fact]
     public async Task a_large_body_sent_at_full_speed_does_not_time_out() =>
-        await gateway.Operator.Send("POST", "/v1/updates", Client.Raw(new string(' ', (1024 * 1024) - 2) + "{}")).IsProblem(400, "body.invalid");
+        await gateway
+            .Operator.Send("POST", "/v1/updates", Client.Raw(new string(' ', (1024 * 1024) - 2) + "{}"))
+            .IsProblem(400, "body.invalid");
 
     [Fact]
     public async Task slow_connections_beyond_the_limit_are_closed_without_a_response()

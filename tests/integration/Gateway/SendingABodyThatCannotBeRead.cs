@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
@@ -11,20 +9,15 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
     [InlineData("application/merge-patch+json")]
     [InlineData("application/json; charset=latin1")]
     public async Task an_unsupported_content_type_gets_415(string type) =>
-        await gateway.Operator.Send(
-                "PUT",
-                "/v1/centres/kbt",
-                Client.Raw("{}"),
-                ("If-None-Match", "*"),
-                ("Content-Type", type)
-            ).IsProblem(415, "body.media_type");
+        await gateway
+            .Operator.Send("PUT", "/v1/centres/kbt", Client.Raw("{}"), ("If-None-Match", "*"), ("Content-Type", type))
+            .IsProblem(415, "body.media_type");
 
     [Fact]
     public async Task a_compressed_request_body_gets_415() =>
-        await gateway.Operator.Send("POST", "/v1/updates", Client.Raw("{}"), ("Content-Encoding", "gzip")).IsProblem(
-            415,
-            "body.content_encoding"
-        );
+        await gateway
+            .Operator.Send("POST", "/v1/updates", Client.Raw("{}"), ("Content-Encoding", "gzip"))
+            .IsProblem(415, "body.content_encoding");
 
     [Theory]
     [InlineData("{")]
@@ -73,20 +66,17 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
     [InlineData(33, "body.malformed")]
     [InlineData(100_000, "body.malformed")]
     public async Task json_nested_too_deeply_gets_400(int depth, string code) =>
-        await gateway.Operator.Send(
-                "POST",
-                "/v1/updates",
-                Client.Raw(new string('[', depth) + new string(']', depth))
-            ).IsProblem(400, code);
+        await gateway
+            .Operator.Send("POST", "/v1/updates", Client.Raw(new string('[', depth) + new string(']', depth)))
+            .IsProblem(400, code);
 
     [Fact]
     public async Task a_chunked_body_over_the_size_limit_gets_413()
     {
         using var body = new StreamContent(new MemoryStream(new byte[(1024 * 1024) + 1]));
         body.Headers.ContentType = new("application/json");
-        await gateway.Operator.Send("POST", "/v1/updates", body, ("Transfer-Encoding", "chunked")).IsProblem(
-            413,
-            "body.too_large"
-        );
+        await gateway
+            .Operator.Send("POST", "/v1/updates", body, ("Transfer-Encoding", "chunked"))
+            .IsProblem(413, "body.too_large");
     }
 }

@@ -1,5 +1,4 @@
 using System.Text;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -27,7 +26,9 @@ public class SpeakingHttpBadly(RunningGateway gateway)
         Assert.Contains("/problems/request.malformed", answer, StringComparison.Ordinal);
     }
 
-    /// <summary>What is no request never comes as far as to what makes problems: a bare status, and the end of the connection.</summary>
+    /// <summary>
+    /// What is no request never comes as far as to what makes problems: a bare status, and the end of the connection.
+    /// </summary>
     [Theory]
     [InlineData("NOTHING", 400)]
     [InlineData("GET /v1/centres HTTP/1.1", 400)]

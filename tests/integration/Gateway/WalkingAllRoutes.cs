@@ -3,7 +3,6 @@ using NetworkBackend.Api.Http.Addresses;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Keys;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Tests.Gateway;
@@ -91,10 +90,9 @@ public class WalkingAllRoutes(RunningGateway gateway)
         await ForAll(
             it => it.Operation?.Permission is not null && it.Method is not ("GET" or "HEAD"),
             async (method, path, _) =>
-                await gateway.Operator.Send(method, path, Client.Raw("{}", "text/plain")).IsProblem(
-                    415,
-                    "body.media_type"
-                )
+                await gateway
+                    .Operator.Send(method, path, Client.Raw("{}", "text/plain"))
+                    .IsProblem(415, "body.media_type")
         );
 
     [Fact]
@@ -106,10 +104,9 @@ public class WalkingAllRoutes(RunningGateway gateway)
                 && route.Method is not ("GET" or "HEAD"),
             async (method, path, _) =>
             {
-                var reply = await gateway.Operator.Send(method, path, Client.Raw("{\"createdAt\":1}")).IsProblem(
-                    400,
-                    "body.invalid"
-                );
+                var reply = await gateway
+                    .Operator.Send(method, path, Client.Raw("{\"createdAt\":1}"))
+                    .IsProblem(400, "body.invalid");
                 Assert.True(reply.Json.GetProperty("errors").TryGetProperty("$.createdAt", out var _));
             }
         );

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
@@ -11,7 +9,9 @@ public class WritingConditionally(RunningGateway gateway)
         var path = $"/v1/centres/{gateway.Name("once")}";
         var made = await gateway.Operator.Put(path, new { kind = "local", name = "A" }, ("If-None-Match", "*"));
         Assert.Equal((201, path, "\"1\""), (made.Status, made.Header("Location"), made.Tag));
-        var again = await gateway.Operator.Put(path, new { kind = "local", name = "B" }, ("If-None-Match", "*")).IsProblem(412, "precondition.exists");
+        var again = await gateway
+            .Operator.Put(path, new { kind = "local", name = "B" }, ("If-None-Match", "*"))
+            .IsProblem(412, "precondition.exists");
         Assert.Equal(made.Tag, again.Tag);
     }
 
@@ -27,7 +27,9 @@ public class WritingConditionally(RunningGateway gateway)
             "Ny",
             (await gateway.Public.Get(path, ("If-Position", changed.Header("X-Position")!))).Text("name")
         );
-        var stale = await gateway.Operator.Put(path, new { kind = "local", name = "Nyere" }, ("If-Match", seen.Tag!)).IsProblem(412, "precondition.failed");
+        var stale = await gateway
+            .Operator.Put(path, new { kind = "local", name = "Nyere" }, ("If-Match", seen.Tag!))
+            .IsProblem(412, "precondition.failed");
         Assert.Equal(changed.Tag, stale.Tag);
     }
 
@@ -58,7 +60,9 @@ public class WritingConditionally(RunningGateway gateway)
     {
         var path = $"/v1/centres/{await gateway.Centre()}";
         Assert.Equal(200, (await gateway.Operator.Put(path, new { kind = "local", name = "Ny" }, IfMatch.Any)).Status);
-        await gateway.Operator.Put("/v1/centres/not-there", new { kind = "local", name = "Ny" }, IfMatch.Any).IsProblem(412, "precondition.failed");
+        await gateway
+            .Operator.Put("/v1/centres/not-there", new { kind = "local", name = "Ny" }, IfMatch.Any)
+            .IsProblem(412, "precondition.failed");
     }
 
     [Theory]
@@ -66,12 +70,15 @@ public class WritingConditionally(RunningGateway gateway)
     [InlineData("/v1/networks/no-such", "PUT", """{"kind":"regional","name":"n"}""")]
     [InlineData("/v1/members/no-such", "PUT", """{"kind":"ngo","name":"n"}""")]
     [InlineData("/v1/persons", "POST", """{"name":"n"}""")]
-    public async Task if_match_on_a_missing_resource_gets_412_with_an_explanation(string path, string method, string body)
+    public async Task if_match_on_a_missing_resource_gets_412_with_an_explanation(
+        string path,
+        string method,
+        string body
+    )
     {
-        var reply = await gateway.Operator.Send(method, path, Client.Raw(body), ("If-Match", "\"1\"")).IsProblem(
-            412,
-            "precondition.failed"
-        );
+        var reply = await gateway
+            .Operator.Send(method, path, Client.Raw(body), ("If-Match", "\"1\""))
+            .IsProblem(412, "precondition.failed");
         Assert.StartsWith("The resource does not exist", reply.Text("detail"), StringComparison.Ordinal);
         Assert.Null(reply.Tag);
     }
@@ -89,10 +96,9 @@ public class WritingConditionally(RunningGateway gateway)
         var draft = await RunningGateway.Draft(gateway.Operator, centre);
         var there = path.Replace("{centre}", centre, StringComparison.Ordinal)
             .Replace("{update}", draft.Text("id"), StringComparison.Ordinal);
-        await gateway.Operator.Send(method, there, body == "" ? null : Client.Raw(body)).IsProblem(
-            428,
-            "precondition.required"
-        );
+        await gateway
+            .Operator.Send(method, there, body == "" ? null : Client.Raw(body))
+            .IsProblem(428, "precondition.required");
     }
 
     [Theory]
@@ -100,11 +106,13 @@ public class WritingConditionally(RunningGateway gateway)
     [InlineData("\"abc\"")]
     [InlineData("\"99\"")]
     public async Task an_if_match_other_than_the_current_etag_gets_412(string tag) =>
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/centres/{await gateway.Centre()}",
                 new { kind = "local", name = "n" },
                 ("If-Match", tag)
-            ).IsProblem(412, "precondition.failed");
+            )
+            .IsProblem(412, "precondition.failed");
 
     [Fact]
     public async Task an_etag_weakened_by_a_proxy_is_accepted_only_while_current()
@@ -118,7 +126,8 @@ public class WritingConditionally(RunningGateway gateway)
 
     [Fact]
     public async Task a_body_id_that_differs_from_the_url_gets_400() =>
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/centres/{gateway.Name("c")}",
                 new
                 {
@@ -127,7 +136,8 @@ public class WritingConditionally(RunningGateway gateway)
                     name = "n",
                 },
                 ("If-None-Match", "*")
-            ).IsProblem(400, "body.invalid");
+            )
+            .IsProblem(400, "body.invalid");
 
     [Fact]
     public async Task a_merge_patch_changes_only_the_named_fields_and_null_gets_422()
@@ -146,7 +156,9 @@ public class WritingConditionally(RunningGateway gateway)
         Assert.Equal(["a"], patched.Json.GetProperty("tags").EnumerateArray().Select(it => it.GetString()));
         var same = await gateway.Operator.Patch(path, new { tags = new[] { "a" } }, ("If-Match", patched.Tag!));
         Assert.Equal((200, patched.Tag), (same.Status, same.Tag));
-        await gateway.Operator.Send("PATCH", path, Client.Raw("""{"tags":null}"""), ("If-Match", patched.Tag!)).IsProblem(422, "patch.null");
+        await gateway
+            .Operator.Send("PATCH", path, Client.Raw("""{"tags":null}"""), ("If-Match", patched.Tag!))
+            .IsProblem(422, "patch.null");
     }
 
     [Fact]
@@ -162,10 +174,8 @@ public class WritingConditionally(RunningGateway gateway)
             new { answer = "accept" }
         );
 
-        var refused = await one.Patch(path, new { topics = new[] { "hope" } }, ("If-Match", read.Tag!)).IsProblem(
-            412,
-            "precondition.failed"
-        );
+        var refused = await one.Patch(path, new { topics = new[] { "hope" } }, ("If-Match", read.Tag!))
+            .IsProblem(412, "precondition.failed");
 
         Assert.Equal(current.Tag, refused.Tag);
         Assert.Equal(
@@ -185,10 +195,8 @@ public class WritingConditionally(RunningGateway gateway)
                     )
                 )
         );
-        await (await gateway.KeyFor(await gateway.Centre(), "editor")).Patch(
-                path,
-                new { topics = new[] { "hope" } },
-                ("If-Match", read.Tag!)
-            ).IsProblem(403, "update.not_owner");
+        await (await gateway.KeyFor(await gateway.Centre(), "editor"))
+            .Patch(path, new { topics = new[] { "hope" } }, ("If-Match", read.Tag!))
+            .IsProblem(403, "update.not_owner");
     }
 }

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net.Http.Headers;
 using System.Text.Json;
 using NetworkBackend.Bench.Loading;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Loading;
 
@@ -43,7 +42,8 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
     }
 
     [Fact]
-    public void a_load_size_with_too_few_centres_is_reported_as_a_problem() => Assert.NotNull(new Size(4, 0, 0).Problem);
+    public void a_load_size_with_too_few_centres_is_reported_as_a_problem() =>
+        Assert.NotNull(new Size(4, 0, 0).Problem);
 
     /// <summary>The nation of docs/performance.md: a year of updates by 65 centres.</summary>
     [Fact]

@@ -1,7 +1,6 @@
 using NetworkBackend.Silo.Moves;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Moves;
 
@@ -21,7 +20,9 @@ public class WhatIsMoved
         Assert.Contains("journal", moved);
         Assert.Equal(
             ["orleansquery", "schema_script"],
-            (await Tables.ListNames(target.Database, CancellationToken.None)).Except(moved).Order(StringComparer.Ordinal)
+            (await Tables.ListNames(target.Database, CancellationToken.None))
+                .Except(moved)
+                .Order(StringComparer.Ordinal)
         );
         await source.Run("CREATE TABLE later (id TEXT PRIMARY KEY, what TEXT)");
         await Refuses(source, target, "The table later exists in only one of the two databases");

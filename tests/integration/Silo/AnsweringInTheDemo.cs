@@ -1,9 +1,6 @@
 using System.Security.Cryptography;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;

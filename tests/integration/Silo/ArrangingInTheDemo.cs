@@ -1,9 +1,6 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Demo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;

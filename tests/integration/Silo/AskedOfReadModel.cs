@@ -1,11 +1,11 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>Stands before the read model. While somebody wants to know what is asked, it notes that and answers nothing.</summary>
+/// <summary>
+/// Stands before the read model. While somebody wants to know what is asked, it notes that and answers nothing.
+/// </summary>
 internal sealed class AskedOfReadModel : IReadModel
 {
     private IReadModel? _behind;

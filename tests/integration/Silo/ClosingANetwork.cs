@@ -1,13 +1,11 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>A learning network closes by itself with its last day in Europe/Oslo, and is read-only from then on.</summary>
+/// <summary>
+/// A learning network closes by itself with its last day in Europe/Oslo, and is read-only from then on.
+/// </summary>
 [Trait("Size", "rest")]
 public sealed class ClosingANetwork
 {

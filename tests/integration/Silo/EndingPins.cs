@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;

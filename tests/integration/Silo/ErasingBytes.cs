@@ -2,19 +2,17 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Data.Sqlite;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Requests;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>
-/// What was erased is in no file any more: neither in free pages nor in the write-ahead log. Of SQLite; docs/privacy/erasure.md says what PostgreSQL keeps.
+/// What was erased is in no file any more: neither in free pages nor in the write-ahead log. Of SQLite;
+/// docs/privacy/erasure.md says what PostgreSQL keeps.
 /// </summary>
 [Trait("Size", "rest")]
 public sealed class ErasingBytes
@@ -32,19 +30,19 @@ public sealed class ErasingBytes
         foreach (var i in Shuffled())
         {
             await silo
-                        .Grains.Person(Id(i))
-                        .Register(
-                            new(Caller.System, $"register-{i}", $"{Details(i)}"),
-                            Details(i),
-                            CancellationToken.None
-                        ).Succeeds();
+                .Grains.Person(Id(i))
+                .Register(new(Caller.System, $"register-{i}", $"{Details(i)}"), Details(i), CancellationToken.None)
+                .Succeeds();
         }
 
         Assert.Equal(People, Traces(database, "person").Count);
         var erased = Shuffled().Take(People / 2).ToArray();
         foreach (var i in erased)
         {
-            await silo.Grains.Person(Id(i)).Erase(new(Caller.System, $"erase-{i}", ""), CancellationToken.None).Succeeds();
+            await silo
+                .Grains.Person(Id(i))
+                .Erase(new(Caller.System, $"erase-{i}", ""), CancellationToken.None)
+                .Succeeds();
         }
 
         var left = Enumerable.Range(0, People).Except(erased).Select(i => $"person{i:d4}x").Order().ToList();
@@ -80,8 +78,9 @@ public sealed class ErasingBytes
             await silo.Grains.Person(Id(1)).Erase(new(Caller.System, "erase", ""), CancellationToken.None);
             Assert.True(InFiles(database, Name), "the reader still sees it, or this test shows nothing");
             await silo
-                        .Grains.Person(Id(2))
-                        .Register(new(Caller.System, "meanwhile", ""), new("Per", null), CancellationToken.None).Succeeds();
+                .Grains.Person(Id(2))
+                .Register(new(Caller.System, "meanwhile", ""), new("Per", null), CancellationToken.None)
+                .Succeeds();
         }
 
         await Gone(() => !InFiles(database, Name));
@@ -96,11 +95,13 @@ public sealed class ErasingBytes
         var update = silo.Grains.Update(new("upd-redacted1"));
         var editor = TestCaller.Editor(kbt);
         var body = string.Join('\n', Enumerable.Repeat($"Det var {Name}.", 2000)); // longer than a page
-        await update.Draft(
-                    new(editor, "draft", ""),
-                    new(kbt, new([new("nb", Name, body)], [], [], []), []),
-                    CancellationToken.None
-                ).Succeeds();
+        await update
+            .Draft(
+                new(editor, "draft", ""),
+                new(kbt, new([new("nb", Name, body)], [], [], []), []),
+                CancellationToken.None
+            )
+            .Succeeds();
         Assert.True(InFiles(database, Name));
 
         await update.Redact(new(editor, "redact", ""), new(1, [], "navn"), CancellationToken.None).Succeeds();

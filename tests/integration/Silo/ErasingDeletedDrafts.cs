@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
 
@@ -54,11 +51,9 @@ public sealed class ErasingDeletedDrafts
     private static async Task Delete(SiloHost silo, string id, string title)
     {
         var update = silo.Grains.Update(new(id));
-        await update.Draft(
-                    new(editor, id, id),
-                    new(kbt, new([new("nb", title, "Tekst.")], [], [], []), []),
-                    none
-                ).Succeeds();
+        await update
+            .Draft(new(editor, id, id), new(kbt, new([new("nb", title, "Tekst.")], [], [], []), []), none)
+            .Succeeds();
         Assert.Equal(UpdateState.Deleted, (await update.Delete(new(editor, $"delete-{id}", ""), none)).Value?.State);
     }
 }

@@ -1,11 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Silo;
 

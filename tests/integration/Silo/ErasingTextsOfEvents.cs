@@ -1,18 +1,15 @@
 using System.Text;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>Titles, summaries, programmes and profiles: corrected ones can be erased, and the event log stays valid.</summary>
+/// <summary>
+/// Titles, summaries, programmes and profiles: corrected ones can be erased, and the event log stays valid.
+/// </summary>
 [Trait("Size", "rest")]
 public sealed class ErasingTextsOfEvents
 {
@@ -208,7 +205,9 @@ public sealed class ErasingTextsOfEvents
         await Waiting.Until(() => !InFiles(database));
     }
 
-    /// <summary>A copy of the resource as it was would have no title. The correction follows in the change log.</summary>
+    /// <summary>
+    /// A copy of the resource as it was would have no title. The correction follows in the change log.
+    /// </summary>
     [Fact]
     public async Task a_redacted_centre_is_omitted_from_exports_at_earlier_positions()
     {

@@ -1,15 +1,13 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.TestCaller;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>Whatever index a list goes along, it shows what the caller may see of what is asked for, newest first, page by page.</summary>
+/// <summary>
+/// Whatever index a list goes along, it shows what the caller may see of what is asked for, newest first, page by page.
+/// </summary>
 [Trait("Size", "rest")]
 public sealed class FindingUpdates
 {

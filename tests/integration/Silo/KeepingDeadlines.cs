@@ -1,8 +1,5 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Consultations.Example;
 using static NetworkBackend.Tests.Consultations.InASilo;
 
@@ -59,7 +56,8 @@ public sealed class KeepingDeadlines
         await Holds(database, deadline.AddHours(-1), ConsultationState.Open, ResponseState.Ready, "response.ready");
         await Holds(database, deadline.AddSeconds(20), ConsultationState.Closed, ResponseState.Ready, "response.ready");
 
-        // Who has answered hears of no reminder, and who has not of one at a time: of two that passed while nothing ran, of the last.
+        // Who has answered hears of no reminder, and who has not of one at a time: of two that passed while nothing
+        // ran, of the last.
         await Running(database, deadline.AddDays(1), async silo =>
         {
             Assert.Equal(

@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Audit;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Changes;
 using NetworkBackend.Consultations;
@@ -10,7 +9,6 @@ using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Files;
 using NetworkBackend.Intake;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
@@ -27,7 +25,9 @@ using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>The requests for lists whose query plans <see cref="WhatListsRead"/> checks. Add each new list here.</summary>
+/// <summary>
+/// The requests for lists whose query plans <see cref="WhatListsRead"/> checks. Add each new list here.
+/// </summary>
 internal static class ListRequests
 {
     public const int Limit = 20;
@@ -364,7 +364,9 @@ internal static class ListRequests
         Updates("far back, as a reader", reader, Anything, new(Noon.AddMinutes(200), new("upd-00000200"))),
     ];
 
-    /// <summary>Lists of everything in their order: they go along an index from its end, and stop when the page is full.</summary>
+    /// <summary>
+    /// Lists of everything in their order: they go along an index from its end, and stop when the page is full.
+    /// </summary>
     public static readonly (Type By, string What, Func<IGrainFactory, Task> Ask)[] Whole =
     [
         Updates("page one, as a reader", reader, Anything),

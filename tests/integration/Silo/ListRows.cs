@@ -1,7 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Sources;
 using NetworkBackend.Webhooks;
@@ -71,7 +69,10 @@ internal static class ListRows
         });
     }
 
-    /// <summary>Centres with long feeds; the newest entry of each is gone, and the one before it is withdrawn, which the feed has not heard yet.</summary>
+    /// <summary>
+    /// Centres with long feeds; the newest entry of each is gone, and the one before it is withdrawn, which the feed
+    /// has not heard yet.
+    /// </summary>
     public static IEnumerable<Statement> FeedsOf(int centres, int entries)
     {
         CentreProfile profile = new(CentreKind.Local, "Senteret", null, null, null, null, [], [], null);

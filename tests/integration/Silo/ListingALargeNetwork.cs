@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Silo;
 
@@ -103,7 +99,9 @@ public sealed class ListingALargeNetwork
         return [.. found.DistinctBy(it => (it.Query.Sql, string.Join(' ', it.Query.Values)))];
     }
 
-    /// <summary>Every read that needs no id but a centre's. Exports and verifications read everything on purpose.</summary>
+    /// <summary>
+    /// Every read that needs no id but a centre's. Exports and verifications read everything on purpose.
+    /// </summary>
     private static IEnumerable<string> Lists(RunningGateway gateway) =>
         files.Concat(
             from request in gateway.Requests

@@ -1,9 +1,6 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
@@ -21,8 +18,9 @@ public sealed class LookingAtTheWall
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
         await silo
-                    .Grains.Centre(quiet)
-                    .Put(Operator("quiet"), new(CentreKind.Local, "Stille", null, null, null, null, [], [], null), none).Succeeds();
+            .Grains.Centre(quiet)
+            .Put(Operator("quiet"), new(CentreKind.Local, "Stille", null, null, null, null, [], [], null), none)
+            .Succeeds();
 
         // At noon: forty times 24 hours ago may be another day, where summer time ended in between.
         DateTimeOffset longAgo = new(Oslo.DayOf(TestClock.Now).AddDays(-40).ToDateTime(new(12, 0)), TimeSpan.Zero);
@@ -57,8 +55,9 @@ public sealed class LookingAtTheWall
         );
 
         await silo
-                    .Grains.Update(new("upd-wall00000003"))
-                    .Answer(Operator("a"), new(varres, ConsentAnswer.Accept), none).Succeeds();
+            .Grains.Update(new("upd-wall00000003"))
+            .Answer(Operator("a"), new(varres, ConsentAnswer.Accept), none)
+            .Succeeds();
         var wall = await Wall(silo);
         Assert.Equal("upd-wall00000003", Of(wall, varres).Newest);
         Assert.Equal("upd-wall00000003", wall.Joint[0].Update.Value);

@@ -1,14 +1,10 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>
-/// Everybody asks at once, for themselves and for others, at random but from a seed. What then stands in the journal has both sides' consent.
+/// Everybody asks at once, for themselves and for others, at random but from a seed. What then stands in the journal
+/// has both sides' consent.
 /// </summary>
 [Trait("Size", "rest")]
 public sealed class MembersAtOnce
@@ -30,7 +26,9 @@ public sealed class MembersAtOnce
     ];
 
     [Theory, OnDatabases]
-    public async Task concurrent_membership_commands_never_activate_a_member_without_both_sides_consent(DatabaseKind kind)
+    public async Task concurrent_membership_commands_never_activate_a_member_without_both_sides_consent(
+        DatabaseKind kind
+    )
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

@@ -1,14 +1,10 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Api;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Silo;
 
@@ -19,7 +15,11 @@ internal sealed class NotingGateway(FreshDatabase database) : RunningGateway
 
     internal override GatewayOptions Options => base.Options with { ReadsPerMinute = 0, WritesPerMinute = 0 };
 
-    protected override SiloSettings Settings(SiloSettings usual) => usual with { PostgresConnectionString = database.Options.PostgresConnectionString };
+    protected override SiloSettings Settings(SiloSettings usual) =>
+        usual with
+        {
+            PostgresConnectionString = database.Options.PostgresConnectionString,
+        };
 
     protected override void Add(IServiceCollection services) =>
         services.Replace(

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Tests.Silo;
@@ -10,10 +9,14 @@ internal static class PostgresPlan
     /// <summary>A page with five rows for each entry, or the rows of one label, and then some.</summary>
     public const int Enough = 250;
 
-    /// <summary>Steps that read more rows than a page has, where the planner would rather take any index than none.</summary>
+    /// <summary>
+    /// Steps that read more rows than a page has, where the planner would rather take any index than none.
+    /// </summary>
     public static async Task<IEnumerable<string>> TooMuch(IDatabase database, Statement query, int enough = Enough)
     {
-        var plan = await database.RunInTransaction(session => session.Query([Explained(query)], row => row.Text("QUERY PLAN")));
+        var plan = await database.RunInTransaction(session =>
+            session.Query([Explained(query)], row => row.Text("QUERY PLAN"))
+        );
         return Beyond(enough, plan[0]);
     }
 

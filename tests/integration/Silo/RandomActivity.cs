@@ -1,12 +1,13 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Members;
 using NetworkBackend.Proceedings;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>What centres of the demo network, and people, might do with one activity, at random but from a seed; some of it is refused.</summary>
+/// <summary>
+/// What centres of the demo network, and people, might do with one activity, at random but from a seed; some of it is
+/// refused.
+/// </summary>
 internal sealed class RandomActivity(IGrainFactory grains, int seed)
 {
     private static readonly CancellationToken none = CancellationToken.None;
@@ -98,12 +99,14 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
         await there.Plan(By(centres[0]), 0, plan, none).Succeeds();
         foreach (var code in (await there.MakeCodes(By(centres[0]), 5, none)).Value)
         {
-            await there.Answer(
-                        By(centres[0]),
-                        code,
-                        [new("overall", _random.Next(1, 6), null), new("best", null, "Pausene")],
-                        none
-                    ).Succeeds();
+            await there
+                .Answer(
+                    By(centres[0]),
+                    code,
+                    [new("overall", _random.Next(1, 6), null), new("best", null, "Pausene")],
+                    none
+                )
+                .Succeeds();
         }
 
         await there.Close(By(centres[0]), none).Succeeds();

@@ -1,12 +1,13 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Intake;
-using NetworkBackend.Members;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>What the sources of one centre of the demo network might bring, at random but from a seed, beside what it writes itself.</summary>
+/// <summary>
+/// What the sources of one centre of the demo network might bring, at random but from a seed, beside what it writes
+/// itself.
+/// </summary>
 internal sealed class RandomIntake(IGrainFactory grains, int seed)
 {
     private static readonly CancellationToken none = CancellationToken.None;
@@ -29,13 +30,15 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
         foreach (var (source, i) in sources.Select((it, i) => (it, i)))
         {
             await grains
-                        .Source(source)
-                        .Register(By(), new(centre, $"https://example.org/{i}.xml", $"Kilde {i}", "nb", i == 2), none).Succeeds();
+                .Source(source)
+                .Register(By(), new(centre, $"https://example.org/{i}.xml", $"Kilde {i}", "nb", i == 2), none)
+                .Succeeds();
         }
 
         await grains
-                    .Source(sources[0])
-                    .Change(By(), new("https://example.org/ny.xml", null, null, null, true), none).Succeeds();
+            .Source(sources[0])
+            .Change(By(), new("https://example.org/ny.xml", null, null, null, true), none)
+            .Succeeds();
         await grains.Source(sources[2]).Remove(By(), none).Succeeds();
         await Say($"{stories[0]} Vel møtt.");
         for (var i = 0; i < steps; i++)
@@ -89,8 +92,9 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
     {
         UpdateId id = new($"upd-{seed:x8}e{_commands:d4}");
         await grains
-                    .Update(id)
-                    .Draft(By(), new(centre, new([new("nb", "Fra oss", text)], [], [], []), []), none).Succeeds();
+            .Update(id)
+            .Draft(By(), new(centre, new([new("nb", "Fra oss", text)], [], [], []), []), none)
+            .Succeeds();
         await grains.Update(id).Publish(By(), none).Succeeds();
     }
 

@@ -1,10 +1,10 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>What centres of the demo network might do with one response, at random but from a seed; some of it is refused.</summary>
+/// <summary>
+/// What centres of the demo network might do with one response, at random but from a seed; some of it is refused.
+/// </summary>
 internal sealed class RandomResponse(IGrainFactory grains, int seed)
 {
     private static readonly CancellationToken none = CancellationToken.None;
@@ -28,11 +28,13 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
         {
             Topics = ["hope"],
         };
-        await There.Discover(
-                    By(centres[0]),
-                    new(centres[0], profile, new(TestClock.Now.AddDays(100), null), PlanRule.Usual),
-                    none
-                ).Succeeds();
+        await There
+            .Discover(
+                By(centres[0]),
+                new(centres[0], profile, new(TestClock.Now.AddDays(100), null), PlanRule.Usual),
+                none
+            )
+            .Succeeds();
         OrganisationId other = new("bikuben");
         await There.Decline(By(other), other, none).Succeeds();
         await There.Open(By(centres[0]), none).Succeeds();
@@ -75,29 +77,28 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
 
         foreach (var centre in centres)
         {
-            await There.Judge(
-                        By(centre),
-                        centre,
-                        new(
-                            Verdict.Sign,
-                            [],
-                            null,
-                            [.. signing.Sections.Select(it => new ReadSection(it.Number, it.Hash))]
-                        ),
-                        none
-                    ).Succeeds();
+            await There
+                .Judge(
+                    By(centre),
+                    centre,
+                    new(
+                        Verdict.Sign,
+                        [],
+                        null,
+                        [.. signing.Sections.Select(it => new ReadSection(it.Number, it.Hash))]
+                    ),
+                    none
+                )
+                .Succeeds();
         }
 
         var sent = (
             await There.Submit(By(centres[0]), new(ResponseFormat.Markdown, "E-post", null, null, null, null), none)
         ).Value!;
         await There.ChangeSubmission(By(centres[0]), sent.Revision, new(null, "Mottatt", null, null), none).Succeeds();
-        await There.RecordOutcome(
-                    By(centres[0]),
-                    null,
-                    [new("At det nevnes", OutcomeOfPoint.Adopted, "Prop. 1")],
-                    none
-                ).Succeeds();
+        await There
+            .RecordOutcome(By(centres[0]), null, [new("At det nevnes", OutcomeOfPoint.Adopted, "Prop. 1")], none)
+            .Succeeds();
     }
 
     private async Task Step()

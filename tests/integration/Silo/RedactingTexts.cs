@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;

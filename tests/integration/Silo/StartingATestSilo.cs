@@ -3,7 +3,6 @@ using Microsoft.Extensions.Logging;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Running;
-using NetworkBackend.Tests.Storage;
 using Orleans.Reminders;
 
 namespace NetworkBackend.Tests.Silo;

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Silo;
 
@@ -25,7 +20,9 @@ public sealed class SynchronisingAgain
         new(new("varres"), "coordinator", null),
     ];
 
-    /// <summary>What went before the crash is what some entries' own commands left; others went on with it meanwhile.</summary>
+    /// <summary>
+    /// What went before the crash is what some entries' own commands left; others went on with it meanwhile.
+    /// </summary>
     [Theory, OnDatabases]
     public async Task retrying_an_interrupted_member_sync_finishes_without_duplicate_changes(DatabaseKind kind)
     {
@@ -40,8 +37,9 @@ public sealed class SynchronisingAgain
 
         // What was begun goes on meanwhile: one accepts, one gets its old role back from somebody else.
         await silo
-                    .Grains.Membership(network, new("trondheim"))
-                    .Accept(new(TestCaller.Leader(new OrganisationId("trondheim")), "accept", ""), null, none).Succeeds();
+            .Grains.Membership(network, new("trondheim"))
+            .Accept(new(TestCaller.Leader(new OrganisationId("trondheim")), "accept", ""), null, none)
+            .Succeeds();
         await silo
             .Grains.Membership(network, new("napha"))
             .Sync(new(Caller.System, "back", ""), "supporter", null, none);

@@ -1,15 +1,12 @@
 using System.Text.Json;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
@@ -36,8 +33,9 @@ public sealed class WhatIsDerived
             {
                 CentreProfile profile = new(CentreKind.Regional, $"KBT {i}", null, null, null, null, [], [], null);
                 await silo
-                            .Grains.Centre(new("kbt"))
-                            .Put(new(Caller.System, $"renamed-{i}", ""), profile, CancellationToken.None).Succeeds();
+                    .Grains.Centre(new("kbt"))
+                    .Put(new(Caller.System, $"renamed-{i}", ""), profile, CancellationToken.None)
+                    .Succeeds();
             }
 
             before = await Answers(silo, story);
@@ -78,15 +76,17 @@ public sealed class WhatIsDerived
         await new RandomActivity(silo.Grains, Seed).Go(steps);
         await new RandomIntake(silo.Grains, Seed).Go(steps / 4);
         await silo
-                    .Grains.Webhook(new("whk-aaaaaaaaaaaa"))
-                    .Register(
-                        new(Caller.System, "webhook", ""),
-                        new(new("kbt"), "http://127.0.0.1:9999/", [], "https://example.org/v1/changes"),
-                        CancellationToken.None
-                    ).Succeeds();
+            .Grains.Webhook(new("whk-aaaaaaaaaaaa"))
+            .Register(
+                new(Caller.System, "webhook", ""),
+                new(new("kbt"), "http://127.0.0.1:9999/", [], "https://example.org/v1/changes"),
+                CancellationToken.None
+            )
+            .Succeeds();
         await silo
-                    .Grains.Page(new("om"))
-                    .Write(new(Caller.System, "page", ""), [new("nb", "Om oss", "Tekst.")], CancellationToken.None).Succeeds();
+            .Grains.Page(new("om"))
+            .Write(new(Caller.System, "page", ""), [new("nb", "Om oss", "Tekst.")], CancellationToken.None)
+            .Succeeds();
         await MirrorAndRenameARegion(silo.Grains);
         await RemoveAnOfferingFromANetwork(silo.Grains);
         Assert.True(await silo.Grains.Installation.Reached(Caller.System, 0, CancellationToken.None));
@@ -159,8 +159,9 @@ public sealed class WhatIsDerived
         foreach (var region in new[] { "Sør-Trøndelag", "Trøndelag" })
         {
             await grains
-                        .Centre(draft.Owner)
-                        .Put(new(Caller.System, region, ""), profile with { Region = region }, default).Succeeds();
+                .Centre(draft.Owner)
+                .Put(new(Caller.System, region, ""), profile with { Region = region }, default)
+                .Succeeds();
         }
     }
 

@@ -1,18 +1,13 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>
-/// Joining a network, and a page of it, read the same however many belong to it. That each query goes along an index is looked at in
-/// <see cref="WhatListsRead"/>.
+/// Joining a network, and a page of it, read the same however many belong to it. That each query goes along an index is
+/// looked at in <see cref="WhatListsRead"/>.
 /// </summary>
 public sealed class WhatJoiningReads
 {
@@ -52,7 +47,10 @@ public sealed class WhatJoiningReads
         Caller Leader(string of) => TestCaller.Leader(new OrganisationId(of));
         Command By(Caller by, string what) => new(by, $"{network}/{what}", "");
         var sync = By(Caller.System, "sync");
-        await grains.MembershipSync(network, sync).Sync(sync, [new(new("sagatun"), "coordinator", null)], none).Succeeds();
+        await grains
+            .MembershipSync(network, sync)
+            .Sync(sync, [new(new("sagatun"), "coordinator", null)], none)
+            .Succeeds();
         await grains.Membership(network, new("usn")).Invite(By(Leader("sagatun"), "invite"), "member", none).Succeeds();
         await grains.Membership(network, new("usn")).Accept(By(Leader("usn"), "accept"), null, none).Succeeds();
         await grains.Membership(network, new("a-larm")).Apply(By(Leader("a-larm"), "apply"), "member", none).Succeeds();

@@ -1,6 +1,5 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Audit;
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.Feeds;
 using NetworkBackend.Monitoring;
@@ -8,18 +7,18 @@ using NetworkBackend.OpenDoors;
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Audit;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 using NetworkBackend.Waiting;
 using static NetworkBackend.Tests.Silo.ListRequests;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>No list reads more than it shows: each goes along an index, whatever it is asked for and however much there is.</summary>
+/// <summary>
+/// No list reads more than it shows: each goes along an index, whatever it is asked for and however much there is.
+/// </summary>
 [Trait("Size", "rest")]
 public sealed class WhatListsRead
 {
@@ -81,7 +80,10 @@ public sealed class WhatListsRead
         Assert.True(wrong.Count == 0, string.Join('\n', wrong));
     }
 
-    /// <summary>What is rare among what is looked through ends the search, at the latest, after as much as a request looks through.</summary>
+    /// <summary>
+    /// What is rare among what is looked through ends the search, at the latest, after as much as a request looks
+    /// through.
+    /// </summary>
     [Theory, OnDatabases]
     public async Task an_audit_query_with_a_rarely_matching_filter_reads_a_bounded_number_of_rows(DatabaseKind kind)
     {
@@ -159,7 +161,9 @@ public sealed class WhatListsRead
         }
     }
 
-    /// <summary>The wall shows every centre, so it reads a row for each; but of their feeds only what it shows.</summary>
+    /// <summary>
+    /// The wall shows every centre, so it reads a row for each; but of their feeds only what it shows.
+    /// </summary>
     [Theory, OnDatabases]
     public async Task the_query_for_each_centres_newest_update_reads_only_a_few_rows_per_centre(DatabaseKind kind)
     {
@@ -183,7 +187,9 @@ public sealed class WhatListsRead
         Assert.All(shown, it => Assert.Equal((118, 2), (it.Newest!.Place, it.Newest.Texts.Length)));
     }
 
-    /// <summary>Most hashes are unique, so PostgreSQL's planner expects one row for the hash of a weekly notice too.</summary>
+    /// <summary>
+    /// Most hashes are unique, so PostgreSQL's planner expects one row for the hash of a weekly notice too.
+    /// </summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task feed_queries_stay_bounded_when_many_updates_have_the_same_text(DatabaseKind kind)
     {
@@ -196,7 +202,12 @@ public sealed class WhatListsRead
         var ofFeed = await notes.Of(() =>
             Task.WhenAll(
                 entries.ListOlderEntries(feed, long.MaxValue, Limit, none),
-                entries.ListByUpdates(feed, [.. Enumerable.Range(1, Limit).Select(it => new UpdateId($"upd-{it:d8}"))], true, none)
+                entries.ListByUpdates(
+                    feed,
+                    [.. Enumerable.Range(1, Limit).Select(it => new UpdateId($"upd-{it:d8}"))],
+                    true,
+                    none
+                )
             )
         );
         UpdateListQuery list = new(Caller.Public, Anything with { Centre = new("c0000") }, before: null, Limit);
@@ -229,7 +240,11 @@ public sealed class WhatListsRead
         );
         string[] ids = [.. Enumerable.Range(1, 100).Select(it => $"upd-{it}")];
 
-        var query = new SearchIndex(storage.Database).MatchAmongIdsQuery(new Clause.Term("kaffe"), ThingKind.Update, ids);
+        var query = new SearchIndex(storage.Database).MatchAmongIdsQuery(
+            new Clause.Term("kaffe"),
+            ThingKind.Update,
+            ids
+        );
 
         Assert.Empty(await PostgresPlan.TooMuchForReaders(storage.Database, query, ids.Length));
     }

@@ -1,7 +1,6 @@
 using System.Text;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Site;
 
@@ -29,7 +28,8 @@ public class AddressingPagesAsBefore(RunningGateway gateway)
     [Fact]
     public async Task each_language_of_an_update_has_one_canonical_url_and_hreflang_links()
     {
-        var draft = await gateway.Operator.Post(
+        var draft = await gateway
+            .Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -41,7 +41,8 @@ public class AddressingPagesAsBefore(RunningGateway gateway)
                         body = "Kom innom.",
                     }),
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var id = draft.Text("id");
         await gateway.Operator.Post($"/v1/updates/{id}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
         var (bokmal, nynorsk) = ($"/nyheter/apent-hus-{id}", $"/nn/nyheter/ope-hus-{id}");

@@ -3,7 +3,6 @@ using System.Text;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Tests.Site;
@@ -43,11 +42,13 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
         var title = gateway.Name("Tur");
         var walk = await Offering(await Centre("Hamar"), title);
         var day = Tomorrow.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/offerings/{walk.Text("id")}/dates/{day}",
                 new { reason = "Isen er ikke trygg." },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
 
         var rows = (await Page("/tilbud?sted=Hamar"))
             .QuerySelectorAll(".days li")
@@ -144,7 +145,8 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     private async Task<string> Centre(string town)
     {
         var id = gateway.Name("senter");
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/centres/{id}",
                 new
                 {
@@ -153,7 +155,8 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
                     place = town,
                 },
                 ("If-None-Match", "*")
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         return id;
     }
 
@@ -165,16 +168,15 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
             "/v1/activities",
             ExampleItems.Activity(owner, starts, starts.AddHours(1), title, kind: "gathering", seats: 4)
         );
-        await gateway.Operator.Post(
-                $"/v1/activities/{planned.Text("id")}/confirm",
-                new { },
-                ("If-Match", planned.Tag!)
-            ).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/activities/{planned.Text("id")}/confirm", new { }, ("If-Match", planned.Tag!))
+            .IsStatus(200);
         await gateway.Operator.Post($"/v1/activities/{planned.Text("id")}/open", new { }, IfMatch.Any).IsStatus(200);
     }
 
     private async Task<Reply> Offering(string owner, string title, string? town = "Hamar") =>
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 "/v1/offerings",
                 new
                 {
@@ -195,9 +197,12 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
                         },
                     },
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
-    /// <summary>Reads a page at an address of its own: the gateway remembers others for up to a second after a change.</summary>
+    /// <summary>
+    /// Reads a page at an address of its own: the gateway remembers others for up to a second after a change.
+    /// </summary>
     private async Task<IHtmlDocument> Page(string address)
     {
         var first = address.Contains('?', StringComparison.Ordinal) ? '&' : '?';

@@ -1,17 +1,16 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Api;
 using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>A gateway whose read model refuses or hangs when the test says so. The test also moves its clock, and says when a probe is late.</summary>
+/// <summary>
+/// A gateway whose read model refuses or hangs when the test says so. The test also moves its clock, and says when a
+/// probe is late.
+/// </summary>
 internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGateway
 {
     /// <summary>Never reached by itself, and the mark of a probe's timer.</summary>
@@ -60,7 +59,9 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
         }
     }
 
-    /// <summary>Also lets a second pass, after which the gateway no longer trusts its last look at the database.</summary>
+    /// <summary>
+    /// Also lets a second pass, after which the gateway no longer trusts its last look at the database.
+    /// </summary>
     public void Set(Fault next)
     {
         if (next == Fault.None)
@@ -81,14 +82,20 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     /// <summary>Makes the probe that waits late.</summary>
     public void LetProbeRunOut() => clock.ProbeTimer?.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan);
 
-    /// <summary>What the gateway does every few seconds. The first time can join a probe from before the last <see cref="Set"/>.</summary>
+    /// <summary>
+    /// What the gateway does every few seconds. The first time can join a probe from before the last <see cref="Set"/>.
+    /// </summary>
     public async Task Refresh()
     {
         await Services.GetRequiredService<OutageProbe>().Probe();
         await Services.GetRequiredService<DoorCopyKeeper>().Refresh(CancellationToken.None);
     }
 
-    protected override SiloSettings Settings(SiloSettings usual) => usual with { PostgresConnectionString = database.Options.PostgresConnectionString };
+    protected override SiloSettings Settings(SiloSettings usual) =>
+        usual with
+        {
+            PostgresConnectionString = database.Options.PostgresConnectionString,
+        };
 
     protected override void Add(IServiceCollection services)
     {

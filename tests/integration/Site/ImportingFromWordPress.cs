@@ -1,7 +1,6 @@
 using NetworkBackend.Feeds;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.WordPress;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 
 namespace NetworkBackend.Tests.Site;
@@ -61,7 +60,10 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         );
         Assert.Equal(2, site.AddPicture("2023/05/bal.jpg", "Et bål"));
 
-        Assert.Equal((1, 1), await Import() is var report ? (report.ImportedPostCount, report.ImportedPictureCount) : default);
+        Assert.Equal(
+            (1, 1),
+            await Import() is var report ? (report.ImportedPostCount, report.ImportedPictureCount) : default
+        );
 
         var update = (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single();
         var whole = await gateway.Public.Get($"/v1/updates/{update.GetProperty("id").GetString()}");
@@ -115,7 +117,12 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         Assert.Equal(0, (await Again()).WrongPictureCount);
 
         Task<WordPressReport> Again() =>
-            NetworkSilo.ImportWordPress(gateway.Services, new(file, folder, OwningCentreId: null), (_, _) => { }, default);
+            NetworkSilo.ImportWordPress(
+                gateway.Services,
+                new(file, folder, OwningCentreId: null),
+                (_, _) => { },
+                default
+            );
     }
 
     [Fact]

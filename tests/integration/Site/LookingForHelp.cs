@@ -1,7 +1,6 @@
 using System.Text;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Tests.Site;

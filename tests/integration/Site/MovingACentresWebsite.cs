@@ -1,9 +1,7 @@
 using System.Text;
-using NetworkBackend.Callers;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.WordPress;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 
 namespace NetworkBackend.Tests.Site;
@@ -74,7 +72,10 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Command command = new(Caller.System, $"wordpress:page:{Digest.Of($"{host} {page} ", 24)}", "");
         await Grains.Page(new(slug)).Write(command, [new("nb", "Huset", "Huset er gult.")], default).Succeeds();
 
-        Assert.Equal((1, 1), await Import(site, centre) is var report ? (report.ImportedPageCount, report.AlreadyImported) : default);
+        Assert.Equal(
+            (1, 1),
+            await Import(site, centre) is var report ? (report.ImportedPageCount, report.AlreadyImported) : default
+        );
 
         Assert.Equal($"/sider/{slug}", await LocationOf($"/{slug}/", host));
         Assert.Equal($"/sider/{centre}-hytta-{slug}", await LocationOf($"/hytta/{slug}/", host));
@@ -98,7 +99,9 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
 
         Assert.Equal(
             (0, 2),
-            await Import(Site("Åpent hus hver dag."), centre) is var report ? (report.ImportedPostCount, report.AlreadyImported) : default
+            await Import(Site("Åpent hus hver dag."), centre) is var report
+                ? (report.ImportedPostCount, report.AlreadyImported)
+                : default
         );
 
         Assert.Equal(
@@ -131,8 +134,14 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             var centre = await gateway.Centre();
             WordPressFile site = new(host, folder);
             site.Add($"Fest i {folder}", "Velkommen.", "fest");
-            Assert.Equal((1, 0), await Import(site, centre) is var report ? (report.ImportedPostCount, report.AlreadyImported) : default);
-            Assert.Equal((0, 1), await Import(site, centre) is var again ? (again.ImportedPostCount, again.AlreadyImported) : default);
+            Assert.Equal(
+                (1, 0),
+                await Import(site, centre) is var report ? (report.ImportedPostCount, report.AlreadyImported) : default
+            );
+            Assert.Equal(
+                (0, 1),
+                await Import(site, centre) is var again ? (again.ImportedPostCount, again.AlreadyImported) : default
+            );
 
             var there = await LocationOf($"{folder}/2023/05/fest/", host);
             Assert.Contains($"Fest i {folder}", await Page(there!), StringComparison.Ordinal);
@@ -247,7 +256,10 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Theory, InlineData("nothing", 4), InlineData("edited", 1), InlineData("erased", 1)]
-    public async Task a_repeated_import_adds_missing_pictures_and_captions_unless_staff_changed_the_post(string staff, int expected)
+    public async Task a_repeated_import_adds_missing_pictures_and_captions_unless_staff_changed_the_post(
+        string staff,
+        int expected
+    )
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
@@ -274,7 +286,9 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         }
         else if (staff == "erased")
         {
-            await gateway.Operator.Delete($"/v1/pictures/{(await gateway.Public.Get(path)).Text("picture")}").IsStatus(204);
+            await gateway
+                .Operator.Delete($"/v1/pictures/{(await gateway.Public.Get(path)).Text("picture")}")
+                .IsStatus(204);
         }
 
         await ImportWith("bcd");
@@ -319,7 +333,12 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(
             (1, 1, 2, 0),
             await Import(site, centre) is var report
-                ? (report.ImportedPostCount, report.ImportedPageCount, report.ImportedDocumentCount, report.Skipped.Length)
+                ? (
+                    report.ImportedPostCount,
+                    report.ImportedPageCount,
+                    report.ImportedDocumentCount,
+                    report.Skipped.Length
+                )
                 : default
         );
 
@@ -335,7 +354,9 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(2, news.Length);
         Assert.Equal(
             (0, 2, 0),
-            await Import(site, centre) is var again ? (again.ImportedPostCount, again.AlreadyImported, again.ImportedDocumentCount) : default
+            await Import(site, centre) is var again
+                ? (again.ImportedPostCount, again.AlreadyImported, again.ImportedDocumentCount)
+                : default
         );
         Assert.Contains(
             "rapport.pdf",

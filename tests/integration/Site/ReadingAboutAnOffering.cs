@@ -3,7 +3,6 @@ using System.Text;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Site;
 
@@ -154,7 +153,8 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
             contact = new { telephone = Mobile },
         };
         await gateway.Operator.Put($"/v1/centres/{owner}", centre, ("If-None-Match", "*")).IsStatus(201);
-        var made = await gateway.Operator.Post(
+        var made = await gateway
+            .Operator.Post(
                 "/v1/offerings",
                 new
                 {
@@ -179,7 +179,8 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
                     },
                     @checked = isChecked?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         return (owner, made.Text("id"));
     }
 

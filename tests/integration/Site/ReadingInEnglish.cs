@@ -3,7 +3,6 @@ using NetworkBackend.Silo.Demo;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Web.Desk.Demo;
 using NetworkBackend.Web.Layout;
@@ -131,7 +130,9 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
             .WithCentresAndNetworks(new(SiteWords.English, "", "/", default), CancellationToken.None);
         string[] names =
         [
-            .. site.OrganisationNames.Values.Concat(site.Networks.Select(it => it.Profile.Name)).OrderByDescending(it => it.Length),
+            .. site
+                .OrganisationNames.Values.Concat(site.Networks.Select(it => it.Profile.Name))
+                .OrderByDescending(it => it.Length),
         ];
         Dictionary<string, string> faults = [];
         var pages = 0;

@@ -2,7 +2,6 @@ using System.Text;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Site;
 
@@ -118,11 +117,13 @@ public class ReadingTheSite(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         Assert.Null((await Page($"/sentre/{await gateway.Centre()}")).QuerySelector("meta[name=robots]"));
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/centres/{centre}",
                 new { kind = "local", name = $"Eksempelsenteret {centre}" },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
 
         var page = await Page($"/sentre/{centre}");
 
@@ -240,7 +241,9 @@ public class ReadingTheSite(RunningGateway gateway)
         Assert.Equal((301, "/nyheter?felles=ja"), (reply.Status, reply.Header("Location")));
     }
 
-    /// <summary>Follows links as a visitor would, from both front pages, through whatever the other tests have made.</summary>
+    /// <summary>
+    /// Follows links as a visitor would, from both front pages, through whatever the other tests have made.
+    /// </summary>
     [Fact]
     public async Task a_crawl_of_the_site_finds_no_broken_link_or_faulty_page()
     {

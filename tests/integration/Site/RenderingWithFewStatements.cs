@@ -1,16 +1,16 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Changes;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>The demo network, with a read model that notes the statements of marked calls. Timers and other tests do not have the mark.</summary>
+/// <summary>
+/// The demo network, with a read model that notes the statements of marked calls. Timers and other tests do not have
+/// the mark.
+/// </summary>
 public sealed class CountingGateway : RunningGateway
 {
     private const string Mark = "counted";

@@ -4,13 +4,13 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Tests.Caching;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 using Fault = NetworkBackend.Tests.Site.GatewayWithOutages.Fault;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>The clock stands at 9 on a Tuesday, until a test moves it. The centre in Hamar is open from 8 to 15.30.</summary>
+/// <summary>
+/// The clock stands at 9 on a Tuesday, until a test moves it. The centre in Hamar is open from 8 to 15.30.
+/// </summary>
 [Trait("Size", "rest")]
 public class ShowingDoorsDuringAnOutage
 {
@@ -30,8 +30,9 @@ public class ShowingDoorsDuringAnOutage
     ];
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public Task fallback_pages_show_opening_status_and_phone_numbers_even_if_never_requested_before(DatabaseKind kind) =>
-        During(kind, Fault.Refuses, async gateway =>
+    public Task fallback_pages_show_opening_status_and_phone_numbers_even_if_never_requested_before(
+        DatabaseKind kind
+    ) => During(kind, Fault.Refuses, async gateway =>
         {
             await gateway.Refresh();
             foreach (var path in pages)
@@ -151,7 +152,8 @@ public class ShowingDoorsDuringAnOutage
         });
 
     [Fact]
-    public Task the_fallback_page_is_also_served_under_overload() => During(DatabaseKind.Sqlite, Fault.None, async gateway =>
+    public Task the_fallback_page_is_also_served_under_overload() =>
+        During(DatabaseKind.Sqlite, Fault.None, async gateway =>
         {
             await using FullQueue queue = new(gateway, OutputSize.Page);
             Has(await Copied(gateway, "/sentre"), Open);
@@ -215,7 +217,8 @@ public class ShowingDoorsDuringAnOutage
             contact,
         };
         await gateway.Operator.Put("/v1/centres/hamar", profile, isNew).IsStatus(201);
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 "/v1/centres/hamar/hours",
                 new
                 {
@@ -225,8 +228,10 @@ public class ShowingDoorsDuringAnOutage
                     @checked = "2026-11-02",
                 },
                 isNew
-            ).IsStatus(201);
-        await gateway.Operator.Put(
+            )
+            .IsStatus(201);
+        await gateway
+            .Operator.Put(
                 "/v1/centres/nedlagt",
                 new
                 {
@@ -235,10 +240,11 @@ public class ShowingDoorsDuringAnOutage
                     place = "Elverum",
                 },
                 isNew
-            ).IsStatus(201);
-        await gateway.Operator.Post("/v1/centres/nedlagt/close", new { successor = "hamar" }, IfMatch.Any).IsStatus(
-            200
-        );
+            )
+            .IsStatus(201);
+        await gateway
+            .Operator.Post("/v1/centres/nedlagt/close", new { successor = "hamar" }, IfMatch.Any)
+            .IsStatus(200);
         await RunningGateway.Published(await gateway.KeyFor("hamar", "editor"), "hamar", News);
     }
 

@@ -1,9 +1,11 @@
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>A grain decides on what it has sent but not yet seen recorded. Should another process come in between, nothing of it may stand.</summary>
+/// <summary>
+/// A grain decides on what it has sent but not yet seen recorded. Should another process come in between, nothing of it
+/// may stand.
+/// </summary>
 public class ARequestThatRestsOnAnother
 {
     private static readonly DateTimeOffset at = Request("x", 0).At;
@@ -75,7 +77,13 @@ public class ARequestThatRestsOnAnother
         var nothing = Second with { Events = [] };
 
         var results = await Task.WhenAll(storage.Append(First), storage.Append(nothing));
-        var stale = await storage.Append(nothing with { CommandToRemember = new("third", ""), PrecedingAppend = new("other", at) });
+        var stale = await storage.Append(
+            nothing with
+            {
+                CommandToRemember = new("third", ""),
+                PrecedingAppend = new("other", at),
+            }
+        );
 
         Assert.All(results, it => Assert.Equal(new AppendResult.Appended(1), it));
         Assert.IsType<AppendResult.VersionConflict>(stale);

@@ -6,8 +6,9 @@ using Npgsql;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>
-/// Runs the texts of <c>OrleansQuery</c> as Orleans' providers do: a pooled connection for each operation, one command, no transaction,
-/// parameters by name without a prefix and typed by their CLR type, and the rows of all results as one answer.
+/// Runs the texts of <c>OrleansQuery</c> as Orleans' providers do: a pooled connection for each operation, one command,
+/// no transaction, parameters by name without a prefix and typed by their CLR type, and the rows of all results as one
+/// answer.
 /// </summary>
 internal sealed class AdoNet : IAsyncDisposable
 {

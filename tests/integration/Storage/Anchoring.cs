@@ -138,7 +138,9 @@ public class Anchoring
         Assert.Equal(2, storage.Get<Anchors>().LastPosition());
     }
 
-    /// <summary>The process may be killed before the database is back, and an older copy be in its place then.</summary>
+    /// <summary>
+    /// The process may be killed before the database is back, and an older copy be in its place then.
+    /// </summary>
     [PostgresFact]
     public async Task the_newest_position_is_saved_to_a_file_as_soon_as_the_lock_connection_breaks()
     {

@@ -30,7 +30,10 @@ public class ConnectingAsAnOrdinaryRole
         );
 
         Assert.Equal([24], await storage.Numbers("SELECT count(*) AS number FROM journal"));
-        Assert.Equal(3, new NpgsqlConnectionStringBuilder(storage.Database.OrleansDataSource!.ConnectionString).MaxPoolSize);
+        Assert.Equal(
+            3,
+            new NpgsqlConnectionStringBuilder(storage.Database.OrleansDataSource!.ConnectionString).MaxPoolSize
+        );
     }
 
     [PostgresFact]

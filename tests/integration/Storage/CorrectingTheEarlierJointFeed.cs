@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Storage.OpenStorage;

@@ -5,7 +5,10 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>Relays connections to PostgreSQL, and counts round trips: each ends with the protocol's Sync message. It can also cut one.</summary>
+/// <summary>
+/// Relays connections to PostgreSQL, and counts round trips: each ends with the protocol's Sync message. It can also
+/// cut one.
+/// </summary>
 internal sealed class CountingRelay : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
@@ -35,7 +38,10 @@ internal sealed class CountingRelay : IAsyncDisposable
     /// <summary>The round trips since the last call.</summary>
     public int TakeCount() => Interlocked.Exchange(ref _roundTrips, 0);
 
-    /// <summary>Breaks the connection that first sends these bytes: at once, or when PostgreSQL has carried out the round trip and begins to respond.</summary>
+    /// <summary>
+    /// Breaks the connection that first sends these bytes: at once, or when PostgreSQL has carried out the round trip
+    /// and begins to respond.
+    /// </summary>
     public void CutAt(byte[] marker, bool afterCommit) => (_marker, _cutsAfterCommit) = (marker, afterCommit);
 
     public async ValueTask DisposeAsync()

@@ -1,12 +1,13 @@
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>A program before schema form 5 ended after it had recorded an update, and before its feeds had heard of it.</summary>
+/// <summary>
+/// A program before schema form 5 ended after it had recorded an update, and before its feeds had heard of it.
+/// </summary>
 public class DeliveringWhatAnEarlierProgramLeft
 {
     private static readonly CancellationToken none = CancellationToken.None;
@@ -51,7 +52,9 @@ public class DeliveringWhatAnEarlierProgramLeft
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         var news = storage.Get<LegacyFeedOutbox>();
-        Assert.IsType<AppendResult.Appended>(await news.ApplyToFeeds($"update/u:{update}", 2, new(1, [FeedId.All], []), none));
+        Assert.IsType<AppendResult.Appended>(
+            await news.ApplyToFeeds($"update/u:{update}", 2, new(1, [FeedId.All], []), none)
+        );
         await Left(storage, 2, """{"revision":1,"in":["all","joint"],"out":[]}""");
 
         Assert.Equal(1, await news.DeliverAll(none));

@@ -1,5 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
@@ -34,7 +32,9 @@ public class EventsThatManyWrite
         await using var storage = await Open(database);
         await storage.Append(With(Request("update/u:1", 0, "a"), "first"));
 
-        Assert.IsType<AppendResult.VersionConflict>(await storage.Append(With(Request("update/u:1", 0, "a"), "second")));
+        Assert.IsType<AppendResult.VersionConflict>(
+            await storage.Append(With(Request("update/u:1", 0, "a"), "second"))
+        );
         Assert.IsType<AppendResult.Appended>(await storage.Append(With(Request("update/u:1", 1, "b"), "third")));
 
         Assert.Equal(["first", "third"], (await storage.Read(Feed)).Select(it => it.Type));
@@ -45,7 +45,13 @@ public class EventsThatManyWrite
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        var request = With(Request(Feed, AppendRequest.AnyVersion) with { CommandToRemember = new("pin-1", "") }, "pinned");
+        var request = With(
+            Request(Feed, AppendRequest.AnyVersion) with
+            {
+                CommandToRemember = new("pin-1", ""),
+            },
+            "pinned"
+        );
 
         Assert.IsType<AppendResult.Appended>(await storage.Append(request));
         Assert.Equal(

@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using Npgsql;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 

@@ -89,7 +89,12 @@ public sealed class KeepingBackups : IAsyncLifetime
         Directory.CreateDirectory(Path.Combine(folder, "2026-03-04T02-15-00Z.part-0a1b2c3d"));
         List<string> said = [];
 
-        var chosen = await RegularBackups.ChooseBackupToRestore(folder, clock.GetUtcNow().AddDays(2), said.Add, default);
+        var chosen = await RegularBackups.ChooseBackupToRestore(
+            folder,
+            clock.GetUtcNow().AddDays(2),
+            said.Add,
+            default
+        );
 
         Assert.Equal("2026-03-02T02-15-00Z", Path.GetFileName(chosen));
         Assert.Matches("Skipped.*2026-03-03", said[0]);
@@ -127,7 +132,11 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Theory, InlineData(2, 3.5, true), InlineData(2, 4.5, false), InlineData(7, 8.5, true), InlineData(7, 10, false)]
-    public async Task the_disk_space_warning_comes_while_the_next_backup_still_fits(int kept, double roomInBackups, bool warns)
+    public async Task the_disk_space_warning_comes_while_the_next_backup_still_fits(
+        int kept,
+        double roomInBackups,
+        bool warns
+    )
     {
         await Add(kept);
         diskSize = (long)(roomInBackups * Used);

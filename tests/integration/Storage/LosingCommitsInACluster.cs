@@ -1,5 +1,4 @@
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using static NetworkBackend.Tests.Storage.OpenStorage;

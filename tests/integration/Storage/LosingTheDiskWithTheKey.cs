@@ -74,7 +74,8 @@ public class LosingTheDiskWithTheKey
         }
 
         var (backup, key) = (Path.Combine(Databases.Folder(), "backup"), lost.Options.JournalKey!);
-        await BackupCommands.CreateBackup(Settings(lost) with { JournalKey = key }, backup, withSecrets: false, _ => { });
+        await BackupCommands.CreateBackup(Settings(lost) with { JournalKey = key }, backup, withSecrets: false, _ =>
+        { });
         SiloSettings settings = new() { DataFolder = Databases.Folder() };
         await File.WriteAllTextAsync(Path.Combine(settings.DataFolder, DataFiles.JournalKey), "half");
         await Assert.ThrowsAsync<StartRefusedException>(() => OpenStorage.Open(settings.Storage));

@@ -8,8 +8,8 @@ using Orleans.Configuration;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>
-/// PostgreSQL allows so many connections in all: Orleans' providers take theirs from the pool that has a limit, and not from one of their own. On SQLite
-/// theirs overwrite what they delete.
+/// PostgreSQL allows so many connections in all: Orleans' providers take theirs from the pool that has a limit, and not
+/// from one of their own. On SQLite theirs overwrite what they delete.
 /// </summary>
 public class OneConnectionPool
 {

@@ -1,5 +1,4 @@
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 
@@ -13,7 +12,11 @@ public class OneProcessOrSharingOnes
     [InlineData(true, true, "Another server uses this PostgreSQL database")]
     [InlineData(true, false, "A server without --advertise uses this PostgreSQL database")]
     [InlineData(false, true, "Another server uses this PostgreSQL database")]
-    public async Task a_standalone_server_never_shares_its_database_with_another_server(bool first, bool second, string sentence)
+    public async Task a_standalone_server_never_shares_its_database_with_another_server(
+        bool first,
+        bool second,
+        string sentence
+    )
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var impatient = database.Options with { ProcessLockTimeout = TimeSpan.FromMilliseconds(300) };

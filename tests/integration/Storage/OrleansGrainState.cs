@@ -28,7 +28,12 @@ public class OrleansGrainState
     }
 
     [Theory, MemberData(nameof(Keys))]
-    public async Task grain_state_is_read_back_with_its_payload_and_version(DatabaseKind kind, long n0, long n1, string? extension)
+    public async Task grain_state_is_read_back_with_its_payload_and_version(
+        DatabaseKind kind,
+        long n0,
+        long n1,
+        string? extension
+    )
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);

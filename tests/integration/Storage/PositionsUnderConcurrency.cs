@@ -1,5 +1,4 @@
 using System.Globalization;
-using NetworkBackend.Shared.Journals;
 using Npgsql;
 using Xunit.Abstractions;
 using static NetworkBackend.Tests.Storage.OpenStorage;
@@ -59,7 +58,9 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
         }
     }
 
-    /// <summary>The positive control: numbers of a sequence, which are given before the commit, do become visible out of order.</summary>
+    /// <summary>
+    /// The positive control: numbers of a sequence, which are given before the commit, do become visible out of order.
+    /// </summary>
     [PostgresFact]
     public async Task the_control_with_a_database_sequence_makes_a_follower_miss_rows()
     {
@@ -123,7 +124,9 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
         await transaction.CommitAsync();
     }
 
-    /// <summary>Reads by number alone, as any follower of the journal does, until all are there or the writers are done.</summary>
+    /// <summary>
+    /// Reads by number alone, as any follower of the journal does, until all are there or the writers are done.
+    /// </summary>
     private static async Task<List<long>> Follow(
         OpenStorage storage,
         int count,

@@ -1,10 +1,12 @@
-using NetworkBackend.Shared.Journals;
 using Xunit.Abstractions;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>Many callers do random things to few streams through two processes; a model is told what each was answered and must agree.</summary>
+/// <summary>
+/// Many callers do random things to few streams through two processes; a model is told what each was answered and must
+/// agree.
+/// </summary>
 public class RandomHistories(ITestOutputHelper output)
 {
     private const int Callers = 8;
@@ -60,7 +62,9 @@ public class RandomHistories(ITestOutputHelper output)
         var seats = appended.Sum(answer => answer.Request.Events.Count(it => !it.ReadModelRows.IsEmpty));
         Assert.InRange(seats, 0, Capacity);
         Assert.Equal([seats], await storage.Numbers("SELECT taken AS number FROM seats"));
-        Assert.True(answers.All(answer => answer.Result is not AppendResult.ConstraintViolated) || seats > Capacity - 4);
+        Assert.True(
+            answers.All(answer => answer.Result is not AppendResult.ConstraintViolated) || seats > Capacity - 4
+        );
         Assert.Equal(
             [appended.Sum(answer => answer.Request.Events.Length)],
             await storage.Numbers("SELECT position AS number FROM journal_head")
@@ -101,7 +105,8 @@ public class RandomHistories(ITestOutputHelper output)
                     (repeated.OriginalCommand.Stream, repeated.OriginalCommand.Position)
                 );
                 Assert.True(
-                    request.Events.IsEmpty || repeated.OriginalCommand.Version == request.ExpectedVersion + request.Events.Length
+                    request.Events.IsEmpty
+                        || repeated.OriginalCommand.Version == request.ExpectedVersion + request.Events.Length
                 );
             });
         }

@@ -3,7 +3,10 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>A connection to the SQLite file whose read failed is closed. The driver keeps closed connections for the next who opens one.</summary>
+/// <summary>
+/// A connection to the SQLite file whose read failed is closed. The driver keeps closed connections for the next who
+/// opens one.
+/// </summary>
 public class ReadingInVain
 {
     [Fact]

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage;
 

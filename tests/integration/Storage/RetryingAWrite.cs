@@ -1,5 +1,4 @@
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using Npgsql;
 using static NetworkBackend.Tests.Storage.OpenStorage;
@@ -32,7 +31,8 @@ public class RetryingAWrite
         await PausesOnce(session => session.RunScript("SELECT 1"));
 
     [PostgresFact]
-    public async Task a_write_is_retried_after_a_stall_just_before_the_commit() => await PausesOnce(_ => ValueTask.CompletedTask);
+    public async Task a_write_is_retried_after_a_stall_just_before_the_commit() =>
+        await PausesOnce(_ => ValueTask.CompletedTask);
 
     [PostgresFact]
     public async Task a_write_is_retried_only_once_and_the_error_names_the_cause()

@@ -14,12 +14,17 @@ public class SeveralHosts
     [InlineData("Host=2001:db8::1", "2001:db8::1:5432")]
     [InlineData("Host=[2001:db8::1]:6000,b", "2001:db8::1:6000 b:5432")]
     [InlineData("Host=/var/run/postgresql", "/var/run/postgresql:5432")]
-    public void a_connection_string_with_several_hosts_is_split_into_hosts_and_ports(string connection, string places) =>
+    public void a_connection_string_with_several_hosts_is_split_into_hosts_and_ports(
+        string connection,
+        string places
+    ) =>
         Assert.Equal(
             places,
             string.Join(
                 ' ',
-                PostgresEndpoint.ParseAll(new NpgsqlConnectionStringBuilder(connection)).Select(it => $"{it.Host}:{it.Port}")
+                PostgresEndpoint
+                    .ParseAll(new NpgsqlConnectionStringBuilder(connection))
+                    .Select(it => $"{it.Host}:{it.Port}")
             )
         );
 
@@ -30,7 +35,9 @@ public class SeveralHosts
     public void several_hosts_default_to_targeting_the_primary(string connection, string? wanted) =>
         Assert.Equal(
             wanted,
-            PostgresDialect.ReaderConnection(new() { PostgresConnectionString = connection, DataFolder = "/tmp" }).TargetSessionAttributes
+            PostgresDialect
+                .ReaderConnection(new() { PostgresConnectionString = connection, DataFolder = "/tmp" })
+                .TargetSessionAttributes
         );
 
     /// <summary>Which it is on the machine itself, and which has no keepalives.</summary>
@@ -40,7 +47,9 @@ public class SeveralHosts
     public void tcp_keepalive_is_on_for_a_network_host_and_off_for_a_unix_socket(string connection, bool keeps) =>
         Assert.Equal(
             keeps,
-            PostgresDialect.WriterConnection(new() { PostgresConnectionString = connection, DataFolder = "/tmp" }).TcpKeepAlive
+            PostgresDialect
+                .WriterConnection(new() { PostgresConnectionString = connection, DataFolder = "/tmp" })
+                .TcpKeepAlive
         );
 
     [Theory]
@@ -49,7 +58,9 @@ public class SeveralHosts
     [InlineData("a,[2001:db8::1]:6000", "2001:db8::1", 6000, "[2001:db8::1]:6000,a:5432")]
     public async Task the_last_known_primary_is_tried_first(string hosts, string host, int port, string order)
     {
-        await using var locks = PostgresPool.ForLocks(new() { PostgresConnectionString = $"Host={hosts}", DataFolder = "/tmp" });
+        await using var locks = PostgresPool.ForLocks(
+            new() { PostgresConnectionString = $"Host={hosts}", DataFolder = "/tmp" }
+        );
 
         locks.FollowPrimary(new(host, port));
 
@@ -63,7 +74,12 @@ public class SeveralHosts
         NpgsqlConnectionStringBuilder there = new(database.Options.PostgresConnectionString);
         var primary = PostgresEndpoint.ParseAll(there)[0];
         there.Host = $"{primary},127.0.0.1:{Ports.Take()}";
-        await using var storage = await OpenStorage.Open(database.Options with { PostgresConnectionString = there.ConnectionString });
+        await using var storage = await OpenStorage.Open(
+            database.Options with
+            {
+                PostgresConnectionString = there.ConnectionString,
+            }
+        );
         await using var first = await storage.Database.OrleansDataSource!.OpenConnectionAsync();
         await using var second = await storage.Database.OrleansDataSource.OpenConnectionAsync();
         List<string> counts = [];
@@ -93,7 +109,12 @@ public class SeveralHosts
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         NpgsqlConnectionStringBuilder there = new(database.Options.PostgresConnectionString);
         there.Host = $"127.0.0.1:{Ports.Take()},{there.Host}:{there.Port}";
-        await using var storage = await OpenStorage.Open(database.Options with { PostgresConnectionString = there.ConnectionString });
+        await using var storage = await OpenStorage.Open(
+            database.Options with
+            {
+                PostgresConnectionString = there.ConnectionString,
+            }
+        );
         var reached = PostgresEndpoint.ParseAll(new(storage.Database.OrleansDataSource!.ConnectionString));
         Assert.Equal(PostgresEndpoint.ParseAll(there)[1], Assert.Single(reached));
         var programs = await PostgresPrograms.FindForServerVersion(there.ConnectionString, 15);

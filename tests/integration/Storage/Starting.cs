@@ -69,7 +69,10 @@ public class Starting
     }
 
     [Theory, InlineData("DELETE", "FULL"), InlineData("WAL", "NORMAL"), InlineData("WAL", "OFF")]
-    public void sqlite_journal_and_sync_modes_without_durability_are_reported_as_unsafe(string journal, string synchronous)
+    public void sqlite_journal_and_sync_modes_without_durability_are_reported_as_unsafe(
+        string journal,
+        string synchronous
+    )
     {
         var folder = Databases.Folder();
         using (var connection = new SqliteConnection($"Data Source={folder}/a.db;Pooling=false"))
@@ -221,7 +224,11 @@ public class Starting
     public void connection_string_settings_override_the_defaults()
     {
         var given = PostgresDialect.ReaderConnection(
-            new() { PostgresConnectionString = "Host=h;Maximum Pool Size=7;Timeout=9;Options=-c search_path=a", DataFolder = "x" }
+            new()
+            {
+                PostgresConnectionString = "Host=h;Maximum Pool Size=7;Timeout=9;Options=-c search_path=a",
+                DataFolder = "x",
+            }
         );
         var plain = PostgresDialect.ReaderConnection(new() { PostgresConnectionString = "Host=h", DataFolder = "x" });
 

@@ -22,7 +22,9 @@ public class StartingAfterALongMigration
         builder.AddNetworkSilo(new() { DataFolder = database.Folder });
         using var host = builder.Build();
 
-        await Assert.ThrowsAsync<NotSupportedException>(() => NetworkSilo.PrepareAndRunHost(host, _ => { }, (_, _) => { }));
+        await Assert.ThrowsAsync<NotSupportedException>(() =>
+            NetworkSilo.PrepareAndRunHost(host, _ => { }, (_, _) => { })
+        );
 
         Assert.True(wasReady);
     }

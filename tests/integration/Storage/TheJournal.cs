@@ -1,7 +1,5 @@
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
@@ -93,7 +91,12 @@ public class TheJournal
             Enumerable
                 .Range(0, 16)
                 .Select(it =>
-                    storage.Append(Request($"update/u:{it}", 0, "a") with { CommandToRemember = new("cmd-1", $"print-{it}") })
+                    storage.Append(
+                        Request($"update/u:{it}", 0, "a") with
+                        {
+                            CommandToRemember = new("cmd-1", $"print-{it}"),
+                        }
+                    )
                 )
         );
 
@@ -117,8 +120,13 @@ public class TheJournal
         };
         Assert.IsType<AppendResult.Appended>(await storage.Append(request));
 
-        Assert.Equal(1, Assert.IsType<AppendResult.DuplicateCommand>(await storage.Append(request)).OriginalCommand.Version);
-        Assert.IsType<AppendResult.VersionConflict>(await storage.Append(request with { CommandToRemember = new("d", "another") }));
+        Assert.Equal(
+            1,
+            Assert.IsType<AppendResult.DuplicateCommand>(await storage.Append(request)).OriginalCommand.Version
+        );
+        Assert.IsType<AppendResult.VersionConflict>(
+            await storage.Append(request with { CommandToRemember = new("d", "another") })
+        );
         Assert.IsType<AppendResult.VersionConflict>(await storage.Append(request with { CommandToRemember = null }));
     }
 
@@ -141,7 +149,12 @@ public class TheJournal
         await storage.Append(Request("update/u:0", 0, "x"));
         await storage.Append(Request("update/u:1", 0, "a", "b"));
 
-        var result = await storage.Append(Request("update/u:1", 2) with { CommandToRemember = new("cmd-2", "print-2") });
+        var result = await storage.Append(
+            Request("update/u:1", 2) with
+            {
+                CommandToRemember = new("cmd-2", "print-2"),
+            }
+        );
 
         Assert.Equal(new AppendResult.Appended(3), result);
         Assert.Equal(

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Silo.Storage.Schema;
@@ -185,7 +184,9 @@ public class TheSchema
         Assert.All(scripts, script =>
             Assert.DoesNotMatch(
                 @"\{\w+\}",
-                dialect == "sqlite" ? SqliteDialect.TranslateScript(script.Sql) : PostgresDialect.TranslateScript(script.Sql)
+                dialect == "sqlite"
+                    ? SqliteDialect.TranslateScript(script.Sql)
+                    : PostgresDialect.TranslateScript(script.Sql)
             )
         );
     }

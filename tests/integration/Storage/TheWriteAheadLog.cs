@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Tests.Storage;

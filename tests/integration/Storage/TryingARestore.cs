@@ -104,7 +104,10 @@ public sealed class TryingARestore : IAsyncLifetime
             CREATE SCHEMA provider; CREATE TABLE provider.heartbeat (id serial); CREATE TABLE "Their Report" (one integer)
             """
         );
-        await Databases.Administer(scratch.Options.PostgresConnectionString!, "CREATE FUNCTION mine() RETURNS integer RETURN 1");
+        await Databases.Administer(
+            scratch.Options.PostgresConnectionString!,
+            "CREATE FUNCTION mine() RETURNS integer RETURN 1"
+        );
         var before = await Contents();
 
         await BackUp();

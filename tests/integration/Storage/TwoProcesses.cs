@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
@@ -23,7 +22,10 @@ public class TwoProcesses
             );
 
             Assert.Single(results.OfType<AppendResult.Appended>());
-            Assert.Equal(3, results.Count(result => result is AppendResult.DuplicateCommand { OriginalCommand: { Version: 1 } }));
+            Assert.Equal(
+                3,
+                results.Count(result => result is AppendResult.DuplicateCommand { OriginalCommand: { Version: 1 } })
+            );
             Assert.Single(await one.Read($"update/u:{i}"));
         }
     }

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Telemetry;
 

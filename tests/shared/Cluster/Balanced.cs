@@ -6,8 +6,8 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Cluster;
 
 /// <summary>
-/// Spreads requests over the gateways that say that they are ready, as a load balancer does, for clients that do what <c>Retry-After</c> says once. Whatever
-/// then has no answer, or none but an outage, has failed.
+/// Spreads requests over the gateways that say that they are ready, as a load balancer does, for clients that do what
+/// <c>Retry-After</c> says once. Whatever then has no answer, or none but an outage, has failed.
 /// </summary>
 internal sealed class Balanced : DelegatingHandler
 {
@@ -33,7 +33,9 @@ internal sealed class Balanced : DelegatingHandler
     /// <summary>True when every gateway gets requests: whoever takes the next one away before has none left.</summary>
     public bool HasAll => _ready.Length == _number;
 
-    /// <summary>How many found nobody listening and were sent elsewhere: the look at who is ready came too late.</summary>
+    /// <summary>
+    /// How many found nobody listening and were sent elsewhere: the look at who is ready came too late.
+    /// </summary>
     public int Redispatched { get; private set; }
 
     /// <summary>How many were sent a second time.</summary>

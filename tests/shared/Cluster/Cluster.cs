@@ -5,7 +5,10 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Cluster;
 
-/// <summary>Silos and gateways as processes of their own, on one PostgreSQL database. Only with Orleans: the embedded engine is one process.</summary>
+/// <summary>
+/// Silos and gateways as processes of their own, on one PostgreSQL database. Only with Orleans: the embedded engine is
+/// one process.
+/// </summary>
 internal sealed class Cluster : IServed, IAsyncDisposable
 {
     private static readonly Dictionary<string, string> secrets = new()

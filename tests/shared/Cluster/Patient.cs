@@ -7,8 +7,8 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Cluster;
 
 /// <summary>
-/// Sends by one gateway as long as it answers, and by the next when it does not: again and again, as it was, until there is an answer. An outage is no answer,
-/// and neither is that the first of them still runs.
+/// Sends by one gateway as long as it answers, and by the next when it does not: again and again, as it was, until
+/// there is an answer. An outage is no answer, and neither is that the first of them still runs.
 /// </summary>
 internal sealed partial class Patient(ImmutableArray<int> gateways, Outages outages)
     : DelegatingHandler(new ConnectionErrorHandler())

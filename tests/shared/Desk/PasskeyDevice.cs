@@ -7,7 +7,10 @@ using AngleSharp.Html.Dom;
 
 namespace NetworkBackend.Tests.Desk;
 
-/// <summary>A telephone or a password manager that makes passkeys, and signs in with them (WebAuthn, 6.1 and 6.5). It is as strict as browsers.</summary>
+/// <summary>
+/// A telephone or a password manager that makes passkeys, and signs in with them (WebAuthn, 6.1 and 6.5). It is as
+/// strict as browsers.
+/// </summary>
 internal sealed class PasskeyDevice : IDisposable
 {
     private const byte PresentVerifiedAndSynced = 0x1D;

@@ -10,7 +10,10 @@ namespace NetworkBackend.Tests.Desk;
 /// <summary>A file that somebody chooses in a form.</summary>
 internal sealed record NamedFile(byte[] Content, string Name);
 
-/// <summary>Somebody at the desk with a browser that runs no scripts: opens pages, fills in what is there, and presses buttons by what they say.</summary>
+/// <summary>
+/// Somebody at the desk with a browser that runs no scripts: opens pages, fills in what is there, and presses buttons
+/// by what they say.
+/// </summary>
 internal sealed class Visitor(params Uri[] addresses) : IDisposable
 {
     private readonly CookieContainer cookies = new();
@@ -43,7 +46,9 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     /// <summary>The cookies, as a request has them.</summary>
     public string Cookies => cookies.GetCookieHeader(addresses[0]);
 
-    /// <summary>When the browser forgets its cookies, by its own clock; <see cref="DateTime.MinValue"/> for when it is closed.</summary>
+    /// <summary>
+    /// When the browser forgets its cookies, by its own clock; <see cref="DateTime.MinValue"/> for when it is closed.
+    /// </summary>
     public IEnumerable<DateTime> CookiesExpire => cookies.GetAllCookies().Select(it => it.Expires);
 
     private HttpClient Http =>
@@ -101,7 +106,8 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
         );
 
     /// <summary>
-    /// Presses a button in a form whose fields are as the page has them, but for those given. A null leaves one out; a list ticks several boxes.
+    /// Presses a button in a form whose fields are as the page has them, but for those given. A null leaves one out; a
+    /// list ticks several boxes.
     /// </summary>
     public Task Press(string button, params (string Name, object? Value)[] typed) =>
         Press(
@@ -110,7 +116,9 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
             typed
         );
 
-    /// <summary>Presses Enter in the first of these fields, which is the same as the first button of its form.</summary>
+    /// <summary>
+    /// Presses Enter in the first of these fields, which is the same as the first button of its form.
+    /// </summary>
     public Task PressEnter(params (string Name, object? Value)[] typed) =>
         Press(
             Page.QuerySelector<IHtmlInputElement>($"[name='{typed[0].Name}']")!

@@ -13,8 +13,8 @@ internal static class Trials
     public static bool AreLong { get; } = isSoak || Environment.GetEnvironmentVariable("NETWORK_TEST_LONG") == "1";
 
     /// <summary>
-    /// The seed of this run: always the same, so that a run fails because of a change and not by chance. The long run draws a new one, and
-    /// <c>NETWORK_TEST_SEED</c> repeats it.
+    /// The seed of this run: always the same, so that a run fails because of a change and not by chance. The long run
+    /// draws a new one, and <c>NETWORK_TEST_SEED</c> repeats it.
     /// </summary>
     public static int Seed { get; } =
         int.TryParse(
@@ -26,7 +26,9 @@ internal static class Trials
         : AreLong ? Environment.TickCount & 0xFFFFFF
         : 1;
 
-    /// <summary>How much a test does: in the run for every change, with <c>--long</c>, and with <c>--soak</c>.</summary>
+    /// <summary>
+    /// How much a test does: in the run for every change, with <c>--long</c>, and with <c>--soak</c>.
+    /// </summary>
     public static T Size<T>(T usual, T atLong, T atSoak) =>
         (AreLong, isSoak) switch
         {
@@ -36,8 +38,8 @@ internal static class Trials
         };
 
     /// <summary>
-    /// What those who write and read all the time wait after each of their rounds, as people do: what is stopped and started meanwhile, and the tests beside
-    /// this one, have their share of the processor. In long runs they don't.
+    /// What those who write and read all the time wait after each of their rounds, as people do: what is stopped and
+    /// started meanwhile, and the tests beside this one, have their share of the processor. In long runs they don't.
     /// </summary>
     public static Task Breath() => AreLong ? Task.CompletedTask : Task.Delay(100);
 

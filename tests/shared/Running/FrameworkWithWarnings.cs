@@ -4,7 +4,9 @@ using Xunit.Sdk;
 
 namespace NetworkBackend.Tests.Running;
 
-/// <summary>xunit, with <see cref="ServerWarnings"/> for each test collection. It has no smaller hook that sees a test's result.</summary>
+/// <summary>
+/// xunit, with <see cref="ServerWarnings"/> for each test collection. It has no smaller hook that sees a test's result.
+/// </summary>
 public sealed class FrameworkWithWarnings(IMessageSink diagnostics) : XunitTestFramework(diagnostics)
 {
     protected override ITestFrameworkExecutor CreateExecutor(AssemblyName assemblyName) =>

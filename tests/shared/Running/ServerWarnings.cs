@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace NetworkBackend.Tests.Running;
 
 /// <summary>
-/// The newest warnings and errors of the servers of one test collection. Its tests run one after the other, so the lines since the last
-/// test belong to the current one.
+/// The newest warnings and errors of the servers of one test collection. Its tests run one after the other, so the
+/// lines since the last test belong to the current one.
 /// </summary>
 internal sealed class ServerWarnings : ILoggerProvider
 {
@@ -13,7 +13,9 @@ internal sealed class ServerWarnings : ILoggerProvider
     private static readonly AsyncLocal<ServerWarnings?> current = new();
     private readonly ConcurrentQueue<string> _lines = [];
 
-    /// <summary>Those of the running collection. Take it when a server starts: its threads do not know their collection.</summary>
+    /// <summary>
+    /// Those of the running collection. Take it when a server starts: its threads do not know their collection.
+    /// </summary>
     public static ServerWarnings Current
     {
         get => current.Value ?? new();

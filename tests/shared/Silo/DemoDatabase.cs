@@ -5,7 +5,9 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Silo;
 
-/// <summary>Databases with the demo network. It is loaded once for each kind and instant, and copied for each test.</summary>
+/// <summary>
+/// Databases with the demo network. It is loaded once for each kind and instant, and copied for each test.
+/// </summary>
 internal static class DemoDatabase
 {
     private static readonly ConcurrentDictionary<
@@ -14,7 +16,9 @@ internal static class DemoDatabase
     > templates = [];
 
     /// <param name="kind">The kind of database.</param>
-    /// <param name="loadedAt">When the demo was loaded, for a test that sets its own clock; null for the time of the test run.</param>
+    /// <param name="loadedAt">
+    /// When the demo was loaded, for a test that sets its own clock; null for the time of the test run.
+    /// </param>
     public static async Task<FreshDatabase> Fresh(DatabaseKind kind, DateTimeOffset? loadedAt = null) =>
         await Databases.CopyOf(await templates.GetOrAdd((kind, loadedAt), _ => new(() => Load(kind, loadedAt))).Value);
 

@@ -6,7 +6,9 @@ namespace NetworkBackend.Tests.Silo;
 /// <summary>Looks through everything that a database has.</summary>
 internal static class EveryTable
 {
-    /// <summary>The tables in which any of these words stands, in whichever case. Bytes are looked at as text and as hex digits.</summary>
+    /// <summary>
+    /// The tables in which any of these words stands, in whichever case. Bytes are looked at as text and as hex digits.
+    /// </summary>
     public static async Task<IReadOnlyList<string>> With(IDatabase database, params string[] words) =>
         [
             .. (await Contents(database))

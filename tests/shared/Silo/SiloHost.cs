@@ -37,7 +37,10 @@ internal sealed class SiloHost : IAsyncDisposable
         return new(host);
     }
 
-    /// <summary>The same with nobody who looks from time to time for what is to be done: it reads what it is asked for, and nothing else.</summary>
+    /// <summary>
+    /// The same with nobody who looks from time to time for what is to be done: it reads what it is asked for, and
+    /// nothing else.
+    /// </summary>
     public static async Task<SiloHost> StartQuietly(
         FreshDatabase database,
         Action<IServiceCollection> with,

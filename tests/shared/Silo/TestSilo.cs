@@ -15,7 +15,10 @@ namespace NetworkBackend.Tests.Silo;
 /// <summary>What every silo in a test's process has in common.</summary>
 internal static class TestSilo
 {
-    /// <summary>Adds a silo with the tests' clock and time limits. It calls no other machine, and keeps its warnings for a failure.</summary>
+    /// <summary>
+    /// Adds a silo with the tests' clock and time limits. It calls no other machine, and keeps its warnings for a
+    /// failure.
+    /// </summary>
     public static void AddTestSilo(this IHostApplicationBuilder builder, SiloSettings settings)
     {
         builder.Logging.ClearProviders().SetMinimumLevel(LogLevel.Warning).AddProvider(ServerWarnings.Current);
@@ -35,7 +38,9 @@ internal static class TestSilo
         OnThisMachine.Stay(builder.Services);
     }
 
-    /// <summary>Prepares the database, starts the host and lets it begin. If a step fails, nothing of the host keeps running.</summary>
+    /// <summary>
+    /// Prepares the database, starts the host and lets it begin. If a step fails, nothing of the host keeps running.
+    /// </summary>
     public static async Task StartOrDispose(this IHost host, Func<Task> begin)
     {
         try

@@ -40,7 +40,9 @@ internal static partial class EnglishCrawl
         }
     }
 
-    /// <summary>The texts and labels that a screen reader would read as English, and that have Norwegian words or times.</summary>
+    /// <summary>
+    /// The texts and labels that a screen reader would read as English, and that have Norwegian words or times.
+    /// </summary>
     /// <param name="names">Names of organisations and places, which are the same in every language.</param>
     public static IEnumerable<string> NorwegianIn(IDocument page, IEnumerable<string> names) =>
         from element in page.QuerySelectorAll("body, body *:not(script, style, textarea)")

@@ -7,8 +7,8 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Start;
 
 /// <summary>
-/// The built program as a process of its own, on a free port. It goes with the test, and with the test run however that ends. Starts without the demo
-/// network unless a test says <c>--demo-network</c>.
+/// The built program as a process of its own, on a free port. It goes with the test, and with the test run however that
+/// ends. Starts without the demo network unless a test says <c>--demo-network</c>.
 /// </summary>
 internal sealed class Server : IServed, IAsyncDisposable
 {
@@ -18,8 +18,8 @@ internal sealed class Server : IServed, IAsyncDisposable
     private const string ClockShift = "NETWORK_CLOCK_SHIFT";
     private const string Patient = "NETWORK_OUTAGE_PATIENT";
 
-    // Its input closes when this process is gone; a line on it says that there is nothing left to end. A number that another process or a thread has got by
-    // then, which began at another time, is left alone.
+    // Its input closes when this process is gone; a line on it says that there is nothing left to end. A number that
+    // another process or a thread has got by then, which began at another time, is left alone.
     private const string Guard = """
         began() { stat=$(cat "/proc/$1/stat" 2>/dev/null) || return; set -- ${stat##*) }; echo "${20}"; }
         at=$(began "$1")
@@ -63,7 +63,10 @@ internal sealed class Server : IServed, IAsyncDisposable
             "NetworkBackend.Api.dll"
         );
 
-    /// <summary>The environment of a server that must agree with other programs on the time. All others go by <see cref="TestClock"/>.</summary>
+    /// <summary>
+    /// The environment of a server that must agree with other programs on the time. All others go by
+    /// <see cref="TestClock"/>.
+    /// </summary>
     public static IReadOnlyDictionary<string, string> OnRealClock { get; } =
         new Dictionary<string, string> { [ClockShift] = "" };
 
@@ -77,8 +80,8 @@ internal sealed class Server : IServed, IAsyncDisposable
     public string Errors => string.Join('\n', _errors);
 
     /// <summary>
-    /// What it complained of: its log without what Orleans' runtime says of a machine that is busy, as it is while tests run beside each other, also by Polly,
-    /// which it alone uses to try calls again.
+    /// What it complained of: its log without what Orleans' runtime says of a machine that is busy, as it is while
+    /// tests run beside each other, also by Polly, which it alone uses to try calls again.
     /// </summary>
     public string Complaints =>
         string.Join(
@@ -188,7 +191,9 @@ internal sealed class Server : IServed, IAsyncDisposable
         );
 
     /// <summary>One of the scripts in deploy as people run it: it builds the program where that is not built.</summary>
-    /// <remarks>Bash cannot trap a signal that it inherits as ignored, as when the tests run under <c>nohup</c>.</remarks>
+    /// <remarks>
+    /// Bash cannot trap a signal that it inherits as ignored, as when the tests run under <c>nohup</c>.
+    /// </remarks>
     public static Server ScriptThatBuilds(
         string name,
         IEnumerable<string> switches,
@@ -207,7 +212,9 @@ internal sealed class Server : IServed, IAsyncDisposable
             database.Folder,
             "--journal-key",
             database.Options.JournalKey!,
-            .. database.Options.PostgresConnectionString is { } connection ? ["--database", connection] : Array.Empty<string>(),
+            .. database.Options.PostgresConnectionString is { } connection
+                ? ["--database", connection]
+                : Array.Empty<string>(),
         ];
 
     /// <summary>A client with a key, or as the public.</summary>
@@ -275,7 +282,8 @@ internal sealed class Server : IServed, IAsyncDisposable
     }
 
     /// <summary>
-    /// Asks it for what it dies of, and waits until it has. Whoever asks may have an answer by then: for what is told, nobody waits longer than two seconds.
+    /// Asks it for what it dies of, and waits until it has. Whoever asks may have an answer by then: for what is told,
+    /// nobody waits longer than two seconds.
     /// </summary>
     public async Task DiesOf(Func<Task> request)
     {

@@ -14,9 +14,9 @@ public enum DatabaseKind
 }
 
 /// <summary>
-/// Fresh databases for tests: an SQLite file each, and a PostgreSQL database each on the server of <c>NETWORK_TEST_POSTGRES</c> or on
-/// one that this test run starts for itself. Where there is no PostgreSQL, a test that asks for it is skipped.
-/// The product reaches each as an ordinary role that owns it, as the manual advises.
+/// Fresh databases for tests: an SQLite file each, and a PostgreSQL database each on the server of
+/// <c>NETWORK_TEST_POSTGRES</c> or on one that this test run starts for itself. Where there is no PostgreSQL, a test
+/// that asks for it is skipped. The product reaches each as an ordinary role that owns it, as the manual advises.
 /// </summary>
 public static class Databases
 {
@@ -27,7 +27,10 @@ public static class Databases
     private static readonly Lazy<Task<string>> template = new(MakeTemplate);
     private static readonly Lazy<Task<string>> sqliteTemplate = new(MakeSqliteTemplate);
 
-    /// <summary>In memory, copying files takes a third of the time of writing them to the log. On a disk, its two checkpoints take longer.</summary>
+    /// <summary>
+    /// In memory, copying files takes a third of the time of writing them to the log. On a disk, its two checkpoints
+    /// take longer.
+    /// </summary>
     private static readonly string copyStrategy =
         new DriveInfo(Path.GetTempPath()).DriveType == DriveType.Ram ? "file_copy" : "wal_log";
 
@@ -78,7 +81,9 @@ public static class Databases
         return fresh;
     }
 
-    /// <summary>A new database with the data and the data folder of another one, on which nothing may be running.</summary>
+    /// <summary>
+    /// A new database with the data and the data folder of another one, on which nothing may be running.
+    /// </summary>
     internal static async Task<FreshDatabase> CopyOf(FreshDatabase original)
     {
         var copy = await Make(original.Kind, () =>
@@ -92,7 +97,9 @@ public static class Databases
         return copy;
     }
 
-    /// <summary>Removes a database when the test run ends. A private server goes anyway, with all that it has.</summary>
+    /// <summary>
+    /// Removes a database when the test run ends. A private server goes anyway, with all that it has.
+    /// </summary>
     internal static void DisposeAtExit(FreshDatabase database)
     {
         if (Given is not null || database.Kind == DatabaseKind.Sqlite)
@@ -134,7 +141,9 @@ public static class Databases
     /// <summary>The superuser's connection string to the server itself.</summary>
     internal static Task<string> Server() => server.Value;
 
-    /// <summary>That of an ordinary role that may create databases, as a restore or a migration into a new one needs.</summary>
+    /// <summary>
+    /// That of an ordinary role that may create databases, as a restore or a migration into a new one needs.
+    /// </summary>
     internal static Task<string> Creator() => creator.Value;
 
     /// <summary>The superuser's connection string to the database of another one.</summary>
@@ -215,7 +224,11 @@ public static class Databases
         var folder = Folder();
         await using (var database = OpenStorage.Reach(new StorageOptions { DataFolder = folder }))
         {
-            await new Migrations(database, MigrationScript.LoadEmbedded(database.Dialect), TestClock.Provider).ApplyMissing();
+            await new Migrations(
+                database,
+                MigrationScript.LoadEmbedded(database.Dialect),
+                TestClock.Provider
+            ).ApplyMissing();
         }
 
         var made = Path.Combine(folder, DataFiles.Sqlite);
@@ -224,7 +237,9 @@ public static class Databases
             : made;
     }
 
-    /// <summary>A database with the schema, which PostgreSQL copies much faster than it would run the scripts.</summary>
+    /// <summary>
+    /// A database with the schema, which PostgreSQL copies much faster than it would run the scripts.
+    /// </summary>
     private static async Task<string> MakeTemplate()
     {
         var name = $"test_template_{Environment.ProcessId}";
@@ -272,8 +287,8 @@ internal sealed class FreshDatabase(DatabaseKind kind, string folder, string? co
         );
 
     /// <summary>
-    /// Ends when nothing waits to be told. What a process that is killed before leaves untold, the next one tells as it starts: one that is to die of a request
-    /// would die of that.
+    /// Ends when nothing waits to be told. What a process that is killed before leaves untold, the next one tells as it
+    /// starts: one that is to die of a request would die of that.
     /// </summary>
     public async Task WaitForEmptyOutbox()
     {

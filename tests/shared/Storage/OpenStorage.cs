@@ -11,7 +11,9 @@ using NetworkBackend.Tests.Running;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>The storage as one process has it. Two of them on one database are two processes, but for their memory.</summary>
+/// <summary>
+/// The storage as one process has it. Two of them on one database are two processes, but for their memory.
+/// </summary>
 internal sealed class OpenStorage : IAsyncDisposable
 {
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);

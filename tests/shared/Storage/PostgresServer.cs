@@ -6,7 +6,10 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>A PostgreSQL server in a folder of its own, on loopback and a socket in that folder. It ends when this process ends, however that ends.</summary>
+/// <summary>
+/// A PostgreSQL server in a folder of its own, on loopback and a socket in that folder. It ends when this process ends,
+/// however that ends.
+/// </summary>
 internal static class PostgresServer
 {
     /// <summary>Why a test is skipped. All give the same reason, so that one line counts them.</summary>

@@ -1,12 +1,12 @@
 using System.Runtime.Versioning;
 using NetworkBackend.Silo.Backups;
 using NetworkBackend.Silo.Storage;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Backups;
 
 /// <summary>
-/// Several versions of PostgreSQL's client programs are installed, as on a machine that was upgraded. These only say their version, and whom they trust.
+/// Several versions of PostgreSQL's client programs are installed, as on a machine that was upgraded. These only say
+/// their version, and whom they trust.
 /// </summary>
 [UnsupportedOSPlatform("windows")]
 public sealed class ChoosingPostgresPrograms : IDisposable
@@ -56,7 +56,10 @@ public sealed class ChoosingPostgresPrograms : IDisposable
     [InlineData("SSL Mode=VerifyFull", "trusts /.+")]
     [InlineData("SSL Mode=VerifyCA;Root Certificate=/own.crt", "trusts /own.crt")]
     [InlineData("SSL Mode=Require", "trusts nobody")]
-    public async Task pg_dump_gets_the_root_certificates_matching_the_connections_ssl_mode(string settings, string trusted)
+    public async Task pg_dump_gets_the_root_certificates_matching_the_connections_ssl_mode(
+        string settings,
+        string trusted
+    )
     {
         var found = await PostgresPrograms.FindForServerVersion($"{Connection};{settings}", 16, [Install("same", 16)]);
 

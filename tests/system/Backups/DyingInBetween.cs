@@ -1,6 +1,5 @@
 using System.Net;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Backups;
 
@@ -88,7 +87,9 @@ public class DyingInBetween
         Assert.True(code == 0, said);
     }
 
-    /// <summary>The copy may also run elsewhere: what was restored for one database says nothing about another.</summary>
+    /// <summary>
+    /// The copy may also run elsewhere: what was restored for one database says nothing about another.
+    /// </summary>
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_restore_marker_of_another_database_refuses_the_start(DatabaseKind kind)
     {

@@ -1,8 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Backups;
 

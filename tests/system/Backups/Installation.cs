@@ -1,11 +1,12 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Backups;
 
-/// <summary>A data folder with its secrets in it, and a database of either kind. Nothing is made before the program makes it.</summary>
+/// <summary>
+/// A data folder with its secrets in it, and a database of either kind. Nothing is made before the program makes it.
+/// </summary>
 internal sealed class Installation(DatabaseKind kind, string folder, string? connection) : IAsyncDisposable
 {
     private static readonly TimeSpan building = TimeSpan.FromMinutes(5);

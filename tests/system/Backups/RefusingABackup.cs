@@ -1,6 +1,5 @@
 using System.Net;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Backups;
 
@@ -66,7 +65,11 @@ public class RefusingABackup
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         }
 
-        await using (var reached = OpenStorage.Reach(new() { DataFolder = home.Folder, PostgresConnectionString = home.Connection }))
+        await using (
+            var reached = OpenStorage.Reach(
+                new() { DataFolder = home.Folder, PostgresConnectionString = home.Connection }
+            )
+        )
         {
             await reached.RunInTransaction(async session =>
             {
@@ -138,7 +141,9 @@ public class RefusingABackup
         Assert.True(code == 0, said);
     }
 
-    /// <summary>The word of a restore would stand beside the process that serves, and keep its next start away.</summary>
+    /// <summary>
+    /// The word of a restore would stand beside the process that serves, and keep its next start away.
+    /// </summary>
     [PostgresFact]
     public async Task a_restore_is_refused_while_a_server_uses_the_data_folder()
     {

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Backups;
 

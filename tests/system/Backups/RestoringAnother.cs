@@ -2,7 +2,6 @@ using System.Net;
 using NetworkBackend.Silo.Backups;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Backups;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Backups;
 
@@ -19,7 +18,11 @@ public class TheScripts
     [InlineData("migrate.sh", "--data is required", "--from", "x", "--to", "Host=x")]
     [InlineData("migrate.sh", "--to is required", "--from", "x", "--data", "y")]
     [InlineData("migrate.sh", "--take-back and --data cannot be combined", "--from", "x", "--data", "y", "--take-back")]
-    public async Task the_backup_scripts_exit_with_2_and_one_line_on_invalid_arguments(string script, string sentence, params string[] given)
+    public async Task the_backup_scripts_exit_with_2_and_one_line_on_invalid_arguments(
+        string script,
+        string sentence,
+        params string[] given
+    )
     {
         var (code, said) = await Installation.Ended(Server.Script(script, given));
 
@@ -27,13 +30,18 @@ public class TheScripts
         Assert.Contains(sentence, Assert.Single(said.Split('\n')), StringComparison.Ordinal);
     }
 
-    /// <summary>Here root is the caller, or else the folder's owner; the engine's name ends each before anything is built.</summary>
+    /// <summary>
+    /// Here root is the caller, or else the folder's owner; the engine's name ends each before anything is built.
+    /// </summary>
     [Theory]
     [InlineData("backup.sh", "--to", "x", "--data")]
     [InlineData("restore.sh", "--from", "x", "--data")]
     [InlineData("migrate.sh", "--to", "Host=x", "--data", "x", "--from")]
     [InlineData("migrate.sh", "--to", "Host=x", "--from", "x", "--data")]
-    public async Task the_backup_scripts_warn_when_the_folder_belongs_to_another_user(string script, params string[] given)
+    public async Task the_backup_scripts_warn_when_the_folder_belongs_to_another_user(
+        string script,
+        params string[] given
+    )
     {
         var ours = Databases.Folder();
         var theirs = Environment.UserName == "root" ? Databases.Folder() : "/usr";

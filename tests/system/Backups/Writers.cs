@@ -5,7 +5,9 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Backups;
 
-/// <summary>Callers that go on writing to a server until they are told to stop, and what was acknowledged to them.</summary>
+/// <summary>
+/// Callers that go on writing to a server until they are told to stop, and what was acknowledged to them.
+/// </summary>
 internal sealed class Writers : IAsyncDisposable
 {
     private const int Many = 4;
@@ -23,7 +25,8 @@ internal sealed class Writers : IAsyncDisposable
     {
         while (_acknowledged.Count < count)
         {
-            // Others write, and each of their requests ends: with one more, or with what failed, which is then told here.
+            // Others write, and each of their requests ends: with one more, or with what failed, which is then told
+            // here.
             await await Task.WhenAny(Task.Delay(10), _all);
         }
     }

@@ -4,7 +4,10 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Clients;
 
-/// <summary>The scripts of the desk and for other websites are JavaScript with types in its comments, so that browsers get it as it was written.</summary>
+/// <summary>
+/// The scripts of the desk and for other websites are JavaScript with types in its comments, so that browsers get it as
+/// it was written.
+/// </summary>
 public class CheckingTheDesksScript
 {
     /// <summary>Each line of the files in <c>TooNew</c> must be found, and nothing else.</summary>

@@ -2,7 +2,10 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Clients;
 
-/// <summary>What makes clients out of the API's description, where <c>install.sh</c> has got it: openapi-typescript for TypeScript, Kiota for C#.</summary>
+/// <summary>
+/// What makes clients out of the API's description, where <c>install.sh</c> has got it: openapi-typescript for
+/// TypeScript, Kiota for C#.
+/// </summary>
 internal static class Generators
 {
     public const string TypeScript = "TypeScript";

@@ -1,12 +1,11 @@
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Tour;
 
 namespace NetworkBackend.Tests.Clients;
 
 /// <summary>
-/// Somebody elsewhere who writes a program for a running network: in a folder that has what they wrote and the API's description, and nothing else of this
-/// repository.
+/// Somebody elsewhere who writes a program for a running network: in a folder that has what they wrote and the API's
+/// description, and nothing else of this repository.
 /// </summary>
 internal sealed class Integrator : IAsyncDisposable
 {
@@ -41,7 +40,9 @@ internal sealed class Integrator : IAsyncDisposable
         return integrator;
     }
 
-    /// <summary>Runs what was made with the address of the network and the operator's key, and gives the lines that it prints.</summary>
+    /// <summary>
+    /// Runs what was made with the address of the network and the operator's key, and gives the lines that it prints.
+    /// </summary>
     public async Task<string[]> Try(string program, string made, params string[] more) =>
         (await Run(program, [made, _server.Address.ToString().TrimEnd('/'), _server.OperatorKey, .. more]))
             .TrimEnd('\n')

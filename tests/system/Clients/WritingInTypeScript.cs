@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Clients;
@@ -28,7 +27,10 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled)
             await compiled.By.Try("node", "webhook.js")
         );
 
-    /// <summary>With a client by @hey-api/openapi-ts, which sends a file as it is only if the first type of the body says that it is one.</summary>
+    /// <summary>
+    /// With a client by @hey-api/openapi-ts, which sends a file as it is only if the first type of the body says that
+    /// it is one.
+    /// </summary>
     [ClientFact(Generators.TypeScript)]
     public async Task a_client_generated_by_hey_api_uploads_a_picture()
     {
@@ -91,7 +93,9 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled)
         return leader;
     }
 
-    /// <summary>The types that openapi-typescript makes, and all that uses them, compiled as strictly as can be.</summary>
+    /// <summary>
+    /// The types that openapi-typescript makes, and all that uses them, compiled as strictly as can be.
+    /// </summary>
     public sealed class Compiled : IAsyncLifetime
     {
         internal Integrator By { get; private set; } = null!;

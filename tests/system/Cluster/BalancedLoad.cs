@@ -3,7 +3,8 @@ using NetworkBackend.Tests.Faults.Kills;
 namespace NetworkBackend.Tests.Cluster;
 
 /// <summary>
-/// Centres post and accept, somebody turns pages and somebody follows the changes, as clients that try again once, by all gateways that are ready.
+/// Centres post and accept, somebody turns pages and somebody follows the changes, as clients that try again once, by
+/// all gateways that are ready.
 /// </summary>
 internal sealed class BalancedLoad : IAsyncDisposable
 {
@@ -36,7 +37,9 @@ internal sealed class BalancedLoad : IAsyncDisposable
     public static async Task<BalancedLoad> On(Cluster cluster, string name) =>
         new(cluster, await Rounds.Prepare(cluster, name));
 
-    /// <summary>Waits until all gateways take part, and so many more requests of those who write were answered.</summary>
+    /// <summary>
+    /// Waits until all gateways take part, and so many more requests of those who write were answered.
+    /// </summary>
     public async Task Answers(int more)
     {
         for (var waited = 0; !_balanced.HasAll; waited++)

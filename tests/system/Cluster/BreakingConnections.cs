@@ -1,11 +1,12 @@
 using System.Net;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Cluster;
 
-/// <summary>The connections to the database and to the silos fail while centres write. Nothing may be lost or doubled.</summary>
+/// <summary>
+/// The connections to the database and to the silos fail while centres write. Nothing may be lost or doubled.
+/// </summary>
 [Trait("Size", "long")]
 [Collection("cluster")]
 public class BreakingConnections
@@ -54,7 +55,8 @@ public class BreakingConnections
         var far = cluster.Places[1];
         await using FaultyWire wire = new(far.Address, far.GatewayPort);
 
-        // Orleans' client reads the cluster's types only from a silo whose own port it names, so the other one is reached directly.
+        // Orleans' client reads the cluster's types only from a silo whose own port it names, so the other one is
+        // reached directly.
         await cluster.StartGateway(0, cluster.Places[0], far with { GatewayPort = wire.Port });
         await using var load = await MixedLoad.On(cluster);
         for (var i = 0; i < cuts; i++)
@@ -95,7 +97,10 @@ public class BreakingConnections
         );
     }
 
-    /// <summary>Ends when several requests in a row have waited in vain, which takes longer than the silos' probes and transactions may.</summary>
+    /// <summary>
+    /// Ends when several requests in a row have waited in vain, which takes longer than the silos' probes and
+    /// transactions may.
+    /// </summary>
     private static async Task TimeOut(Cluster cluster)
     {
         using var client = cluster.Of(new SocketsHttpHandler { UseProxy = false }, cluster.OperatorKey);

@@ -4,7 +4,10 @@ using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Cluster;
 
-/// <summary>Some who create centres all the time, one after the other, by clients that send again what has no answer; and what is read of them.</summary>
+/// <summary>
+/// Some who create centres all the time, one after the other, by clients that send again what has no answer; and what
+/// is read of them.
+/// </summary>
 internal sealed class CentreWriters : IAsyncDisposable
 {
     private const int Writers = 4;
@@ -36,7 +39,8 @@ internal sealed class CentreWriters : IAsyncDisposable
     }
 
     /// <summary>
-    /// Ends when the newest, whose grains were awake, have answered: to one who asks again after a second, and not to one who waits for an answer that is lost.
+    /// Ends when the newest, whose grains were awake, have answered: to one who asks again after a second, and not to
+    /// one who waits for an answer that is lost.
     /// </summary>
     public async Task AnswerAgain()
     {

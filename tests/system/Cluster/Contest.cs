@@ -4,13 +4,13 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Cluster;
 
 /// <summary>
-/// Several write the same updates at the same time, each by a gateway of their own, and each on what they have just read. Whoever is not first is told so, by
-/// 412, or to come again, by 503, which a patient client does; any other answer ends it.
+/// Several write the same updates at the same time, each by a gateway of their own, and each on what they have just
+/// read. Whoever is not first is told so, by 412, or to come again, by 503, which a patient client does; any other
+/// answer ends it.
 /// </summary>
 internal sealed class Contest(IReadOnlyList<HttpClient> writers, string centre)
 {
@@ -23,7 +23,10 @@ internal sealed class Contest(IReadOnlyList<HttpClient> writers, string centre)
     /// <summary>How many were refused since another was first.</summary>
     public int Lost => _lost;
 
-    /// <summary>Makes so many updates, which are in the feeds, by all writers in turn: a grain wakes up where it was asked for, if there is room.</summary>
+    /// <summary>
+    /// Makes so many updates, which are in the feeds, by all writers in turn: a grain wakes up where it was asked for,
+    /// if there is room.
+    /// </summary>
     public async Task<IReadOnlyList<string>> Prepare(int number)
     {
         List<string> updates = [];

@@ -4,13 +4,13 @@ using System.Text.Json;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using Collector = NetworkBackend.Tests.Telemetry.Collector;
 
 namespace NetworkBackend.Tests.Cluster;
 
 /// <summary>
-/// A silo that the others cannot reach, and that reaches the database all the same, by its socket: for a while the same grain may be in two places.
+/// A silo that the others cannot reach, and that reaches the database all the same, by its socket: for a while the same
+/// grain may be in two places.
 /// </summary>
 [Trait("Size", "long")]
 [Collection("cluster")]
@@ -65,7 +65,8 @@ public class CuttingOffASilo
     }
 
     /// <summary>
-    /// Cuts it off while everybody writes what has its grains there and elsewhere, halts it until others have these grains too, and has it come back.
+    /// Cuts it off while everybody writes what has its grains there and elsewhere, halts it until others have these
+    /// grains too, and has it come back.
     /// </summary>
     private static async Task Lose(Cluster cluster, Namespaces namespaces, Contest contest)
     {

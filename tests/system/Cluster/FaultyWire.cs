@@ -24,7 +24,10 @@ internal sealed class FaultyWire : IAsyncDisposable
 
     public int Port => ((IPEndPoint)_listener.LocalEndpoint).Port;
 
-    /// <summary>Passes nothing until <see cref="Resume"/>. Connections stay open, and new ones are accepted, as by a process that hangs.</summary>
+    /// <summary>
+    /// Passes nothing until <see cref="Resume"/>. Connections stay open, and new ones are accepted, as by a process
+    /// that hangs.
+    /// </summary>
     public void Hang() => Volatile.Write(ref _held, new(TaskCreationOptions.RunContinuationsAsynchronously));
 
     public void Resume() => Interlocked.Exchange(ref _held, null)?.SetResult();
@@ -41,7 +44,10 @@ internal sealed class FaultyWire : IAsyncDisposable
         }
     }
 
-    /// <summary>Drops everything on the open connections from now on, and tells neither end, as a firewall that has forgotten them. New ones work.</summary>
+    /// <summary>
+    /// Drops everything on the open connections from now on, and tells neither end, as a firewall that has forgotten
+    /// them. New ones work.
+    /// </summary>
     public void Silence()
     {
         lock (_gate)

@@ -2,7 +2,10 @@ using System.Text.Json;
 
 namespace NetworkBackend.Tests.Cluster;
 
-/// <summary>Follows the changes from the beginning on, whatever happens meanwhile, and notes them in the order in which they came.</summary>
+/// <summary>
+/// Follows the changes from the beginning on, whatever happens meanwhile, and notes them in the order in which they
+/// came.
+/// </summary>
 internal sealed class Follower(HttpClient client)
 {
     private string _next = "/v1/changes?limit=100";

@@ -1,9 +1,10 @@
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Cluster;
 
-/// <summary>A process that hangs keeps its connections, and its port accepts new ones. The gateways name it all the time.</summary>
+/// <summary>
+/// A process that hangs keeps its connections, and its port accepts new ones. The gateways name it all the time.
+/// </summary>
 [Trait("Size", "long")]
 [Collection("cluster")]
 public class HangingSilos
@@ -26,7 +27,8 @@ public class HangingSilos
             await cluster.RestartGateway(0);
             await load.Answers(60);
 
-            // It wakes with what it knew and with the requests that waited for it, and ends when it reads that it is dead.
+            // It wakes with what it knew and with the requests that waited for it, and ends when it reads that it is
+            // dead.
             cluster.Silo(hanging).Signal("CONT");
             await cluster.Silo(hanging).Ended();
             await cluster.Silo(hanging).DisposeAsync();

@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Cluster;
 

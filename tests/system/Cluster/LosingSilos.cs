@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Cluster;
 
@@ -73,7 +72,9 @@ public class LosingSilos
             }
         });
 
-    /// <summary>Kills one; gives how long it took from then on until what was on it answered from another. Then it comes back.</summary>
+    /// <summary>
+    /// Kills one; gives how long it took from then on until what was on it answered from another. Then it comes back.
+    /// </summary>
     private static async Task<TimeSpan> LoseOne(Cluster cluster, int silo, CentreWriters centres)
     {
         var killed = TestClock.Provider.GetTimestamp();
@@ -84,7 +85,10 @@ public class LosingSilos
         return length;
     }
 
-    /// <summary>Kills all and starts one; gives how long it took from either on until everything answered. Then the others come back.</summary>
+    /// <summary>
+    /// Kills all and starts one; gives how long it took from either on until everything answered. Then the others come
+    /// back.
+    /// </summary>
     private static async Task<(TimeSpan FromKill, TimeSpan FromReturn)> LoseAll(
         Cluster cluster,
         int first,

@@ -2,7 +2,10 @@ using NetworkBackend.Tests.Faults.Kills;
 
 namespace NetworkBackend.Tests.Cluster;
 
-/// <summary>Centres post and accept, readers turn pages and somebody follows the changes, all at once and whatever happens to the cluster.</summary>
+/// <summary>
+/// Centres post and accept, readers turn pages and somebody follows the changes, all at once and whatever happens to
+/// the cluster.
+/// </summary>
 internal sealed class MixedLoad : IAsyncDisposable
 {
     private const int Readers = 2;

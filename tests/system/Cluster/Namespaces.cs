@@ -3,7 +3,10 @@ using System.Globalization;
 
 namespace NetworkBackend.Tests.Cluster;
 
-/// <summary>Linux network namespaces on one bridge, which this machine reaches too: places for silos that can be cut off from each other. Needs root.</summary>
+/// <summary>
+/// Linux network namespaces on one bridge, which this machine reaches too: places for silos that can be cut off from
+/// each other. Needs root.
+/// </summary>
 internal sealed class Namespaces : IDisposable
 {
     private readonly string _name = string.Create(CultureInfo.InvariantCulture, $"nb{Environment.ProcessId % 100_000}");

@@ -5,7 +5,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Cluster;

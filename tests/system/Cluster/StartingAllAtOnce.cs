@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Cluster;
 

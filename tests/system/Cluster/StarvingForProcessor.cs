@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Cluster;
 

@@ -1,6 +1,5 @@
 using System.Net;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Telemetry;
 
 namespace NetworkBackend.Tests.Cluster;

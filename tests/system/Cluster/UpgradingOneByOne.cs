@@ -11,9 +11,10 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Cluster;
 
 /// <summary>
-/// The previous release's processes are replaced by this one's, one after the other: silos first, since a gateway may ask for what only newer silos can. Back
-/// it goes the other way round. NETWORK_TEST_PREVIOUS names the folder with the previous release's NetworkBackend.Api.dll, built with Orleans; deploy/test.sh
-/// --long makes one, or says in NETWORK_TEST_NO_PREVIOUS why not.
+/// The previous release's processes are replaced by this one's, one after the other: silos first, since a gateway may
+/// ask for what only newer silos can. Back it goes the other way round. NETWORK_TEST_PREVIOUS names the folder with the
+/// previous release's NetworkBackend.Api.dll, built with Orleans; deploy/test.sh --long makes one, or says in
+/// NETWORK_TEST_NO_PREVIOUS why not.
 /// </summary>
 [Trait("Size", "long")]
 [Collection("cluster")]
@@ -76,7 +77,9 @@ public class UpgradingOneByOne
         await cluster.RestartSilo(0);
     }
 
-    /// <summary>The first script that the previous release does not have and that does not come while it runs.</summary>
+    /// <summary>
+    /// The first script that the previous release does not have and that does not come while it runs.
+    /// </summary>
     private static MigrationScript? NeedingAStop(string folder)
     {
         using PEReader program = new(File.OpenRead(Path.Combine(folder, "NetworkBackend.Silo.dll")));

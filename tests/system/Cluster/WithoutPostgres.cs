@@ -3,8 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Changes;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Cluster;
@@ -31,7 +29,8 @@ public class WithoutPostgres
         using var plain = cluster.Of(new SocketsHttpHandler { UseProxy = false }, null);
         using var writer = cluster.Of(new SocketsHttpHandler { UseProxy = false }, load.Rounds.Ledger.KeyOf("kbt"));
 
-        // Every commit empties the cache, also one that leaves this feed as it is. Only a page read after the last one outlasts the outage.
+        // Every commit empties the cache, also one that leaves this feed as it is. Only a page read after the last one
+        // outlasts the outage.
         await load.Rounds.Ledger.WhileQuiet(async () =>
         {
             await WaitForLastCommit(postgres);
@@ -106,7 +105,8 @@ public class WithoutPostgres
         {
             before = await position.ExecuteScalarAsync();
 
-            // Nothing signals that no commit will follow. A poll finds the last one, and a lease later every gateway knows of it.
+            // Nothing signals that no commit will follow. A poll finds the last one, and a lease later every gateway
+            // knows of it.
             await Task.Delay(IPublicVersionGrain.PollInterval + IPublicVersionGrain.Lease);
         } while (!Equals(before, await position.ExecuteScalarAsync()));
     }

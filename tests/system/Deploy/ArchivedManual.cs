@@ -25,7 +25,9 @@ internal sealed partial class ArchivedManual(string archive)
         where !Path.Exists(Path.Combine(Path.GetDirectoryName(page)!, link.Value))
         select $"{page}: {link.Value}";
 
-    /// <summary>Unit tests check the repository's links to headings, so those links work here if no heading is lost.</summary>
+    /// <summary>
+    /// Unit tests check the repository's links to headings, so those links work here if no heading is lost.
+    /// </summary>
     public IEnumerable<string> LostHeadings =>
         from page in Pages
         let original = Path.Combine(Repository.Root, Path.GetRelativePath(archive, page))

@@ -2,7 +2,6 @@ using System.Runtime.Versioning;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Deploy;
 
@@ -52,7 +51,11 @@ public sealed class BackingUpTheComposeCluster : IDisposable
 
         var ended = File.GetLastWriteTimeUtc($"{folder}/reports.sql");
         Assert.Equal(BackupState.Recent, await BackupTimestamp.ReadBackupState(storage.Database, ended, default));
-        Assert.InRange(await BackupShortfall.ReadMissingBytes(storage.Database, default), 28 * DumpBytes, 30 * DumpBytes);
+        Assert.InRange(
+            await BackupShortfall.ReadMissingBytes(storage.Database, default),
+            28 * DumpBytes,
+            30 * DumpBytes
+        );
     }
 
     [Fact]

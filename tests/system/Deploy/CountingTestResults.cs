@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Clients;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Deploy;
 

@@ -4,8 +4,8 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>
-/// Debian 13 with a running systemd, PostgreSQL, nginx and Caddy, in a container with a network of its own. Changes in it are in memory and gone
-/// afterwards.
+/// Debian 13 with a running systemd, PostgreSQL, nginx and Caddy, in a container with a network of its own. Changes in
+/// it are in memory and gone afterwards.
 /// </summary>
 public sealed class DebianMachine : IAsyncLifetime
 {
@@ -33,7 +33,10 @@ public sealed class DebianMachine : IAsyncLifetime
     private System.Diagnostics.Process? guard;
     private string first = "";
 
-    /// <summary>The folder with the previous release's program, which is <c>/mnt/previous</c> in the container; null if there is none.</summary>
+    /// <summary>
+    /// The folder with the previous release's program, which is <c>/mnt/previous</c> in the container; null if there is
+    /// none.
+    /// </summary>
     public static string? Previous => Environment.GetEnvironmentVariable("NETWORK_TEST_PREVIOUS");
 
     /// <summary>True if this machine can run one.</summary>
@@ -180,7 +183,9 @@ public sealed class DebianMachine : IAsyncLifetime
     }
 }
 
-/// <summary>A test that needs a <see cref="DebianMachine"/>, and is left out with a word where there can be none.</summary>
+/// <summary>
+/// A test that needs a <see cref="DebianMachine"/>, and is left out with a word where there can be none.
+/// </summary>
 public sealed class DebianFactAttribute : FactAttribute
 {
     public DebianFactAttribute() =>

@@ -1,6 +1,9 @@
 namespace NetworkBackend.Tests.Deploy;
 
-/// <summary>The small form of <see cref="InstallingUnderSystemd"/>: a reworded page must not hide its commands until the next long run.</summary>
+/// <summary>
+/// The small form of <see cref="InstallingUnderSystemd"/>: a reworded page must not hide its commands until the next
+/// long run.
+/// </summary>
 public class FindingTheCommandsForSystemd
 {
     [Fact]

@@ -1,13 +1,14 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Deploy;
 
-/// <summary>What deploy/package.sh makes is installed in a folder that knows nothing of the repository, and does there what the program is for.</summary>
+/// <summary>
+/// What deploy/package.sh makes is installed in a folder that knows nothing of the repository, and does there what the
+/// program is for.
+/// </summary>
 [Trait("Size", "long")]
 [Collection(Server.Scripts)]
 public sealed class InstallingAPackage : IAsyncLifetime

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Running;
 
 namespace NetworkBackend.Tests.Deploy;

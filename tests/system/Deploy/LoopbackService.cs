@@ -30,7 +30,9 @@ internal static class LoopbackService
         return service;
     }
 
-    /// <summary>Writes <c>fullchain.pem</c> and <c>privkey.pem</c> for 127.0.0.1. The certificate is its own authority.</summary>
+    /// <summary>
+    /// Writes <c>fullchain.pem</c> and <c>privkey.pem</c> for 127.0.0.1. The certificate is its own authority.
+    /// </summary>
     public static (string Certificate, string Key) WriteCertificate(string folder)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

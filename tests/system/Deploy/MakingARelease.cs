@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using System.Runtime.Versioning;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Deploy;
 
-/// <summary>The script in a small repository, with a program in place of the .NET SDK that writes one golden file.</summary>
+/// <summary>
+/// The script in a small repository, with a program in place of the .NET SDK that writes one golden file.
+/// </summary>
 [UnsupportedOSPlatform("windows")]
 [Trait("Size", "long")]
 public sealed class MakingARelease

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Deploy;

@@ -5,7 +5,8 @@ using NetworkBackend.Tests.Telemetry;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>
-/// What a collector calls for Prometheus what OpenTelemetry calls otherwise (opentelemetry.io/docs/specs/otel/compatibility/prometheus_and_openmetrics).
+/// What a collector calls for Prometheus what OpenTelemetry calls otherwise
+/// (opentelemetry.io/docs/specs/otel/compatibility/prometheus_and_openmetrics).
 /// </summary>
 internal static partial class PrometheusName
 {

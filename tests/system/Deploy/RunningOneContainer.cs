@@ -1,11 +1,12 @@
 using System.Xml.Linq;
 using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Deploy;
 
-/// <summary>The commands of docs/operate/containers.md, as the image's user and with a read-only root, but without an engine.</summary>
+/// <summary>
+/// The commands of docs/operate/containers.md, as the image's user and with a read-only root, but without an engine.
+/// </summary>
 public class RunningOneContainer
 {
     [Theory]

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Deploy;
 

@@ -2,11 +2,12 @@ using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using NetworkBackend.Tests.Files;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Deploy;
 
-/// <summary>The examples in deploy/proxy, on loopback with a local certificate. Of Compose's two gateways, one is down.</summary>
+/// <summary>
+/// The examples in deploy/proxy, on loopback with a local certificate. Of Compose's two gateways, one is down.
+/// </summary>
 [Trait("Size", "long")]
 public sealed class ServingBehindAProxy : IDisposable
 {
@@ -160,7 +161,9 @@ public sealed class ServingBehindAProxy : IDisposable
         }
     }
 
-    /// <summary>Fails if a part is missing, so that a reworded example never listens beyond loopback or orders a certificate.</summary>
+    /// <summary>
+    /// Fails if a part is missing, so that a reworded example never listens beyond loopback or orders a certificate.
+    /// </summary>
     private string Adapt(string example, params (string Part, string Replacement)[] changes)
     {
         var text = new DeploymentFile($"proxy/{example}").Text;

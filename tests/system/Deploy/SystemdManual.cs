@@ -7,7 +7,9 @@ internal static class SystemdManual
 {
     private const string Archive = "../../deploy/systemd/README.md";
 
-    /// <summary>The numbered steps, without unpacking the archive, which <see cref="InstallingAPackage"/> does.</summary>
+    /// <summary>
+    /// The numbered steps, without unpacking the archive, which <see cref="InstallingAPackage"/> does.
+    /// </summary>
     public static string Installation => Commands(Archive, "## Install");
 
     /// <summary>The same steps, with those for PostgreSQL in place of the loop that selects SQLite.</summary>

@@ -1,13 +1,12 @@
 using NetworkBackend.Tests.Backups;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>
-/// The steps of docs/operate/postgresql.md, with its statements and connection string: an ordinary role, 20 connections, and PgBouncer with a
-/// certificate that only the system's list of authorities vouches for.
+/// The steps of docs/operate/postgresql.md, with its statements and connection string: an ordinary role, 20
+/// connections, and PgBouncer with a certificate that only the system's list of authorities vouches for.
 /// </summary>
 [Trait("Size", "long")]
 public class UsingAManagedDatabase

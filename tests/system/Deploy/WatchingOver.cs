@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.Http.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Telemetry;
 using Collector = NetworkBackend.Tests.Telemetry.Collector;
 
@@ -13,7 +11,8 @@ namespace NetworkBackend.Tests.Deploy;
 public class WatchingOver
 {
     /// <summary>
-    /// What the collector tells itself, and what these processes do not: they speak no TLS, and have no stream that is long enough for a snapshot.
+    /// What the collector tells itself, and what these processes do not: they speak no TLS, and have no stream that is
+    /// long enough for a snapshot.
     /// </summary>
     private static readonly ImmutableDictionary<string, string[]> others = new Dictionary<string, string[]>
     {
@@ -126,8 +125,8 @@ public class WatchingOver
     }
 
     /// <summary>
-    /// What alerts and dashboards ask of this program. Releases of Orleans give the same number different names and labels: an expression has both, joined by
-    /// <c>or</c>, and of these the one that is told here.
+    /// What alerts and dashboards ask of this program. Releases of Orleans give the same number different names and
+    /// labels: an expression has both, joined by <c>or</c>, and of these the one that is told here.
     /// </summary>
     private static IEnumerable<Expression> Asked(ImmutableDictionary<string, string[]> series) =>
         from expression in Expression.All()

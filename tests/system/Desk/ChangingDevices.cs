@@ -1,11 +1,13 @@
 using Microsoft.Playwright;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Site;
 
 namespace NetworkBackend.Tests.Desk;
 
-/// <summary>The sole leader of a new installation has no passkey, and gets no help after her first link. A field counts as one tap.</summary>
+/// <summary>
+/// The sole leader of a new installation has no passkey, and gets no help after her first link. A field counts as one
+/// tap.
+/// </summary>
 [Trait("Size", "long")]
 public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<AgeingSessions>
 {
@@ -22,11 +24,9 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         );
         var phone = await NewDevice(browser, width: 390);
         var computer = await NewDevice(browser, width: 1280);
-        await server.Operator.Put(
-                "/v1/centres/fyret",
-                new { kind = "local", name = "Fyret" },
-                ("If-None-Match", "*")
-            ).IsStatus(201);
+        await server
+            .Operator.Put("/v1/centres/fyret", new { kind = "local", name = "Fyret" }, ("If-None-Match", "*"))
+            .IsStatus(201);
 
         await SetAddress(phone);
         await ContinueDraft(phone, computer);

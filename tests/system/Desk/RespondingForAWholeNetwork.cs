@@ -4,7 +4,9 @@ using static NetworkBackend.Tests.Desk.RespondingOnPhones;
 
 namespace NetworkBackend.Tests.Desk;
 
-/// <summary>A lead on a phone asks 64 other centres, and sends the letter after two detours. A field counts as one tap.</summary>
+/// <summary>
+/// A lead on a phone asks 64 other centres, and sends the letter after two detours. A field counts as one tap.
+/// </summary>
 [Trait("Size", "long")]
 public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixture<EmptyServer>
 {
@@ -107,13 +109,15 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         var ifNew = ("If-None-Match", "*");
         foreach (var centre in centres)
         {
-            await server.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre }, ifNew).IsStatus(
-                201
-            );
+            await server
+                .Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre }, ifNew)
+                .IsStatus(201);
         }
 
         var members = centres.Select(it => new { member = it, role = it == centres[1] ? "coordinator" : "member" });
-        await server.Operator.Put("/v1/networks/landet", new { kind = "national", name = "Landsnettverket" }, ifNew).IsStatus(201);
+        await server
+            .Operator.Put("/v1/networks/landet", new { kind = "national", name = "Landsnettverket" }, ifNew)
+            .IsStatus(201);
         await server.Operator.Put("/v1/networks/landet/members:sync", new { members }).IsStatus(200);
     }
 

@@ -4,7 +4,6 @@ using System.Xml.Linq;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using NetworkBackend.Consultations;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Site;
 using NetworkBackend.Web.Layout;
 

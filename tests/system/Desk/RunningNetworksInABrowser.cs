@@ -10,8 +10,8 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Tests.Desk;
 
 /// <summary>
-/// What networks and members do, on a phone and from an empty installation. Each organisation acts for itself. Pictures of
-/// the pages are left in <c>artifacts/screenshots</c>.
+/// What networks and members do, on a phone and from an empty installation. Each organisation acts for itself. Pictures
+/// of the pages are left in <c>artifacts/screenshots</c>.
 /// </summary>
 public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySite site)
     : IClassFixture<RunningNetworksInABrowser.EmptySite>
@@ -81,7 +81,9 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await admin.Press("Legg til de nye", ("slag", "ngo"));
 
         (string, string) isNew = ("If-None-Match", "*");
-        await site.Operator.Put($"/v1/networks/{Id(National)}", new { kind = "national", name = National }, isNew).IsStatus(201);
+        await site
+            .Operator.Put($"/v1/networks/{Id(National)}", new { kind = "national", name = National }, isNew)
+            .IsStatus(201);
         foreach (var name in new[] { Centre, OtherCentre })
         {
             await site.Operator.Put($"/v1/centres/{Id(name)}", new { kind = "regional", name }, isNew).IsStatus(201);

@@ -5,7 +5,9 @@ using NetworkBackend.Tests.Site;
 
 namespace NetworkBackend.Tests.Desk;
 
-/// <summary>A Chromium whose profile outlives its users, and the places where the next user finds their secrets.</summary>
+/// <summary>
+/// A Chromium whose profile outlives its users, and the places where the next user finds their secrets.
+/// </summary>
 internal sealed class SharedComputer(SiteInABrowser site, Regex secrets) : IDisposable
 {
     private readonly DirectoryInfo profile = Directory.CreateTempSubdirectory("shared-computer");

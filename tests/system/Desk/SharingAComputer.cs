@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Site;
 
 namespace NetworkBackend.Tests.Desk;
@@ -53,7 +52,9 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
             ExampleItems.Activity("sagatun", starts, starts.AddHours(1), seats: 9)
         );
         activity = created.IsStatus(201).Text("id");
-        await site.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await site
+            .Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)
+            .IsStatus(200);
         await site.Operator.Post($"/v1/activities/{activity}/open", null, IfMatch.Any).IsStatus(200);
     }
 

@@ -2,7 +2,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using NetworkBackend.Silo.Demo;
 using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Site;
 using NetworkBackend.Web.Desk.Demo;
 
@@ -52,7 +51,9 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
 
     private async Task SignInAsOperator(IPage page, RunningGateway gateway)
     {
-        var code = await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(CancellationToken.None);
+        var code = await gateway
+            .Services.GetRequiredService<FirstOperatorKey>()
+            .IssueSignInLink(CancellationToken.None);
         await page.GotoAsync($"{gateway.Public.Http.BaseAddress}logg-inn?kode={code}");
         await SignIn(page);
     }

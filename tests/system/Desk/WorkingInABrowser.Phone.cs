@@ -46,7 +46,8 @@ public partial class WorkingInABrowser
             Assert.InRange(await page.EvaluateAsync<int>(MenuHeight), 44, 60);
         }
 
-        // Ten taps: the link to this form, the text, two for each file, the list of centres, two of them, and the button.
+        // Ten taps: the link to this form, the text, two for each file, the list of centres, two of them, and the
+        // button.
         await Assertions.Expect(page.GetByText("Legg til bilde").First).ToBeInViewportAsync(new() { Ratio = 1 });
         await Assertions.Expect(page.Locator("[name=tittel-nb]")).ToBeFocusedAsync();
         await page.Keyboard.TypeAsync("Felles tur");

@@ -77,7 +77,8 @@ public partial class WorkingInABrowser
     };
 
     [BrowserFact]
-    public Task typed_text_in_the_new_response_form_survives_every_kind_of_interruption() => LoseText(["/desk/sagatun/svar/ny"], ways.Keys);
+    public Task typed_text_in_the_new_response_form_survives_every_kind_of_interruption() =>
+        LoseText(["/desk/sagatun/svar/ny"], ways.Keys);
 
     [BrowserFact, Trait("Size", "long")]
     public async Task typed_text_in_every_desk_form_survives_every_kind_of_interruption() =>
@@ -212,7 +213,8 @@ public partial class WorkingInABrowser
     }
 
     /// <summary>
-    /// Opens a page. One that was opened too early to show a text opens itself again, which the browser reports as an interruption, or not at all.
+    /// Opens a page. One that was opened too early to show a text opens itself again, which the browser reports as an
+    /// interruption, or not at all.
     /// </summary>
     private static async Task Go(IPage page, string address)
     {
@@ -239,7 +241,10 @@ public partial class WorkingInABrowser
         }
     }
 
-    /// <summary>Submits a form, and waits until that has succeeded or failed. The desk's script holds it back if there is no network.</summary>
+    /// <summary>
+    /// Submits a form, and waits until that has succeeded or failed. The desk's script holds it back if there is no
+    /// network.
+    /// </summary>
     private static async Task Submit(IPage page, string form)
     {
         TaskCompletionSource sent = new();

@@ -121,7 +121,9 @@ public partial class WorkingInABrowser
         );
     }
 
-    /// <summary>On-screen keyboards and spelling correction replace what they have written so far, and send no keys.</summary>
+    /// <summary>
+    /// On-screen keyboards and spelling correction replace what they have written so far, and send no keys.
+    /// </summary>
     [BrowserFact]
     public async Task on_screen_keyboard_input_is_inserted_once_and_at_the_cursor()
     {

@@ -107,7 +107,9 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
         Assert.StartsWith($"{address}/drift", page.Url, StringComparison.Ordinal);
     }
 
-    /// <summary>For buttons whose script navigates at some time after the click, when the page cannot be asked.</summary>
+    /// <summary>
+    /// For buttons whose script navigates at some time after the click, when the page cannot be asked.
+    /// </summary>
     private static async Task PressAndWaitFor(IPage page, string button, string text)
     {
         await page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();

@@ -1,4 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Site;
 using NetworkBackend.Web.Layout;
 

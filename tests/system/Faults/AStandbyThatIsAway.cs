@@ -3,7 +3,6 @@ using NetworkBackend.Journals;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 
@@ -15,7 +14,10 @@ public class AStandbyThatIsAway
 {
     private const string Waiting = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
 
-    private static readonly AppendRequest request = Request("update/u:1", 1, "b") with { CommandToRemember = new("c", "print") };
+    private static readonly AppendRequest request = Request("update/u:1", 1, "b") with
+    {
+        CommandToRemember = new("c", "print"),
+    };
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task no_append_is_acknowledged_while_the_synchronous_standby_is_down(DatabaseKind kind)
@@ -31,7 +33,10 @@ public class AStandbyThatIsAway
         Assert.Null(await storage.Events.FindCommand("c", CancellationToken.None));
 
         await ComeBack(postgres);
-        Assert.Equal(2, Assert.IsType<AppendResult.DuplicateCommand>(await storage.Append(request)).OriginalCommand.Version);
+        Assert.Equal(
+            2,
+            Assert.IsType<AppendResult.DuplicateCommand>(await storage.Append(request)).OriginalCommand.Version
+        );
         Assert.IsType<AppendResult.Appended>(await storage.Append(Request("update/u:1", 2, "c")));
         Assert.Equal(["a", "b", "c"], (await storage.Read("update/u:1")).Select(it => it.Type));
         Assert.Null(storage.Get<DatabaseClaim>().LossReason);
@@ -120,7 +125,10 @@ public class AStandbyThatIsAway
     private static StorageOptions Options(PostgresOfItsOwn postgres, int seconds) =>
         new()
         {
-            PostgresConnectionString = new NpgsqlConnectionStringBuilder(postgres.Connection) { CommandTimeout = seconds }.ToString(),
+            PostgresConnectionString = new NpgsqlConnectionStringBuilder(postgres.Connection)
+            {
+                CommandTimeout = seconds,
+            }.ToString(),
             DataFolder = postgres.Data,
             LockTimeout = TimeSpan.FromSeconds(1),
         };

@@ -1,17 +1,20 @@
 using System.Net;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults;
 
-/// <summary>PostgreSQL fails over beneath a running program, to a standby that lacks what was acknowledged last.</summary>
+/// <summary>
+/// PostgreSQL fails over beneath a running program, to a standby that lacks what was acknowledged last.
+/// </summary>
 [Trait("Size", "long")]
 public class FailingOver
 {
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(60);
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task a_failover_to_an_older_copy_stops_the_server_until_started_with_the_restored_option(DatabaseKind kind)
+    public async Task a_failover_to_an_older_copy_stops_the_server_until_started_with_the_restored_option(
+        DatabaseKind kind
+    )
     {
         using PostgresOfItsOwn postgres = new();
         await postgres.Start();
@@ -92,7 +95,9 @@ public class FailingOver
         Trials.Note($"a failover to an older copy while the program was stopped, {kind}: noticed");
     }
 
-    /// <summary>Orleans would go on for two minutes to write that the silo stops; deploy/compose.yaml gives it 30 seconds.</summary>
+    /// <summary>
+    /// Orleans would go on for two minutes to write that the silo stops; deploy/compose.yaml gives it 30 seconds.
+    /// </summary>
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task a_silo_shuts_down_within_a_minute_while_the_database_is_down(DatabaseKind kind)
     {

@@ -5,13 +5,13 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Tests.Faults.Kills;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults;
 
-/// <summary>Up to ten times as many writes come as can be done, without waiting for the answers to earlier ones.</summary>
+/// <summary>
+/// Up to ten times as many writes come as can be done, without waiting for the answers to earlier ones.
+/// </summary>
 [Trait("Size", "long")]
 [Collection("cluster")]
 public class Overloading
@@ -19,8 +19,8 @@ public class Overloading
     private const int Never = 60;
 
     /// <summary>
-    /// About twice as many requests as the server lets run and wait. Each holds a socket, and a test host that runs out of
-    /// file descriptors crashes with "Out of memory".
+    /// About twice as many requests as the server lets run and wait. Each holds a socket, and a test host that runs out
+    /// of file descriptors crashes with "Out of memory".
     /// </summary>
     private const int MostUnanswered = 1500;
 
@@ -106,7 +106,9 @@ public class Overloading
         return Math.Max(40, (int)(done / calm.TotalSeconds));
     }
 
-    /// <summary>So many come each second, in fifty waves. Those beyond <see cref="MostUnanswered"/> stay away.</summary>
+    /// <summary>
+    /// So many come each second, in fifty waves. Those beyond <see cref="MostUnanswered"/> stay away.
+    /// </summary>
     private static async Task<IReadOnlyCollection<Answer>> Come(HttpClient client, int aSecond, TimeSpan length)
     {
         ConcurrentQueue<Answer> answers = [];

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Faults;

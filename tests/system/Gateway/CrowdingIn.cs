@@ -4,11 +4,12 @@ using System.Net.Sockets;
 using System.Text;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Gateway;
 
-/// <summary>Two requests are worked on at once here, and four may wait; one address gets half of these six places.</summary>
+/// <summary>
+/// Two requests are worked on at once here, and four may wait; one address gets half of these six places.
+/// </summary>
 [Trait("Size", "long")]
 [Collection("cluster")]
 public class CrowdingIn
@@ -131,7 +132,9 @@ public class CrowdingIn
         Assert.Equal(0, crowd.ClientCount);
     }
 
-    /// <summary>Random coming and going of many leaves nothing behind, and never lets in more than there is room for.</summary>
+    /// <summary>
+    /// Random coming and going of many leaves nothing behind, and never lets in more than there is room for.
+    /// </summary>
     [Fact]
     public async Task the_request_limiter_keeps_its_limits_and_leaks_nothing_under_random_cancellation()
     {

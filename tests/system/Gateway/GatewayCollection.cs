@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>Tests that share one running gateway; xunit looks for this in each test assembly.</summary>

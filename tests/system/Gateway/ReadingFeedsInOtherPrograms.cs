@@ -1,6 +1,5 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Feeds.Syndication;
-using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Feeds.Syndication.OtherFeedReaders;
 
 namespace NetworkBackend.Tests.Gateway;

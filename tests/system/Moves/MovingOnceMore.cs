@@ -1,6 +1,5 @@
 using System.Net;
 using NetworkBackend.Tests.Backups;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 using static NetworkBackend.Tests.Moves.MovingToPostgres;
 

@@ -3,7 +3,6 @@ using System.Text.Json;
 using NetworkBackend.Tests.Backups;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Moves;

@@ -5,7 +5,8 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Releases;
 
 /// <summary>
-/// A version comes out: its golden files are written, that is committed, and the next commit says of which one it was made and raises the version.
+/// A version comes out: its golden files are written, that is committed, and the next commit says of which one it was
+/// made and raises the version.
 /// </summary>
 [Collection("releases")]
 public class ComingOut
@@ -56,7 +57,10 @@ public class ComingOut
         Assert.True(Release.Current.Lacks(missing, isAsked: true));
     }
 
-    /// <summary>Where git has that commit, its files are those of then; what a release did not keep yet was taken from its program later.</summary>
+    /// <summary>
+    /// Where git has that commit, its files are those of then; what a release did not keep yet was taken from its
+    /// program later.
+    /// </summary>
     [Theory, MemberData(nameof(Out))]
     public async Task the_golden_files_of_a_release_are_unchanged_since_its_commit(string version)
     {

@@ -5,7 +5,9 @@ using System.Text.Json.Nodes;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>What crosses between processes as JSON: what it is made of by its names, and nothing that follows from that.</summary>
+/// <summary>
+/// What crosses between processes as JSON: what it is made of by its names, and nothing that follows from that.
+/// </summary>
 internal static class Described
 {
     public static JsonNode? Of(object? value) =>

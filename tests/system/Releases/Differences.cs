@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>What of something golden is not there any more, or is another. What is there besides does not matter.</summary>
+/// <summary>
+/// What of something golden is not there any more, or is another. What is there besides does not matter.
+/// </summary>
 internal static class Differences
 {
     /// <param name="where">The way to it, for people.</param>

@@ -4,7 +4,6 @@ using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Backups;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Releases;
 
@@ -15,7 +14,9 @@ public class EncryptingEarlierPictures
     private static readonly Release release = new("0.6.0");
 
     [PostgresTheory, InlineData(""), InlineData("postgres")]
-    public async Task encrypting_old_pictures_keeps_urls_and_bytes_through_a_kill_and_erasures_through_a_restore(string variant)
+    public async Task encrypting_old_pictures_keeps_urls_and_bytes_through_a_kill_and_erasures_through_a_restore(
+        string variant
+    )
     {
         await using var data = await GoldenData.Of(release, variant);
         var files = await PlainFiles(data.Home);
@@ -73,7 +74,9 @@ public class EncryptingEarlierPictures
 
     private static async Task<ImmutableArray<PlainFile>> PlainFiles(Installation home)
     {
-        await using var database = OpenStorage.Reach(new() { DataFolder = home.Folder, PostgresConnectionString = home.Connection });
+        await using var database = OpenStorage.Reach(
+            new() { DataFolder = home.Folder, PostgresConnectionString = home.Connection }
+        );
         return await database.Read(
             Statement.Of($"SELECT picture, width, content FROM picture_file ORDER BY picture, width"),
             row => new PlainFile(row.Text("picture"), row.Long("width"), row.Bytes("content")),

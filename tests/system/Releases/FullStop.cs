@@ -6,7 +6,9 @@ namespace NetworkBackend.Tests.Releases;
 /// <summary>Whether a release can be in one cluster with this version. Only the migrations say that.</summary>
 internal static class FullStop
 {
-    /// <summary>The first migration after a release for which all its processes have to stop; null if there is none.</summary>
+    /// <summary>
+    /// The first migration after a release for which all its processes have to stop; null if there is none.
+    /// </summary>
     public static async Task<MigrationScript?> After(Release release)
     {
         await using var data = GoldenData.Of(release);
@@ -22,6 +24,8 @@ internal static class FullStop
     {
         var scripts = MigrationScript.LoadEmbedded("postgres");
         var form = scripts.Where(it => known.Contains(it.Number)).Max(it => it.CompatibilityLevel);
-        return scripts.FirstOrDefault(it => !known.Contains(it.Number) && (it.NeedsRebuild || it.CompatibilityLevel > form));
+        return scripts.FirstOrDefault(it =>
+            !known.Contains(it.Number) && (it.NeedsRebuild || it.CompatibilityLevel > form)
+        );
     }
 }

@@ -7,17 +7,22 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>What a process answers to requests that change nothing: to everything that its own answers lead to.</summary>
+/// <summary>
+/// What a process answers to requests that change nothing: to everything that its own answers lead to.
+/// </summary>
 internal static partial class GoldenAnswers
 {
     public const string Public = "public";
     public const string Operator = "operator";
 
-    /// <summary>Those of the only mirrored or imported post with a correction in the data of 0.8.0 and earlier.</summary>
+    /// <summary>
+    /// Those of the only mirrored or imported post with a correction in the data of 0.8.0 and earlier.
+    /// </summary>
     private const string MirroredRevisions = "/v1/updates/upd-rzdd34z32wsqq2tr2cjiebnd/revisions";
 
-    // The days since something happened or until it does, when a key was used, a number for each request, sentences for people (programs have a code beside
-    // them, or the type of an event), and where a page for people is. Its earlier address has the same page.
+    // The days since something happened or until it does, when a key was used, a number for each request, sentences for
+    // people (programs have a code beside them, or the type of an event), and where a page for people is. Its earlier
+    // address has the same page.
     private static readonly string[] changing =
     [
         "silentDays",
@@ -43,7 +48,9 @@ internal static partial class GoldenAnswers
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>Asks, goes on by what the answers name, and gives all of it as a text with an answer for each line.</summary>
+    /// <summary>
+    /// Asks, goes on by what the answers name, and gives all of it as a text with an answer for each line.
+    /// </summary>
     public static async Task<string> Gather(Server server, string key, string audience)
     {
         using var client = Client(server, key, audience);
@@ -62,7 +69,8 @@ internal static partial class GoldenAnswers
     }
 
     /// <summary>
-    /// When a release gave its answers: just after its last event. Later, offers of seats run out and opening hours grow old, and the same data has other ones.
+    /// When a release gave its answers: just after its last event. Later, offers of seats run out and opening hours
+    /// grow old, and the same data has other ones.
     /// </summary>
     public static DateTimeOffset TimeOf(Release release, string variant = "") =>
         JsonNode.Parse(File.ReadAllText(release.Answers(Operator, variant)))!["/v1/audit?limit=100"]!["body"]![
@@ -113,7 +121,10 @@ internal static partial class GoldenAnswers
         return string.Join('\n', differences.Where(it => !(hasEarlierJointFeed && OfTheJointFeed().IsMatch(it))));
     }
 
-    /// <summary>Releases before 0.4.0 had updates in the joint feed that only one centre published. The first start takes them out.</summary>
+    /// <summary>
+    /// Releases before 0.4.0 had updates in the joint feed that only one centre published. The first start takes them
+    /// out.
+    /// </summary>
     [GeneratedRegex(
         @"^\w+: (/v1/feeds/joint|/v1/wall(\?lang=nn)?\.body\.joint|/v1/feeds\?limit=100\.body\.items\[1[45]\]\.(version|entries) )"
     )]

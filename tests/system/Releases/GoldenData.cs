@@ -3,12 +3,13 @@ using System.Diagnostics;
 using System.IO.Compression;
 using Microsoft.Data.Sqlite;
 using NetworkBackend.Tests.Backups;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>A copy of the data folder of a release: an SQLite file with snapshots and read model, the secrets and the anchors.</summary>
+/// <summary>
+/// A copy of the data folder of a release: an SQLite file with snapshots and read model, the secrets and the anchors.
+/// </summary>
 internal sealed class GoldenData : IAsyncDisposable
 {
     // What belongs to a process and not to the data.
@@ -29,7 +30,9 @@ internal sealed class GoldenData : IAsyncDisposable
         return new(folder);
     }
 
-    /// <summary>One of a release's <see cref="Release.Variants"/>, in a database of its own where it was one of PostgreSQL.</summary>
+    /// <summary>
+    /// One of a release's <see cref="Release.Variants"/>, in a database of its own where it was one of PostgreSQL.
+    /// </summary>
     public static async Task<GoldenData> Of(Release release, string variant)
     {
         var folder = Databases.Folder();

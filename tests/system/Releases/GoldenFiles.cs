@@ -1,6 +1,5 @@
 using NetworkBackend.Tests.Backups;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Releases;
 

@@ -222,7 +222,9 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{there}/response/sections/2/move", new { before = 1 });
     }
 
-    /// <summary>Somebody asks what a centre has about them, and wants it erased. Their activity has a message for everybody.</summary>
+    /// <summary>
+    /// Somebody asks what a centre has about them, and wants it erased. Their activity has a message for everybody.
+    /// </summary>
     private async Task RequestedData()
     {
         var evening = await Send(

@@ -5,7 +5,9 @@ using NetworkBackend.Tests.Sources.Fetching;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>What has come since 0.1.0: activities with who takes part, evaluations, news from elsewhere, webhooks.</summary>
+/// <summary>
+/// What has come since 0.1.0: activities with who takes part, evaluations, news from elsewhere, webhooks.
+/// </summary>
 internal sealed partial class GoldenStory
 {
     private async Task Meetings()

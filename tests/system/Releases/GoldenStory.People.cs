@@ -6,7 +6,10 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>What the erasure of people and texts has to find in old data: participants by name, corrected minutes and notes, pictures, pages.</summary>
+/// <summary>
+/// What the erasure of people and texts has to find in old data: participants by name, corrected minutes and notes,
+/// pictures, pages.
+/// </summary>
 internal sealed partial class GoldenStory
 {
     private async Task PeopleByName()

@@ -6,7 +6,10 @@ using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>What happens in a golden journal: everything that can be recorded, on top of the demo network and a small one by size.</summary>
+/// <summary>
+/// What happens in a golden journal: everything that can be recorded, on top of the demo network and a small one by
+/// size.
+/// </summary>
 internal sealed partial class GoldenStory(HttpClient by)
 {
     private const string Later = "2099-01-01T09:00:00Z";
@@ -236,7 +239,9 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Send(HttpMethod.Delete, $"/v1/feeds/all/pins/{goes.Split('/')[^1]}");
     }
 
-    /// <summary>One that comes out by itself, one that a rule keeps from it, one that waits and one that waits no more.</summary>
+    /// <summary>
+    /// One that comes out by itself, one that a rule keeps from it, one that waits and one that waits no more.
+    /// </summary>
     private async Task Schedules()
     {
         await Send(HttpMethod.Put, "/v1/networks/avsluttes", Network("Avsluttes", "2099-12-31"), "If-None-Match");

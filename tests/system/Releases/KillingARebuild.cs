@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Releases;
 
@@ -25,7 +24,11 @@ public class KillingARebuild
             Assert.Equal(0, await upgraded.Stop());
         }
 
-        StorageOptions options = new() { DataFolder = data.Home.Folder, PostgresConnectionString = data.Home.Connection };
+        StorageOptions options = new()
+        {
+            DataFolder = data.Home.Folder,
+            PostgresConnectionString = data.Home.Connection,
+        };
         await using (var database = OpenStorage.Reach(options))
         {
             await database.RunScript("DELETE FROM search_document WHERE kind = 'centre'");

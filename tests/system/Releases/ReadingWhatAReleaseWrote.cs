@@ -3,11 +3,12 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Tests.Backups;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>The program of this build on the data of each release. What was answered then is answered now; more may be.</summary>
+/// <summary>
+/// The program of this build on the data of each release. What was answered then is answered now; more may be.
+/// </summary>
 [Collection("releases")]
 public class ReadingWhatAReleaseWrote
 {
@@ -59,7 +60,10 @@ public class ReadingWhatAReleaseWrote
     }
 
     [PostgresTheory, MemberData(nameof(Variants))]
-    public async Task each_variant_of_a_releases_golden_data_verifies_and_gives_the_recorded_responses(string version, string variant)
+    public async Task each_variant_of_a_releases_golden_data_verifies_and_gives_the_recorded_responses(
+        string version,
+        string variant
+    )
     {
         Release release = new(version);
         await using var data = await GoldenData.Of(release, variant);
@@ -103,7 +107,10 @@ public class ReadingWhatAReleaseWrote
         await AnswersAsThen(version, data, there);
     }
 
-    /// <summary>What was written on PostgreSQL. Long runs add what was written without Orleans, as long as a release could run that way.</summary>
+    /// <summary>
+    /// What was written on PostgreSQL. Long runs add what was written without Orleans, as long as a release could run
+    /// that way.
+    /// </summary>
     private static TheoryData<string, string> OtherData(IEnumerable<Release> releases)
     {
         TheoryData<string, string> others = [];

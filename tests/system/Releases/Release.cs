@@ -5,9 +5,9 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Releases;
 
 /// <summary>
-/// What a release wrote and sent, kept in a folder that has its version as a name. When it is out, the folder says of which commit it was made, and none of its
-/// files changes any more. NETWORK_TEST_WRITE=1 writes those of the version at hand (Directory.Build.props) that are not there: it needs none until it comes
-/// out.
+/// What a release wrote and sent, kept in a folder that has its version as a name. When it is out, the folder says of
+/// which commit it was made, and none of its files changes any more. NETWORK_TEST_WRITE=1 writes those of the version
+/// at hand (Directory.Build.props) that are not there: it needs none until it comes out.
 /// </summary>
 internal sealed record Release(string Version)
 {
@@ -42,7 +42,9 @@ internal sealed record Release(string Version)
     /// <summary>The same in bytes. Only Orleans has a wire.</summary>
     public string Payloads => Named("payloads.json");
 
-    /// <summary>One of each event type, in the form in which it stands in the journal: some take days to happen in the data.</summary>
+    /// <summary>
+    /// One of each event type, in the form in which it stands in the journal: some take days to happen in the data.
+    /// </summary>
     public string Events => Named("events.json");
 
     /// <summary>All fields and enum values of its events. Releases before 0.8.0 lack this file.</summary>
@@ -61,8 +63,9 @@ internal sealed record Release(string Version)
     public bool IsWritten => Directory.Exists(Path.Combine(Root, Version));
 
     /// <summary>
-    /// The data folders that it kept: "" is the one on SQLite. "postgres" has a dump of the database in it. 0.2.0 was the last release that could also run
-    /// without Orleans, and has "embedded" and "embedded-postgres", written that way.
+    /// The data folders that it kept: "" is the one on SQLite. "postgres" has a dump of the database in it. 0.2.0 was
+    /// the last release that could also run without Orleans, and has "embedded" and "embedded-postgres", written that
+    /// way.
     /// </summary>
     public ImmutableArray<string> Variants =>
         [

@@ -7,7 +7,10 @@ using NetworkBackend.Tests.Running;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>Events stay for ever: each release's are read, and each that can be recorded is in some release's journal when the next one comes out.</summary>
+/// <summary>
+/// Events stay for ever: each release's are read, and each that can be recorded is in some release's journal when the
+/// next one comes out.
+/// </summary>
 [Collection("releases")]
 public class RememberingEveryEvent
 {
@@ -17,9 +20,9 @@ public class RememberingEveryEvent
     [.. Concepts.All.SelectMany(it => Concepts.EventNames(Concepts.Parts(it)[1]))];
 
     /// <summary>
-    /// No program can cause these: days that differed are forgotten a month later, and only an upgrade converts repeats.
-    /// Only a restore loses a schedule, and only the desk closes a registration. Sign-in addresses need a mail server.
-    /// Each release has an example (<see cref="Text"/>).
+    /// No program can cause these: days that differed are forgotten a month later, and only an upgrade converts
+    /// repeats. Only a restore loses a schedule, and only the desk closes a registration. Sign-in addresses need a mail
+    /// server. Each release has an example (<see cref="Text"/>).
     /// </summary>
     private static readonly string[] ofALaterDay =
     [
@@ -52,7 +55,9 @@ public class RememberingEveryEvent
     public async Task every_event_type_stored_by_a_release_is_still_known(string version) =>
         Assert.Empty((await Events(new(version))).Select(it => it.Type).Except(Known));
 
-    /// <summary>The hash of an event's texts belongs to the event log, which stores them beside it, and not to the event.</summary>
+    /// <summary>
+    /// The hash of an event's texts belongs to the event log, which stores them beside it, and not to the event.
+    /// </summary>
     [Theory, MemberData(nameof(Versions))]
     public async Task events_stored_by_a_release_lose_no_field_in_a_round_trip(string version) =>
         Assert.Empty(

@@ -5,7 +5,10 @@ using NetworkBackend.Ids;
 
 namespace NetworkBackend.Tests.Releases;
 
-/// <summary>Values of whatever crosses between processes: something in every part, another value in each, and the same ones every time.</summary>
+/// <summary>
+/// Values of whatever crosses between processes: something in every part, another value in each, and the same ones
+/// every time.
+/// </summary>
 internal sealed class Samples
 {
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);

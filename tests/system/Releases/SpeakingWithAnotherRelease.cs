@@ -30,7 +30,8 @@ public class SpeakingWithAnotherRelease
         Assert.Empty(Misread(Release.Current.Version, JsonNode.Parse(WirePayloads.Text())!));
 
     [Fact]
-    public async Task upgrading_from_0_3_0_requires_a_full_cluster_stop() => Assert.NotNull(await FullStop.After(new Release("0.3.0")));
+    public async Task upgrading_from_0_3_0_requires_a_full_cluster_stop() =>
+        Assert.NotNull(await FullStop.After(new Release("0.3.0")));
 
     [Fact]
     public void the_current_versions_golden_payloads_cover_every_wire_type() =>
@@ -38,7 +39,10 @@ public class SpeakingWithAnotherRelease
             WirePayloads.Types.Select(WireContract.Name).Except(Parsed(it.Payloads).AsObject().Select(line => line.Key))
         );
 
-    /// <summary>The releases that can be in one cluster with this version. All others stop before it starts, and calls may change.</summary>
+    /// <summary>
+    /// The releases that can be in one cluster with this version. All others stop before it starts, and calls may
+    /// change.
+    /// </summary>
     private static async Task<IEnumerable<Release>> Neighbours()
     {
         List<Release> found = [];

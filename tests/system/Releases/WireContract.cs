@@ -8,7 +8,8 @@ using NetworkBackend.Tests.Architecture;
 namespace NetworkBackend.Tests.Releases;
 
 /// <summary>
-/// What processes of two releases must agree on: grain types, interfaces, methods, and what these take and give, by the names that they have on the wire.
+/// What processes of two releases must agree on: grain types, interfaces, methods, and what these take and give, by the
+/// names that they have on the wire.
 /// </summary>
 internal static class WireContract
 {
@@ -68,7 +69,8 @@ internal static class WireContract
     }
 
     /// <summary>
-    /// What of a type is on the wire: what the constructor of a record takes, by place, what has a number of its own, and what an exception says.
+    /// What of a type is on the wire: what the constructor of a record takes, by place, what has a number of its own,
+    /// and what an exception says.
     /// </summary>
     public static IEnumerable<(string Place, string Name, Type Type)> Members(Type type) =>
         [

@@ -2,10 +2,14 @@ using Microsoft.Playwright;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>Finds text that fits on a page but cannot be read. The style breaks any word without room, so the width hides this.</summary>
+/// <summary>
+/// Finds text that fits on a page but cannot be read. The style breaks any word without room, so the width hides this.
+/// </summary>
 internal static class BrokenWords
 {
-    /// <summary>Longer compounds do not fit on a phone at 200 %, whatever the layout is. Nor do e-mail and web addresses.</summary>
+    /// <summary>
+    /// Longer compounds do not fit on a phone at 200 %, whatever the layout is. Nor do e-mail and web addresses.
+    /// </summary>
     private const int LongestOrdinaryWord = 16;
 
     private const string Script = """
@@ -31,6 +35,8 @@ internal static class BrokenWords
         }
         """;
 
-    /// <summary>The times and ordinary words that stand on several lines, and all words that leave the screen. Opens every fold.</summary>
+    /// <summary>
+    /// The times and ordinary words that stand on several lines, and all words that leave the screen. Opens every fold.
+    /// </summary>
     public static Task<string[]> On(IPage page) => page.EvaluateAsync<string[]>(Script, LongestOrdinaryWord);
 }

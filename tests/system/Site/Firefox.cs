@@ -5,7 +5,10 @@ using System.Text.Json;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>Debian's Firefox, with one page. It is driven through WebDriver BiDi: Playwright needs a Firefox of its own, and downloads nothing here.</summary>
+/// <summary>
+/// Debian's Firefox, with one page. It is driven through WebDriver BiDi: Playwright needs a Firefox of its own, and
+/// downloads nothing here.
+/// </summary>
 internal sealed class Firefox : IAsyncDisposable
 {
     public const string Program = "/usr/bin/firefox-esr";
@@ -113,7 +116,10 @@ internal sealed class Firefox : IAsyncDisposable
             }
         });
 
-    /// <summary>Presses keys as people do. Some have names: <c>{Enter}</c>, <c>{Tab}</c>, and with another one <c>{Control+b}</c>.</summary>
+    /// <summary>
+    /// Presses keys as people do. Some have names: <c>{Enter}</c>, <c>{Tab}</c>, and with another one
+    /// <c>{Control+b}</c>.
+    /// </summary>
     public Task Type(string keys)
     {
         List<object> actions = [];

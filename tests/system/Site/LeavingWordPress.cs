@@ -5,7 +5,9 @@ using NetworkBackend.Tests.Pictures;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>What the network did on its earlier website. The operator only creates organisations and their first leaders.</summary>
+/// <summary>
+/// What the network did on its earlier website. The operator only creates organisations and their first leaders.
+/// </summary>
 public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<LeavingWordPress.EmptySite>
 {
     [BrowserFact, Trait("Size", "long")]
@@ -13,11 +15,9 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
     {
         var centre = await site.Centre("regional");
         var member = await site.Member();
-        await site.Operator.Put(
-                "/v1/networks/felles",
-                new { kind = "national", name = "Felles" },
-                ("If-None-Match", "*")
-            ).IsStatus(201);
+        await site
+            .Operator.Put("/v1/networks/felles", new { kind = "national", name = "Felles" }, ("If-None-Match", "*"))
+            .IsStatus(201);
         var grains = (IGrainFactory)site.Services.GetService(typeof(IGrainFactory))!;
         foreach (var (id, role) in new[] { (centre, "coordinator"), (member, "member") })
         {

@@ -3,7 +3,9 @@ using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>English words have other lengths, so every kind of page is also opened in English on the narrowest phone.</summary>
+/// <summary>
+/// English words have other lengths, so every kind of page is also opened in English on the narrowest phone.
+/// </summary>
 public sealed class ReadingEnglishInABrowser(SiteInAnOrdinaryWeek site) : IClassFixture<SiteInAnOrdinaryWeek>
 {
     private const string Centre = "eksempel-mjosa";

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Site;
@@ -51,7 +50,9 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
         await UntilLoaded(link.Page);
     }
 
-    /// <summary>Asks the page, because waiting for its load event can miss it. No navigation may begin meanwhile.</summary>
+    /// <summary>
+    /// Asks the page, because waiting for its load event can miss it. No navigation may begin meanwhile.
+    /// </summary>
     internal static Task UntilLoaded(IPage page) =>
         Tests.Waiting.Until(async () => await page.EvaluateAsync<string>("document.readyState") == "complete");
 

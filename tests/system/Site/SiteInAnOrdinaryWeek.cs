@@ -4,7 +4,10 @@ using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>The demo network on a Tuesday morning without holidays. What the site lists depends on the day, and tests run at Christmas, too.</summary>
+/// <summary>
+/// The demo network on a Tuesday morning without holidays. What the site lists depends on the day, and tests run at
+/// Christmas, too.
+/// </summary>
 public sealed class SiteInAnOrdinaryWeek : SiteInABrowser
 {
     internal override string DemoFile => Silo.SiloHost.WholeDemoFile;

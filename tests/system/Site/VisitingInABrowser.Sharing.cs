@@ -4,7 +4,9 @@ using NetworkBackend.Tests.Feeds.Syndication;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>A webmaster makes addresses at <c>/del</c> without JavaScript, and other programs show what its preview showed.</summary>
+/// <summary>
+/// A webmaster makes addresses at <c>/del</c> without JavaScript, and other programs show what its preview showed.
+/// </summary>
 public partial class VisitingInABrowser
 {
     [BrowserFact]

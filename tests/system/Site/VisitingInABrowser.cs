@@ -131,7 +131,9 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
         Assert.EndsWith(await page.Locator("h1").InnerTextAsync(), title, StringComparison.Ordinal);
     }
 
-    /// <summary>The front page is small, and nothing on it is outside of a phone's screen when the text is twice as large.</summary>
+    /// <summary>
+    /// The front page is small, and nothing on it is outside of a phone's screen when the text is twice as large.
+    /// </summary>
     [BrowserFact]
     public async Task the_front_page_is_under_20_kb_and_fits_a_phone_at_200_percent_text_size()
     {

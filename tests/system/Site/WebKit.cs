@@ -5,7 +5,9 @@ using System.Text.Json;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>Debian's build of Safari's engine, with one page, on a virtual screen. It is driven through WebDriver.</summary>
+/// <summary>
+/// Debian's build of Safari's engine, with one page, on a virtual screen. It is driven through WebDriver.
+/// </summary>
 internal sealed class WebKit : IAsyncDisposable
 {
     public const string Driver = "/usr/bin/WebKitWebDriver";

@@ -3,11 +3,13 @@ using System.Net;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Start;
 
-/// <summary>A certificate by an authority that vouches for the one who signs it, as the usual issuers do, in the files of a test.</summary>
+/// <summary>
+/// A certificate by an authority that vouches for the one who signs it, as the usual issuers do, in the files of a
+/// test.
+/// </summary>
 public sealed class AnsweringByTls : IDisposable
 {
     private readonly ECDsa key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -163,7 +165,11 @@ public sealed class AnsweringByTls : IDisposable
     [InlineData(false, "nothing", "cannot be used: ")]
     [InlineData(true, "nothing", "cannot be used: ")]
     [InlineData(true, "other", "cannot be used: ")]
-    public async Task a_missing_certificate_or_wrong_key_refuses_the_start_with_a_reason(bool hasCertificate, string with, string sentence)
+    public async Task a_missing_certificate_or_wrong_key_refuses_the_start_with_a_reason(
+        bool hasCertificate,
+        string with,
+        string sentence
+    )
     {
         Renew();
         if (!hasCertificate)
@@ -188,7 +194,9 @@ public sealed class AnsweringByTls : IDisposable
         Assert.Contains(sentence, Assert.Single(server.Errors.Split('\n')), StringComparison.Ordinal);
     }
 
-    /// <summary>Who trusts the root alone, so that it takes all that is between it and the server's own; each connection is new.</summary>
+    /// <summary>
+    /// Who trusts the root alone, so that it takes all that is between it and the server's own; each connection is new.
+    /// </summary>
     private HttpClient Trusting(Server server, ConcurrentQueue<string> shown, TimeSpan lifetime = default) =>
         new(
             new SocketsHttpHandler

@@ -1,6 +1,5 @@
 using System.Globalization;
 using NetworkBackend.Tests.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Start;
 
@@ -8,7 +7,9 @@ public class Listening
 {
     private const string Listens = "0A";
 
-    /// <summary>What asks for no key, as a silo's own port, is open to nobody where one process is the whole system.</summary>
+    /// <summary>
+    /// What asks for no key, as a silo's own port, is open to nobody where one process is the whole system.
+    /// </summary>
     [Fact]
     public async Task the_server_listens_only_on_the_port_printed_at_startup()
     {

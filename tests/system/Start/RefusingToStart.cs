@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Start;
 
@@ -45,8 +44,10 @@ public class RefusingToStart
         "Host=127.0.0.1;Port=1;Username=u;Password=hush"
     )]
     [InlineData("The data folder '/dev/null/data' is not writable", "--port", "0", "--data", "/dev/null/data")]
-    public Task invalid_command_line_options_refuse_the_start_with_a_reason(string sentence, params string[] switches) =>
-        Refuses(sentence, switches);
+    public Task invalid_command_line_options_refuse_the_start_with_a_reason(
+        string sentence,
+        params string[] switches
+    ) => Refuses(sentence, switches);
 
     [Theory]
     [InlineData("--role silo needs --advertise", "--role", "silo")]
@@ -57,8 +58,10 @@ public class RefusingToStart
     [InlineData("--advertise must be an IP address, not 'silo'", "--advertise", "silo", "--database", "Host=db")]
     [InlineData("Several silos need PostgreSQL", "--advertise", "127.0.0.1")]
     [InlineData("--role must be both or silo or api, not 'boss'", "--role", "boss")]
-    public Task inconsistent_role_and_cluster_options_refuse_the_start_with_a_reason(string sentence, params string[] switches) =>
-        Refuses(sentence, switches);
+    public Task inconsistent_role_and_cluster_options_refuse_the_start_with_a_reason(
+        string sentence,
+        params string[] switches
+    ) => Refuses(sentence, switches);
 
     [Theory]
     [InlineData("NETWORK_PROT", "1", "Unknown environment variable 'NETWORK_PROT'")]
@@ -67,7 +70,11 @@ public class RefusingToStart
     [InlineData("NETWORK_DRAIN_SECONDS", "many", "NETWORK_DRAIN_SECONDS must be a whole number")]
     [InlineData("NETWORK_JOURNAL_KEY", "abc", "The journal key must be 64 hex digits")]
     [InlineData("NETWORK_TRUSTED_PROXIES", "10.0.0.0/8,next door", "NETWORK_TRUSTED_PROXIES")]
-    public async Task an_invalid_environment_variable_refuses_the_start_with_a_reason(string name, string value, string sentence)
+    public async Task an_invalid_environment_variable_refuses_the_start_with_a_reason(
+        string name,
+        string value,
+        string sentence
+    )
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await Refuses(sentence, ["--data", database.Folder, "--port", "0"], new() { [name] = value });

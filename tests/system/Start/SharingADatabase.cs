@@ -1,6 +1,5 @@
 using System.Net;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Start;

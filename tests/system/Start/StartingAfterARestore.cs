@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Start;

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Runtime.Versioning;
 using System.Text.Json;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Start;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Start;
 

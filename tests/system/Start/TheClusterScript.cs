@@ -3,7 +3,9 @@ using System.Net.Sockets;
 
 namespace NetworkBackend.Tests.Start;
 
-/// <summary>What deploy/cluster.sh refuses, before it starts anything. <c>RunningTheClusterScript</c> runs it.</summary>
+/// <summary>
+/// What deploy/cluster.sh refuses, before it starts anything. <c>RunningTheClusterScript</c> runs it.
+/// </summary>
 public sealed class TheClusterScript : IDisposable
 {
     /// <summary>Never used, because each start is refused before.</summary>
@@ -21,7 +23,11 @@ public sealed class TheClusterScript : IDisposable
     [InlineData(2, "--port must be a number from 1024 to 65000", "--port", "http")]
     [InlineData(2, "--port must be a number from 1024 to 65000", "--port=65535")]
     [InlineData(2, "--port must be a number from 1024 to 65000", "--port", "080")]
-    public async Task the_cluster_script_prints_its_usage_and_explains_invalid_options(int code, string sentence, params string[] switches)
+    public async Task the_cluster_script_prints_its_usage_and_explains_invalid_options(
+        int code,
+        string sentence,
+        params string[] switches
+    )
     {
         await using var script = Server.Script("cluster.sh", switches);
 
@@ -35,7 +41,11 @@ public sealed class TheClusterScript : IDisposable
     [InlineData("journal.key", "has the secrets of another database")]
     [InlineData("cluster/postgres/PG_VERSION", "has a cluster with its own PostgreSQL", "--database", Database)]
     [InlineData("cluster/postgres/PG_VERSION", "needs PostgreSQL 99: install it")]
-    public async Task the_cluster_script_refuses_a_folder_with_incompatible_data_and_changes_nothing(string file, string sentence, params string[] switches)
+    public async Task the_cluster_script_refuses_a_folder_with_incompatible_data_and_changes_nothing(
+        string file,
+        string sentence,
+        params string[] switches
+    )
     {
         await Write(file, "99");
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Start;
 

@@ -1,7 +1,5 @@
 using System.Net;
 using System.Net.Http.Json;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Start;
 

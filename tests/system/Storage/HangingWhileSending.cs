@@ -4,7 +4,10 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>A server that hangs, or whose machine is lost, when it has sent a part of its statements. It has the lock that every write needs.</summary>
+/// <summary>
+/// A server that hangs, or whose machine is lost, when it has sent a part of its statements. It has the lock that every
+/// write needs.
+/// </summary>
 public class HangingWhileSending
 {
     private static readonly Statement[] batch =
@@ -61,7 +64,9 @@ public class HangingWhileSending
                 LockTimeout = TimeSpan.FromSeconds(2),
             }
         );
-        await Assert.ThrowsAsync<StorageException>(() => waiting.RunInTransaction(session => session.Execute([batch[0]])));
+        await Assert.ThrowsAsync<StorageException>(() =>
+            waiting.RunInTransaction(session => session.Execute([batch[0]]))
+        );
     }
 
     private static async Task HasTheLock(OpenStorage storage, StallingRelay relay)

@@ -10,7 +10,8 @@ internal sealed class SmallDisk(DatabaseKind kind, string folder) : IAsyncDispos
     private const int Megabyte = 1 << 20;
     private readonly string space = $"small_{Path.GetFileName(folder).Replace('-', '_')}";
 
-    // A server's checkpoints write to all of its disks: where one is full, they fail for whoever makes or drops a database just then.
+    // A server's checkpoints write to all of its disks: where one is full, they fail for whoever makes or drops a
+    // database just then.
     private readonly PostgresOfItsOwn? postgres = kind == DatabaseKind.Postgres ? new() : null;
 
     /// <summary>Mounts one, or skips the test where that cannot be done.</summary>

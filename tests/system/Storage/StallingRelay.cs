@@ -4,7 +4,10 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>Passes connections on to PostgreSQL, and stops in the middle of what the client sends. The connection stays open, as if it hung.</summary>
+/// <summary>
+/// Passes connections on to PostgreSQL, and stops in the middle of what the client sends. The connection stays open, as
+/// if it hung.
+/// </summary>
 internal sealed class StallingRelay : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);

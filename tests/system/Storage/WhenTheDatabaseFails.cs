@@ -220,7 +220,10 @@ public class WhenTheDatabaseFails
             database.Kind == DatabaseKind.Sqlite
                 ? new SqliteConnection($"Data Source={database.Folder}/network.db;Pooling=false")
                 : new NpgsqlConnection(
-                    new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString) { Pooling = false }.ToString()
+                    new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString)
+                    {
+                        Pooling = false,
+                    }.ToString()
                 );
         await connection.OpenAsync();
         await using var command = connection.CreateCommand();

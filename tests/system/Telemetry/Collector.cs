@@ -53,7 +53,10 @@ internal sealed class Collector : IAsyncDisposable
     public IReadOnlyList<Instrument> Instruments =>
         [.. _got.Where(it => it.Path == "/v1/metrics").SelectMany(it => Instrument.Of(it.Body))];
 
-    /// <summary>How often processes measured something with an attribute of this value, all of them together, as far as they have told.</summary>
+    /// <summary>
+    /// How often processes measured something with an attribute of this value, all of them together, as far as they
+    /// have told.
+    /// </summary>
     public long Measured(string histogram, string value) =>
         (
             from got in _got

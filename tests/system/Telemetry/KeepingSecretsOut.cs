@@ -4,20 +4,19 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.WebUtilities;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Push;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Sources;
 using NetworkBackend.Tests.Sources.Fetching;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Webhooks;
 
 namespace NetworkBackend.Tests.Telemetry;
 
 /// <summary>
-/// Everything that is secret in an installation is made and used once, rightly and wrongly. None of it is found again in what the process logs at the lowest
-/// level that there is, in traces and numbers, in an answer that says no, or in any column of any table.
+/// Everything that is secret in an installation is made and used once, rightly and wrongly. None of it is found again
+/// in what the process logs at the lowest level that there is, in traces and numbers, in an answer that says no, or in
+/// any column of any table.
 /// </summary>
 public sealed class KeepingSecretsOut : IAsyncLifetime
 {

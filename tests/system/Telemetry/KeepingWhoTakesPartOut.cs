@@ -1,13 +1,14 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Telemetry;
 
-/// <summary>Somebody registers, withdraws and comes again: nothing that the process says of itself leads from them to what they did.</summary>
+/// <summary>
+/// Somebody registers, withdraws and comes again: nothing that the process says of itself leads from them to what they
+/// did.
+/// </summary>
 public class KeepingWhoTakesPartOut
 {
     [Theory, OnDatabases]

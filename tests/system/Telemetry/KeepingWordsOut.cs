@@ -2,13 +2,13 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Telemetry;
 
-/// <summary>A whole story with words that must not be found again in any log or telemetry, at the lowest level that there is.</summary>
+/// <summary>
+/// A whole story with words that must not be found again in any log or telemetry, at the lowest level that there is.
+/// </summary>
 public class KeepingWordsOut
 {
     [Theory, OnDatabases]

@@ -5,7 +5,6 @@ using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Telemetry;
 
@@ -24,7 +23,9 @@ public class WatchingAHealthyServer
     ];
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task a_healthy_server_has_every_gauge_below_its_alert_threshold_and_no_failed_statement(DatabaseKind kind)
+    public async Task a_healthy_server_has_every_gauge_below_its_alert_threshold_and_no_failed_statement(
+        DatabaseKind kind
+    )
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using (var storage = await OpenStorage.Open(database))

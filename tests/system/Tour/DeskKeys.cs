@@ -3,14 +3,15 @@ using System.Text.Json;
 using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Web.Desk.Programs;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Tests.Tour;
 
-/// <summary>Replaces the sandbox's keys in a page of the manual with the keys that the page tells its reader to get at the desk.</summary>
+/// <summary>
+/// Replaces the sandbox's keys in a page of the manual with the keys that the page tells its reader to get at the desk.
+/// </summary>
 internal sealed class DeskKeys(Server server, string page)
 {
     private const string OperatorBearer = "Bearer $(cat sandbox/operator.key)";
@@ -26,7 +27,10 @@ internal sealed class DeskKeys(Server server, string page)
             ),
         ];
 
-    /// <summary>The page's statements, in which the operator only issues keys, unless the page says that the desk has none for it.</summary>
+    /// <summary>
+    /// The page's statements, in which the operator only issues keys, unless the page says that the desk has none for
+    /// it.
+    /// </summary>
     public async Task<IReadOnlyList<Line>> Statements()
     {
         var lines = Lines.In(page).ToArray();

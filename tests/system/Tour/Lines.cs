@@ -17,7 +17,10 @@ internal static class Lines
     /// <summary>Those that stand in a file of the project.</summary>
     public static IReadOnlyList<Line> In(string file) => Of(File.ReadAllLines(Path.Combine(Repository.Root, file)));
 
-    /// <summary>Those in the bash blocks of a text. A statement goes on while a quotation is open or its line ends in a backslash.</summary>
+    /// <summary>
+    /// Those in the bash blocks of a text. A statement goes on while a quotation is open or its line ends in a
+    /// backslash.
+    /// </summary>
     public static IReadOnlyList<Line> Of(IEnumerable<string> text)
     {
         List<Line> lines = [];

@@ -6,7 +6,9 @@ namespace NetworkBackend.Tests.Architecture;
 /// <summary>In the project grains, an area uses the implementation only of areas below it.</summary>
 public partial class AreaDirection
 {
-    /// <summary>Uses that point upwards, as a concept and the class that it uses. This list only gets shorter.</summary>
+    /// <summary>
+    /// Uses that point upwards, as a concept and the class that it uses. This list only gets shorter.
+    /// </summary>
     private static readonly string[] exceptions =
     [
         // A person's erasure or departure removes their registrations and their mail in the same transaction.
@@ -23,7 +25,8 @@ public partial class AreaDirection
     private static readonly string[] upwardUses = [.. UpwardUses().Distinct().Order(StringComparer.Ordinal)];
 
     [Fact]
-    public void an_area_uses_only_lower_areas_apart_from_the_listed_exceptions() => Assert.All(upwardUses, it => Assert.Contains(it, exceptions));
+    public void an_area_uses_only_lower_areas_apart_from_the_listed_exceptions() =>
+        Assert.All(upwardUses, it => Assert.Contains(it, exceptions));
 
     [Fact]
     public void every_listed_exception_is_still_needed() => Assert.Empty(exceptions.Except(upwardUses));

@@ -1,11 +1,12 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Architecture;
 
-/// <summary>What a comparison forgets is lost without a message: to change only that would count as no change.</summary>
+/// <summary>
+/// What a comparison forgets is lost without a message: to change only that would count as no change.
+/// </summary>
 public class ComparingRecords
 {
     private const BindingFlags Fields = BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.Public;

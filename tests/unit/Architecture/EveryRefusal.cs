@@ -1,11 +1,12 @@
 using System.Reflection;
 using NetworkBackend.Consultations;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Architecture;
 
-/// <summary>What a consultation refuses has a test that has it refused: each code stands in one, as a text of its own.</summary>
+/// <summary>
+/// What a consultation refuses has a test that has it refused: each code stands in one, as a text of its own.
+/// </summary>
 public class EveryRefusal
 {
     private static readonly IReadOnlyList<string> codes = [.. CodesOf(typeof(ConsultationRefusals)).Distinct()];

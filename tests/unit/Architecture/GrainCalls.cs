@@ -6,7 +6,9 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Tests.Architecture;
 
-/// <summary>A grain that waits for a call which comes back to it waits for itself. This follows the calls in the compiled code.</summary>
+/// <summary>
+/// A grain that waits for a call which comes back to it waits for itself. This follows the calls in the compiled code.
+/// </summary>
 /// <remarks>
 /// That test does not evaluate <c>if</c> conditions, so it has an allowlist of cycles that appear in the code but
 /// cannot happen at run time.

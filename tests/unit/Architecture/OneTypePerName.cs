@@ -1,6 +1,5 @@
 using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Html;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Tests.Architecture;

@@ -1,12 +1,11 @@
 using System.Reflection;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Tests.Architecture;
 
 /// <summary>
-/// Unless it is reentrant, a stateless worker serves as many calls at a time as the machine has cores. Two calls that wait for a commit would then stop all
-/// others.
+/// Unless it is reentrant, a stateless worker serves as many calls at a time as the machine has cores. Two calls that
+/// wait for a commit would then stop all others.
 /// </summary>
 public class StatelessWorkers
 {
@@ -30,7 +29,10 @@ public class StatelessWorkers
             select worker.Name
         );
 
-    /// <summary>Calls would interleave on it, and Orleans soon removes an idle worker. What is worth keeping belongs in a singleton.</summary>
+    /// <summary>
+    /// Calls would interleave on it, and Orleans soon removes an idle worker. What is worth keeping belongs in a
+    /// singleton.
+    /// </summary>
     [Fact]
     public void a_reentrant_worker_has_no_state() =>
         Assert.Empty(
@@ -53,7 +55,10 @@ public class StatelessWorkers
             BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly
         );
 
-    /// <summary>Everything but the services of the constructor, whose fields the compiler names. A scoped service belongs to one activation.</summary>
+    /// <summary>
+    /// Everything but the services of the constructor, whose fields the compiler names. A scoped service belongs to one
+    /// activation.
+    /// </summary>
     private static bool IsState(FieldInfo field) =>
         !field.Name.EndsWith(">P", StringComparison.Ordinal) || field.FieldType.IsAssignableTo(typeof(IScoped));
 }

@@ -1,5 +1,4 @@
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Architecture;
@@ -17,8 +16,8 @@ public class WhatCrossesAGrain
         );
 
     /// <summary>
-    /// Orleans prints messages into logs and exceptions. Where this fails, the record has to be partial: the generator in generators/ then gives it its
-    /// ToString.
+    /// Orleans prints messages into logs and exceptions. Where this fails, the record has to be partial: the generator
+    /// in generators/ then gives it its ToString.
     /// </summary>
     [Fact]
     public void no_grain_contract_prints_all_its_values_in_to_string() =>

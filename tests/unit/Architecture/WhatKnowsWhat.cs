@@ -1,6 +1,5 @@
 using System.Reflection;
 using NetworkBackend.Api.Start.Options;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Tests.Architecture;
@@ -104,8 +103,8 @@ public class WhatKnowsWhat
     }
 
     /// <summary>
-    /// Requests are authenticated and authorised there, so it knows callers: people, their organisations and their keys. Errors are also pages in the site's
-    /// design.
+    /// Requests are authenticated and authorised there, so it knows callers: people, their organisations and their
+    /// keys. Errors are also pages in the site's design.
     /// </summary>
     [Fact]
     public void the_gateways_general_http_code_uses_no_type_of_a_concept()

@@ -70,7 +70,10 @@ public class ChoosingSilos
 
     [Fact]
     public void only_silos_in_use_get_the_long_timeout() =>
-        Assert.Equal((SiloChoice.LongTimeout, SiloChoice.ShortTimeout), (onlyA.ProbeTimeoutFor(a), onlyA.ProbeTimeoutFor(b)));
+        Assert.Equal(
+            (SiloChoice.LongTimeout, SiloChoice.ShortTimeout),
+            (onlyA.ProbeTimeoutFor(a), onlyA.ProbeTimeoutFor(b))
+        );
 
     [Fact]
     public void a_dropped_silo_gets_the_long_timeout_when_no_silo_responded() =>

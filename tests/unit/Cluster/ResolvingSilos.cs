@@ -42,7 +42,10 @@ public class ResolvingSilos
         InlineData(SocketError.HostNotFound, 0),
         InlineData(SocketError.NoData, 0)
     ]
-    public async Task silos_are_forgotten_for_an_unknown_host_but_not_for_a_temporary_dns_failure(SocketError error, int left)
+    public async Task silos_are_forgotten_for_an_unknown_host_but_not_for_a_temporary_dns_failure(
+        SocketError error,
+        int left
+    )
     {
         await _silos.ResolveEndpoints();
         _answer = Task.FromException<IPAddress[]>(new SocketException((int)error));

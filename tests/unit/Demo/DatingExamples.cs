@@ -33,7 +33,8 @@ public class DatingExamples
     }
 
     [Fact]
-    public void an_always_open_demo_centre_stays_open_for_58_days_without_a_season_question() => Assert.All(moments, loaded =>
+    public void an_always_open_demo_centre_stays_open_for_58_days_without_a_season_question() =>
+        Assert.All(moments, loaded =>
         {
             WeeklyTime always = new([.. Enum.GetValues<DayOfWeek>()], TimeOnly.MinValue, TimeOnly.MinValue);
             WeeklyTimes week = new([always], DemoDates.UsualHoursForSeasons(Oslo.DayOf(loaded)), OnHolidays: true);

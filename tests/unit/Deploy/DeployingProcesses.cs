@@ -146,7 +146,9 @@ public partial class DeployingProcesses
         });
     }
 
-    /// <summary>A start in Kubernetes has ten minutes, and a large read model takes longer than that to be made anew.</summary>
+    /// <summary>
+    /// A start in Kubernetes has ten minutes, and a large read model takes longer than that to be made anew.
+    /// </summary>
     [Fact]
     public void an_init_container_prepares_the_database_with_the_silos_settings()
     {

@@ -27,5 +27,6 @@ public class NoticingAMistypedAddress
         InlineData("kari@live.se")
     ]
     [InlineData(null), InlineData("@")]
-    public void a_plausible_email_address_gets_no_suggestion(string? typed) => Assert.Null(MistypedAddress.SuggestCorrection(typed));
+    public void a_plausible_email_address_gets_no_suggestion(string? typed) =>
+        Assert.Null(MistypedAddress.SuggestCorrection(typed));
 }

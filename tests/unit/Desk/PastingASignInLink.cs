@@ -18,7 +18,8 @@ public class PastingASignInLink
     [InlineData($"https://filter.example/?u=logg-inn%253Fkode%253Drbs%255F{Id}%255f{Secret}%26data")]
     [InlineData($"https://urldefense.example/v2/url?u=https-3A__network.example-3Fkode-3Drbs-5F{Id}-5F{Secret}&d=Dw")]
     [InlineData($"https://urldefense.example/v3/__https://network.example/logg-inn?kode={Code}__;!!Ab_c$")]
-    public void the_code_is_found_in_a_wrapped_link(string pasted) => Assert.Equal(Code, PastedLink.ExtractCode(pasted));
+    public void the_code_is_found_in_a_wrapped_link(string pasted) =>
+        Assert.Equal(Code, PastedLink.ExtractCode(pasted));
 
     [Fact]
     public void a_truncated_link_gives_no_code() => Assert.Empty(PastedLink.ExtractCode(Code[..^1]));

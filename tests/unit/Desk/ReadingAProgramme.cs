@@ -97,10 +97,17 @@ public class ReadingAProgramme
     [InlineData("10–11 Velkomen\n14–15 Tur", "A-")]
     public void a_corrected_line_keeps_its_own_room(string text, string rooms)
     {
-        var lines = ProgrammeParser.Parse("10–11 Velkomen\n11–12 Om bolg\n11–12 Arbeid", starts, ends, default).Sessions;
-        var stored = ProgrammeLines.MatchStoredSessions(lines, []).Zip("ABC", (it, room) => it with { Room = $"{room}" });
+        var lines = ProgrammeParser
+            .Parse("10–11 Velkomen\n11–12 Om bolg\n11–12 Arbeid", starts, ends, default)
+            .Sessions;
+        var stored = ProgrammeLines
+            .MatchStoredSessions(lines, [])
+            .Zip("ABC", (it, room) => it with { Room = $"{room}" });
 
-        var saved = ProgrammeLines.MatchStoredSessions(ProgrammeParser.Parse(text, starts, ends, default).Sessions, [.. stored]);
+        var saved = ProgrammeLines.MatchStoredSessions(
+            ProgrammeParser.Parse(text, starts, ends, default).Sessions,
+            [.. stored]
+        );
 
         Assert.Equal(rooms, string.Concat(saved.Select(it => it.Room ?? "-")));
     }

@@ -1,4 +1,3 @@
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Web.Desk.Responses;
 using NetworkBackend.Web.Desk.Responses.Consultations;

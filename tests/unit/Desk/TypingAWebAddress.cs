@@ -21,5 +21,6 @@ public class TypingAWebAddress
     [InlineData("tlf.40000000")]
     [InlineData("Dagsavisen")]
     [InlineData("se senteret.example")]
-    public void a_text_that_is_not_a_bare_host_name_is_unchanged(string typed) => Assert.Equal(typed, TypedAddress.WithScheme(typed));
+    public void a_text_that_is_not_a_bare_host_name_is_unchanged(string typed) =>
+        Assert.Equal(typed, TypedAddress.WithScheme(typed));
 }

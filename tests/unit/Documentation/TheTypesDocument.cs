@@ -7,7 +7,9 @@ using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Tests.Documentation;
 
-/// <summary>Generates the manual's lists of types and metrics. With NETWORK_TEST_WRITE=1 the page is written anew.</summary>
+/// <summary>
+/// Generates the manual's lists of types and metrics. With NETWORK_TEST_WRITE=1 the page is written anew.
+/// </summary>
 public partial class TheTypesDocument
 {
     [Fact]

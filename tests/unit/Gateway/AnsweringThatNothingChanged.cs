@@ -41,7 +41,10 @@ public class AnsweringThatNothingChanged
     [InlineData(0.2, false)]
     [InlineData(1.9, false)]
     [InlineData(2.0, true)]
-    public void a_modification_date_matches_only_if_no_later_change_can_share_its_second(double readAfter, bool isTrusted)
+    public void a_modification_date_matches_only_if_no_later_change_can_share_its_second(
+        double readAfter,
+        bool isTrusted
+    )
     {
         var second = TestClock.OrdinaryDay;
         ModificationDate read = new(second.AddSeconds(0.1), second.AddSeconds(readAfter));

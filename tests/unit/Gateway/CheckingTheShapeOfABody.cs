@@ -145,7 +145,9 @@ public class CheckingTheShapeOfABody
     [Fact]
     public void a_rows_external_id_is_not_read_after_fifty_errors()
     {
-        var (_, id, problem) = RegistrationRequest.ParseListItem(Element($$"""{ {{FiftyUnknown}}, "externalId": 1 }"""));
+        var (_, id, problem) = RegistrationRequest.ParseListItem(
+            Element($$"""{ {{FiftyUnknown}}, "externalId": 1 }""")
+        );
 
         Assert.Equal((null, 50), (id, problem!.Errors!.Count));
     }

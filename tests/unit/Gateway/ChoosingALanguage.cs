@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds;
 
 namespace NetworkBackend.Tests.Gateway;

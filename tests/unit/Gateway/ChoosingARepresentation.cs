@@ -51,5 +51,8 @@ public class ChoosingARepresentation
     [InlineData("/V1/centres/kbt", false)]
     [InlineData("/v1/Centres/kbt", false)]
     public void literal_path_segments_are_case_sensitive_and_ids_are_not_checked(string path, bool isAsWritten) =>
-        Assert.Equal(isAsWritten, PathCaseMiddleware.MatchesRouteCase(RoutePatternFactory.Parse("/v1/centres/{id}"), path));
+        Assert.Equal(
+            isAsWritten,
+            PathCaseMiddleware.MatchesRouteCase(RoutePatternFactory.Parse("/v1/centres/{id}"), path)
+        );
 }

@@ -31,10 +31,12 @@ public class ComparingEntityTags
     [InlineData("\"6\", W/\"7-full-br\"", "\"7-full-br\"")]
     [InlineData("*", "\"7-full\"")]
     [InlineData("\"7\"", null)]
-    public void the_matching_etag_is_picked_from_the_header(string field, string? named) => Assert.Equal(named, tag.FindMatchIn(field));
+    public void the_matching_etag_is_picked_from_the_header(string field, string? named) =>
+        Assert.Equal(named, tag.FindMatchIn(field));
 
     [Fact]
-    public void an_etag_on_a_second_header_line_matches() => Assert.NotNull(tag.FindMatchIn(new StringValues(["\"1\"", "\"7-full\""])));
+    public void an_etag_on_a_second_header_line_matches() =>
+        Assert.NotNull(tag.FindMatchIn(new StringValues(["\"1\"", "\"7-full\""])));
 
     [Theory]
     [InlineData("\"7\"", 7L)]

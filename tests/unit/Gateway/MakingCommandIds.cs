@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Idempotency;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Persons;
 using NetworkBackend.Updates;
@@ -35,7 +34,10 @@ public class MakingCommandIds
 
     [Fact]
     public void the_same_request_and_idempotency_key_give_the_same_command_id() =>
-        Assert.Equal(CommandIds.Create(mine, "POST", "/v1/updates", "k"), CommandIds.Create(mine, "POST", "/v1/updates", "k"));
+        Assert.Equal(
+            CommandIds.Create(mine, "POST", "/v1/updates", "k"),
+            CommandIds.Create(mine, "POST", "/v1/updates", "k")
+        );
 
     [Fact]
     public void another_credential_gives_another_command_id() =>
@@ -53,7 +55,10 @@ public class MakingCommandIds
 
     [Fact]
     public void another_path_gives_another_command_id() =>
-        Assert.NotEqual(CommandIds.Create(mine, "POST", "/v1/updates", "k"), CommandIds.Create(mine, "POST", "/v1/keys", "k"));
+        Assert.NotEqual(
+            CommandIds.Create(mine, "POST", "/v1/updates", "k"),
+            CommandIds.Create(mine, "POST", "/v1/keys", "k")
+        );
 
     [Fact]
     public void requests_without_an_idempotency_key_get_different_command_ids() =>
@@ -81,7 +86,8 @@ public class MakingCommandIds
     [InlineData("""{"a":[1,2]}""", """{"a":[2,1]}""")]
     [InlineData("""{"a":null}""", """{}""")]
     [InlineData("""{"a":"1"}""", """{"a":1}""")]
-    public void different_bodies_get_different_fingerprints(string one, string other) => Assert.NotEqual(Fingerprint(one), Fingerprint(other));
+    public void different_bodies_get_different_fingerprints(string one, string other) =>
+        Assert.NotEqual(Fingerprint(one), Fingerprint(other));
 
     private static string Fingerprint(string json) =>
         CommandIds.FingerprintRequest(

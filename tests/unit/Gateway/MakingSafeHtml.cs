@@ -137,7 +137,9 @@ public class MakingSafeHtml
         AssertSafe(HtmlSanitizer.SanitizeHtml(text));
     }
 
-    /// <summary>Only known elements and attributes, only addresses that run nothing; and what is safe stays as it is.</summary>
+    /// <summary>
+    /// Only known elements and attributes, only addresses that run nothing; and what is safe stays as it is.
+    /// </summary>
     private static void AssertSafe(string html)
     {
         var body = new HtmlParser().ParseDocument($"<!doctype html><body>{html}").Body!;
@@ -174,7 +176,9 @@ public class MakingSafeHtml
 
     private static string Compact(string html) => html.Replace("\n", "", StringComparison.Ordinal);
 
-    /// <summary>Rows are filled up to the widest one: what is written in thousands of letters would come to millions of cells.</summary>
+    /// <summary>
+    /// Rows are filled up to the widest one: what is written in thousands of letters would come to millions of cells.
+    /// </summary>
     [Fact]
     public void a_table_that_would_expand_to_millions_of_cells_is_not_rendered_as_a_table()
     {

@@ -50,7 +50,10 @@ public class NoticingAWrongProxy
     [InlineData("127.0.0.1", "Untrusted"), InlineData("::1", "Untrusted"), InlineData("::ffff:10.1.2.3", "Untrusted")]
     [InlineData("172.17.0.1", "Untrusted"), InlineData("192.168.1.1", "Untrusted"), InlineData("fd00::1", "Untrusted")]
     [InlineData("172.32.0.1", ""), InlineData("192.0.2.1", ""), InlineData("2001:db8::1", "")]
-    public async Task an_untrusted_peers_forwarded_headers_are_ignored_and_reported_only_for_a_private_ip(string peer, string expected)
+    public async Task an_untrusted_peers_forwarded_headers_are_ignored_and_reported_only_for_a_private_ip(
+        string peer,
+        string expected
+    )
     {
         trustedProxies = [];
         var http = Forwarded(peer);

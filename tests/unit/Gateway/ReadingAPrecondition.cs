@@ -28,8 +28,12 @@ public class ReadingAPrecondition
     [InlineData(nameof(PreconditionRule.MatchOrCreate), "*, \"7\"", null, "precondition.invalid")]
     [InlineData(nameof(PreconditionRule.MatchOrCreate), "\"7\" 8", null, "precondition.invalid")]
     [InlineData(nameof(PreconditionRule.MatchOrCreate), "\"7\"", "*", "precondition.invalid")]
-    public void a_missing_or_malformed_precondition_is_refused(string rule, string? match, string? noneMatch, string code) =>
-        Assert.Equal(code, Of(Enum.Parse<PreconditionRule>(rule), match, noneMatch).Problem?.Code);
+    public void a_missing_or_malformed_precondition_is_refused(
+        string rule,
+        string? match,
+        string? noneMatch,
+        string code
+    ) => Assert.Equal(code, Of(Enum.Parse<PreconditionRule>(rule), match, noneMatch).Problem?.Code);
 
     [Fact]
     public void an_optional_precondition_can_be_omitted() =>

@@ -36,7 +36,8 @@ public class ReadingAnIdempotencyKey
     public void a_malformed_key_is_refused(string field) => Assert.False(IdempotencyKey.TryRead(field, out _));
 
     [Fact]
-    public void two_idempotency_key_headers_are_refused() => Assert.False(IdempotencyKey.TryRead(new StringValues(["a", "b"]), out _));
+    public void two_idempotency_key_headers_are_refused() =>
+        Assert.False(IdempotencyKey.TryRead(new StringValues(["a", "b"]), out _));
 
     [Theory]
     [InlineData(255, true)]

@@ -21,8 +21,11 @@ public class ShowingAProblemToPeople
     [InlineData("GET", "application/problem+json, text/html;q=0.5", false)]
     [InlineData("GET", "text/html;q=0, */*", false)]
     [InlineData("GET", ";;;", false)]
-    public void only_a_browser_that_opens_a_page_gets_an_html_error_page(string method, string? accept, bool isWanted) =>
-        Assert.Equal(isWanted, ErrorPage.IsPreferredBy(Request(method, accept, null, "")));
+    public void only_a_browser_that_opens_a_page_gets_an_html_error_page(
+        string method,
+        string? accept,
+        bool isWanted
+    ) => Assert.Equal(isWanted, ErrorPage.IsPreferredBy(Request(method, accept, null, "")));
 
     [Theory]
     [InlineData(null, "", "nb")]
@@ -42,7 +45,10 @@ public class ShowingAProblemToPeople
     [InlineData(404, "Siden finnes ikke")]
     [InlineData(410, "Siden er fjernet")]
     [InlineData(503, "Prøv igjen om litt")]
-    public async Task the_error_page_has_a_heading_a_home_link_a_help_number_and_the_error_code(int status, string title)
+    public async Task the_error_page_has_a_heading_a_home_link_a_help_number_and_the_error_code(
+        int status,
+        string title
+    )
     {
         var http = Request("GET", Firefox, null, "").HttpContext;
         using var body = new MemoryStream();

@@ -66,12 +66,14 @@ public class SpendingTokens
     }
 
     [Fact]
-    public void a_limit_of_zero_creates_no_buckets() => Assert.Null(TokenBuckets.CreateIfLimited("read", 0, TestClock.Provider));
+    public void a_limit_of_zero_creates_no_buckets() =>
+        Assert.Null(TokenBuckets.CreateIfLimited("read", 0, TestClock.Provider));
 
     /// <summary>Nothing comes back by itself.</summary>
     private static TokenBuckets Of(int perMinute) => TokenBuckets.CreateIfLimited("read", perMinute, new Idle())!;
 
-    private static int Take(TokenBuckets buckets, ClientKey spender) => buckets.TakeTokens(new DefaultHttpContext(), spender);
+    private static int Take(TokenBuckets buckets, ClientKey spender) =>
+        buckets.TakeTokens(new DefaultHttpContext(), spender);
 
     /// <summary>A clock whose timers never tick.</summary>
     private sealed class Idle : TimeProvider

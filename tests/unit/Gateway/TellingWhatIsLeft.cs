@@ -22,7 +22,10 @@ public class TellingWhatIsLeft
         var headers = new HeaderDictionary();
         fields.Write(headers, 2, fields.SecondsUntilAvailable(3));
         Assert.Equal("\"read\";r=2;t=30", headers["RateLimit"]);
-        Assert.Equal((10, 1), (fields.SecondsUntilAvailable(1), new RateLimitHeaders("read", 60_000).SecondsUntilAvailable(1)));
+        Assert.Equal(
+            (10, 1),
+            (fields.SecondsUntilAvailable(1), new RateLimitHeaders("read", 60_000).SecondsUntilAvailable(1))
+        );
     }
 
     [Theory]
@@ -33,5 +36,8 @@ public class TellingWhatIsLeft
     [InlineData("2001:db8:0:1::1", "2001:db8:0:2::1", false)]
     [InlineData("10.0.0.1", "::1", false)]
     public void clients_are_counted_by_ipv4_address_or_ipv6_network(string one, string other, bool same) =>
-        Assert.Equal(same, RateLimits.ClientKeyOf(IPAddress.Parse(one)) == RateLimits.ClientKeyOf(IPAddress.Parse(other)));
+        Assert.Equal(
+            same,
+            RateLimits.ClientKeyOf(IPAddress.Parse(one)) == RateLimits.ClientKeyOf(IPAddress.Parse(other))
+        );
 }

@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Journals;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -25,7 +24,10 @@ public class TurningFailuresIntoProblems
 
     [Fact]
     public void a_body_that_is_too_large_keeps_its_413() =>
-        Assert.Equal((413, "body.too_large"), Brief(ExceptionMiddleware.ProblemFor(new BadHttpRequestException("", 413))));
+        Assert.Equal(
+            (413, "body.too_large"),
+            Brief(ExceptionMiddleware.ProblemFor(new BadHttpRequestException("", 413)))
+        );
 
     [Fact]
     public void a_bug_gives_500_without_the_exception_message()
@@ -37,7 +39,8 @@ public class TurningFailuresIntoProblems
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void every_refusal_kind_maps_to_a_status_other_than_500(RefusalKind kind) => Assert.NotEqual(500, RefusalProblems.HttpStatusOf(kind));
+    public void every_refusal_kind_maps_to_a_status_other_than_500(RefusalKind kind) =>
+        Assert.NotEqual(500, RefusalProblems.HttpStatusOf(kind));
 
     [Fact]
     public void a_stale_refusal_carries_the_current_etag() =>

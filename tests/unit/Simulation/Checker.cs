@@ -1,13 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Simulation;
 
-/// <summary>Knows what was promised, sees every commit and every answer, and says which promise was broken first.</summary>
+/// <summary>
+/// Knows what was promised, sees every commit and every answer, and says which promise was broken first.
+/// </summary>
 internal sealed class Checker(World world)
 {
     private readonly Dictionary<string, List<Update>> _updates = [];

@@ -1,6 +1,8 @@
 namespace NetworkBackend.Tests.Simulation;
 
-/// <summary>How likely what goes wrong is. Every seed has some of it and not all: rare meetings need quiet around them.</summary>
+/// <summary>
+/// How likely what goes wrong is. Every seed has some of it and not all: rare meetings need quiet around them.
+/// </summary>
 internal sealed record Faults(
     double FailedCommit,
     double UnknownCommit,

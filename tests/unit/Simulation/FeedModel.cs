@@ -1,11 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Simulation;
 
-/// <summary>The feeds as their events make them, held against what the updates say. Knows nothing of the rows.</summary>
+/// <summary>
+/// The feeds as their events make them, held against what the updates say. Knows nothing of the rows.
+/// </summary>
 internal sealed class FeedModel
 {
     private readonly Dictionary<(string Feed, string Update), Entry> _entries = [];
@@ -13,7 +13,10 @@ internal sealed class FeedModel
 
     private sealed record Entry(long Place, long Seq, int Revision, long Source, bool Present);
 
-    /// <summary>The feeds that show an update otherwise than it is: in which it does not stand and should, or stands and should not.</summary>
+    /// <summary>
+    /// The feeds that show an update otherwise than it is: in which it does not stand and should, or stands and should
+    /// not.
+    /// </summary>
     public IEnumerable<FeedId> Behind(string update, Update now) =>
         now.Feeds.SymmetricExcept(
             _entries.Where(it => it.Key.Update == update && it.Value.Present).Select(it => new FeedId(it.Key.Feed))

@@ -4,7 +4,10 @@ using Xunit.Abstractions;
 
 namespace NetworkBackend.Tests.Simulation;
 
-/// <summary>The simulation is worth what it finds: each of these mistakes breaks a promise within five thousand seeds, and most within the first few.</summary>
+/// <summary>
+/// The simulation is worth what it finds: each of these mistakes breaks a promise within five thousand seeds, and most
+/// within the first few.
+/// </summary>
 public class SeededBugs(ITestOutputHelper output)
 {
     private const int Most = 5000;

@@ -3,7 +3,9 @@ using Xunit.Abstractions;
 
 namespace NetworkBackend.Tests.Simulation;
 
-/// <summary>Random stories with faults keep every promise while the faults last, and come to rest when they stop.</summary>
+/// <summary>
+/// Random stories with faults keep every promise while the faults last, and come to rest when they stop.
+/// </summary>
 public class SeededStories(ITestOutputHelper output)
 {
     private static readonly int seeds = int.TryParse(

@@ -1,8 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Simulation.Bugs;
 using NetworkBackend.Tests.Simulation.Storage;
 using NetworkBackend.Tests.Simulation.Time;
@@ -113,7 +111,10 @@ internal sealed class UpdateActivation(
             first ??= decision.SharedEvents;
             return bug switch
             {
-                Bug.FeedsOfAnEarlierDecision when decision.SharedEvents is not null => decision with { SharedEvents = first },
+                Bug.FeedsOfAnEarlierDecision when decision.SharedEvents is not null => decision with
+                {
+                    SharedEvents = first,
+                },
                 Bug.ConsentIgnored when decision.SharedEvents is not null => decision with
                 {
                     SharedEvents = Believing(before, decision).SharedEvents,

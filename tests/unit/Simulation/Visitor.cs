@@ -1,13 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Simulation;
 
-/// <summary>A caller outside: editors of several centres at one desk, who send a command until it is answered.</summary>
+/// <summary>
+/// A caller outside: editors of several centres at one desk, who send a command until it is answered.
+/// </summary>
 internal sealed class Visitor(World world, Checker checker, Story story, string name)
 {
     private readonly Random _random = world.Turns.Random;

@@ -44,7 +44,10 @@ internal sealed class World
 
     public void Calm() => Faults = Faults.None;
 
-    /// <summary>Calls a grain wherever it is awake. Never comes back later than a time-out, which says nothing about what happened.</summary>
+    /// <summary>
+    /// Calls a grain wherever it is awake. Never comes back later than a time-out, which says nothing about what
+    /// happened.
+    /// </summary>
     public Task<T> Call<T>(Place from, string grain, Func<Silo, Task<T>> method)
     {
         TaskCompletionSource<T> reply = new();

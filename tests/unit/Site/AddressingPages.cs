@@ -14,7 +14,8 @@ public class AddressingPages
     [InlineData("Čállit ođđa áššiid", "callit-odda-assiid")]
     [InlineData("17. mai 2026", "17-mai-2026")]
     [InlineData("🎉🎉", "")]
-    public void a_page_slug_is_made_from_the_title(string title, string slug) => Assert.Equal(slug, SiteLinks.Slugify(title));
+    public void a_page_slug_is_made_from_the_title(string title, string slug) =>
+        Assert.Equal(slug, SiteLinks.Slugify(title));
 
     [Fact]
     public void a_long_slug_is_cut_after_a_word_within_80_characters()
@@ -45,12 +46,14 @@ public class AddressingPages
     [InlineData("upd-aaaaaaaaaaaa")]
     [InlineData("en-tittel-upd-aaaaaaaaaaaa")]
     [InlineData("om-upd-bbbbbbbbbbbb-og-mer-upd-aaaaaaaaaaaa")]
-    public void the_update_id_is_read_from_a_url_segment(string part) => Assert.Equal(id, SiteLinks.ExtractId<UpdateId>(part, "upd"));
+    public void the_update_id_is_read_from_a_url_segment(string part) =>
+        Assert.Equal(id, SiteLinks.ExtractId<UpdateId>(part, "upd"));
 
     [Theory]
     [InlineData("en-tittel")]
     [InlineData("xupd-aaaaaaaaaaaa")]
     [InlineData("upd-AAAAAAAAAAAA")]
     [InlineData("upd-aaaaaaaaaaaa-")]
-    public void a_url_segment_without_a_valid_id_gives_no_id(string part) => Assert.Null(SiteLinks.ExtractId<UpdateId>(part, "upd"));
+    public void a_url_segment_without_a_valid_id_gives_no_id(string part) =>
+        Assert.Null(SiteLinks.ExtractId<UpdateId>(part, "upd"));
 }

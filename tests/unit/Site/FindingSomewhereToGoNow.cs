@@ -13,7 +13,10 @@ using static NetworkBackend.Tests.Site.DoorPages;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>On a Tuesday evening, the three nearest centres are closed, the fourth has an item from 18 to 21, and one far away is open.</summary>
+/// <summary>
+/// On a Tuesday evening, the three nearest centres are closed, the fourth has an item from 18 to 21, and one far away
+/// is open.
+/// </summary>
 public class FindingSomewhereToGoNow
 {
     private static readonly (string Home, string Near, string Far)[] towns =
@@ -60,7 +63,9 @@ public class FindingSomewhereToGoNow
         ];
         var directory = new AgendaSources([host], items, []).Directory;
 
-        var doors = Enumerable.Range(17, 4).Select(hour => directory.OpenCentresAt(At(Tuesday, hour)).InDisplayOrder[0]);
+        var doors = Enumerable
+            .Range(17, 4)
+            .Select(hour => directory.OpenCentresAt(At(Tuesday, hour)).InDisplayOrder[0]);
 
         Assert.Equal(
             [("Gruppe", false), ("Kafé", true), ("Kafé", true), ("Gruppe", false)],
@@ -74,7 +79,10 @@ public class FindingSomewhereToGoNow
         InlineData(Visits.RingFirst, DoorState.RingFirst),
         InlineData(Visits.NoVisits, DoorState.NoVisits)
     ]
-    public async Task a_drop_in_item_shows_the_centre_as_open_but_not_as_answering_the_phone(Visits visits, DoorState state)
+    public async Task a_drop_in_item_shows_the_centre_as_open_but_not_as_answering_the_phone(
+        Visits visits,
+        DoorState state
+    )
     {
         var house = host with { Hours = host.Hours! with { Visits = visits } };
         var street = new AgendaSources([house, Centre], [Offering("Kafé", 18, 21)], []).Directory.OpenCentresAt(
@@ -116,7 +124,9 @@ public class FindingSomewhereToGoNow
     {
         var exhibition = Activity() with { Ends = At(Tuesday.AddDays(3), 15) };
 
-        var door = new AgendaSources([host], [], [exhibition]).Directory.OpenCentresAt(At(Tuesday.AddDays(1), 3)).InDisplayOrder[0];
+        var door = new AgendaSources([host], [], [exhibition])
+            .Directory.OpenCentresAt(At(Tuesday.AddDays(1), 3))
+            .InDisplayOrder[0];
 
         Assert.NotNull(door.WalkIn);
         Assert.False(door.CanWalkIn);
@@ -182,7 +192,10 @@ public class FindingSomewhereToGoNow
                 var street = directory.OpenCentresAt(now);
                 var list = await List(street, home, now);
                 var search = await Render<SearchPage>(
-                    new ShownResults(home, SearchResults: [], NextPageUrl: null, SuggestedQueries: []) { NearPlace = From(street, home) },
+                    new ShownResults(home, SearchResults: [], NextPageUrl: null, SuggestedQueries: [])
+                    {
+                        NearPlace = From(street, home),
+                    },
                     now
                 );
                 var nearest = isLit ? "vert" : "fjern";
@@ -191,7 +204,10 @@ public class FindingSomewhereToGoNow
                 Assert.Equal(isLit, list.RowOf("vert")!.ClassList.Contains("open"));
                 Assert.Equal($"/sentre/{nearest}", list.QuerySelector("section > p > b + a")!.GetAttribute("href"));
                 Assert.NotNull(search.RowOf(nearest));
-                Assert.Equal(isLit, TownOnMap.FromCentres(street.InDisplayOrder).Any(it => it.Name == near && it.HasOpenCentre));
+                Assert.Equal(
+                    isLit,
+                    TownOnMap.FromCentres(street.InDisplayOrder).Any(it => it.Name == near && it.HasOpenCentre)
+                );
                 Assert.Equal(isLit, street.CentresToVisit([]).Any(it => it.Centre == host.Id));
             }
         }

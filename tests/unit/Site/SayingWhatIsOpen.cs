@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Web.Front;
@@ -82,9 +81,19 @@ public class SayingWhatIsOpen
     {
         var house = DoorPages.HouseIn("Hamar", "huset");
 
-        var found = CentreOpeningStatus.ComputeAt(house with { Hours = house.Hours! with { Visits = visits } }, [], At(now));
+        var found = CentreOpeningStatus.ComputeAt(
+            house with
+            {
+                Hours = house.Hours! with { Visits = visits },
+            },
+            [],
+            At(now)
+        );
 
-        Assert.Equal($"Ring før du kommer{opening}", SiteWords.Bokmal.DescribeOpeningStatus(found, At(now)).Replace('\u00a0', ' '));
+        Assert.Equal(
+            $"Ring før du kommer{opening}",
+            SiteWords.Bokmal.DescribeOpeningStatus(found, At(now)).Replace('\u00a0', ' ')
+        );
         Assert.Equal((DoorState.RingFirst, false, At(changesAt)), (found.State, found.CanWalkIn, found.ChangesAt));
     }
 
@@ -134,7 +143,10 @@ public class SayingWhatIsOpen
 
     [Fact]
     public void a_city_keeps_its_place_on_the_map_beside_a_smaller_town() =>
-        Assert.Equal("Oslo", TownOnMap.FromCentres([door with { Town = "Asker" }, door with { Town = "Oslo" }]).Single().Name);
+        Assert.Equal(
+            "Oslo",
+            TownOnMap.FromCentres([door with { Town = "Asker" }, door with { Town = "Oslo" }]).Single().Name
+        );
 
     private static DoorDay Closed(int day) => new(new(2026, 12, day), [], "jul");
 

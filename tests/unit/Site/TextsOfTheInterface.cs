@@ -4,7 +4,10 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>Each concept adds its texts in its folder, as extension members of <see cref="SiteWords"/> and <see cref="DeskWords"/>.</summary>
+/// <summary>
+/// Each concept adds its texts in its folder, as extension members of <see cref="SiteWords"/> and
+/// <see cref="DeskWords"/>.
+/// </summary>
 public class TextsOfTheInterface
 {
     private static readonly InterfaceWords[] all =

@@ -27,7 +27,12 @@ public class WritingADeadline
         "31.10.2027 kl. 22.59",
         "31. oktober 2027 kl. 22.59"
     )]
-    public void only_a_deadline_at_the_end_of_a_day_is_written_without_an_hour(string instant, string onPages, string inMail, string inLetter)
+    public void only_a_deadline_at_the_end_of_a_day_is_written_without_an_hour(
+        string instant,
+        string onPages,
+        string inMail,
+        string inLetter
+    )
     {
         var deadline = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
         var mail = MailAt(deadline).Compose([new(WaitingTypes.Hearing, "Ny lov", deadline)]);

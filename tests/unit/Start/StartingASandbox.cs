@@ -18,7 +18,12 @@ public class StartingASandbox
     [InlineData("--empty", "SANDBOX=true", "./sandbox", 8081)]
     [InlineData("--empty", "SANDBOX=true DATA=volume", "volume", 8080)]
     [InlineData("--sandbox=false", "SANDBOX=true", "./data", 8080)]
-    public void a_sandbox_ignores_the_installations_data_port_database_and_silos(string switches, string variables, string data, int port)
+    public void a_sandbox_ignores_the_installations_data_port_database_and_silos(
+        string switches,
+        string variables,
+        string data,
+        int port
+    )
     {
         var environment = variables
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)

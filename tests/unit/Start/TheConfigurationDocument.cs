@@ -23,6 +23,9 @@ public class TheConfigurationDocument
         var page = OptionsDocument.ToMarkdown();
         Assert.All(OptionReader.AllOptions, it => Assert.Contains($"| `{it.Name}` |", page, StringComparison.Ordinal));
         Assert.DoesNotContain("|  |\n", page, StringComparison.Ordinal);
-        Assert.Equal(OptionReader.AllOptions.Length, OptionReader.AllOptions.Select(it => it.Variable).Distinct().Count());
+        Assert.Equal(
+            OptionReader.AllOptions.Length,
+            OptionReader.AllOptions.Select(it => it.Variable).Distinct().Count()
+        );
     }
 }

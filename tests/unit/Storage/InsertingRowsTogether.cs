@@ -1,11 +1,12 @@
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>A batch for PostgreSQL has one statement for the rows that several statements insert by the same text.</summary>
+/// <summary>
+/// A batch for PostgreSQL has one statement for the rows that several statements insert by the same text.
+/// </summary>
 public class InsertingRowsTogether
 {
     private readonly PostgresInserts _inserts = new();
@@ -61,7 +62,9 @@ public class InsertingRowsTogether
         var noon = new DateTimeOffset(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
         IEnumerable<BatchStatement> Joined(string feed) =>
             new FeedDefinition()
-                .ReadModelRows(new(feed, new EntryJoined(new("upd-aaaaaaaa"), 2, 1, noon), Feed.Empty, Feed.Empty, 7, noon))
+                .ReadModelRows(
+                    new(feed, new EntryJoined(new("upd-aaaaaaaa"), 2, 1, noon), Feed.Empty, Feed.Empty, 7, noon)
+                )
                 .Select(row => Of(1, row));
 
         Assert.Equal([2, 2], Together([.. Joined("all"), .. Joined("centres/kbt")]).Select(it => it.ExpectedRows));
@@ -128,5 +131,6 @@ public class InsertingRowsTogether
             )
         );
 
-    private BatchStatement[] Together(params BatchStatement[] statements) => [.. _inserts.StatementsForRows(statements)];
+    private BatchStatement[] Together(params BatchStatement[] statements) =>
+        [.. _inserts.StatementsForRows(statements)];
 }

@@ -26,7 +26,9 @@ public class SummingIncrements
             )
         );
 
-    /// <summary>The first values of each statement on feed_row: feed, version and increment, or version and feed.</summary>
+    /// <summary>
+    /// The first values of each statement on feed_row: feed, version and increment, or version and feed.
+    /// </summary>
     private static IEnumerable<string> FeedRows(params (string Feed, int Version, FeedEvent Change)[] events)
     {
         var statements =

@@ -29,7 +29,11 @@ public class ReachingACollector
     {
         OtlpExporterOptions exporter = new();
 
-        NetworkTelemetry.ConfigureExporter(exporter, new() { CollectorUrl = new("http://collector:4318") }, "v1/traces");
+        NetworkTelemetry.ConfigureExporter(
+            exporter,
+            new() { CollectorUrl = new("http://collector:4318") },
+            "v1/traces"
+        );
 
         Assert.InRange(exporter.TimeoutMilliseconds, 1, 3_000);
     }

@@ -4,16 +4,18 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Telemetry;
 
 namespace NetworkBackend.Tests.Telemetry;
 
-/// <summary>A process that stops waits once for a collector that never responds, and not once for each signal.</summary>
+/// <summary>
+/// A process that stops waits once for a collector that never responds, and not once for each signal.
+/// </summary>
 public class StoppingWithACollector
 {
     /// <summary>
-    /// On a busy machine the three may miss each other, or one is sent again. One stop that sends them together is proof: one after the other, they never meet.
+    /// On a busy machine the three may miss each other, or one is sent again. One stop that sends them together is
+    /// proof: one after the other, they never meet.
     /// </summary>
     [Fact]
     public async Task the_last_traces_metrics_and_logs_are_flushed_concurrently()
@@ -46,7 +48,9 @@ public class StoppingWithACollector
         return accepted;
     }
 
-    /// <summary>A collector that responds when all three signals wait for it. If one follows the other, the first ones give up.</summary>
+    /// <summary>
+    /// A collector that responds when all three signals wait for it. If one follows the other, the first ones give up.
+    /// </summary>
     private static async Task<WebApplication> Start(ConcurrentQueue<string> accepted)
     {
         var builder = WebApplication.CreateSlimBuilder();

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Persons;
 using NetworkBackend.Web.Desk.Colleagues;
@@ -92,7 +90,10 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     private async Task<DeskResponse> CompletePasskeyRegistration(DeskRequest request, CancellationToken cancellation) =>
         await passkeys.CompleteRegistration(request, cancellation) is null
             ? await Show(request.WithError(request.Context.Words.NoPasskey), cancellation)
-            : DeskResponse.Redirect(SignInPages.ReadReturnPath(request) ?? request.Context.Links.Account, AccountMessages.PasskeySaved);
+            : DeskResponse.Redirect(
+                SignInPages.ReadReturnPath(request) ?? request.Context.Links.Account,
+                AccountMessages.PasskeySaved
+            );
 
     /// <summary>Revokes another session or a passkey, e.g. of a lost telephone.</summary>
     private async Task<DeskResponse> RevokeSessionOrPasskey(DeskRequest request, CancellationToken cancellation)
@@ -106,7 +107,8 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     }
 
     /// <summary>
-    /// The caller's name and e-mail address. A session cannot read a person who also acts for another organisation, but it sees the colleagues, as they all do.
+    /// The caller's name and e-mail address. A session cannot read a person who also acts for another organisation, but
+    /// it sees the colleagues, as they all do.
     /// </summary>
     private async Task<PersonDetails?> ReadOwnDetails(DeskRequest request, CancellationToken cancellation)
     {

@@ -11,12 +11,21 @@ namespace NetworkBackend.Web.Desk.Account;
 /// <param name="OffersPasskey">True if the card offers a passkey.</param>
 /// <param name="OffersEmailSignIn">True if the card offers a sign-in address.</param>
 /// <param name="NeedsLinkFromOthers">True for staff who have neither.</param>
-public sealed record NextSignInOptions(OwnSignInAddress Address, bool OffersPasskey, bool OffersEmailSignIn, bool NeedsLinkFromOthers)
+public sealed record NextSignInOptions(
+    OwnSignInAddress Address,
+    bool OffersPasskey,
+    bool OffersEmailSignIn,
+    bool NeedsLinkFromOthers
+)
 {
     /// <summary>The caller's name; null for an operator without a person.</summary>
     public string? CallerName { get; init; }
 
-    internal static async Task<NextSignInOptions> Load(DeskRequest request, IGrainFactory grains, CancellationToken cancellation)
+    internal static async Task<NextSignInOptions> Load(
+        DeskRequest request,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var address = await grains.SignInAddresses.Own(request.By, cancellation);
         var keys = await grains.KeyQueries.Sessions(request.By, cancellation);

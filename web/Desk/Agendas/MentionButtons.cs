@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.Agendas;
 
 /// <summary>The values of the buttons with which an organisation answers a mention.</summary>

@@ -1,16 +1,6 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -22,14 +12,18 @@ namespace NetworkBackend.Web.Desk.Centres;
 /// <summary>One form for a centre's profile and its week, which two grains store.</summary>
 internal sealed class CentreForm : Form
 {
-    /// <summary>The hidden field of this form. Those of earlier releases have only the profile, or only the week.</summary>
+    /// <summary>
+    /// The hidden field of this form. Those of earlier releases have only the profile, or only the week.
+    /// </summary>
     public const string IsWhole = "hele-siden";
 
     public static CentreForm Combine(DeskRequest request, Form profile, Form week, bool isAboutHours)
     {
         var words = request.Context.Words;
         var ofWeek = week.Fields.ExceptBy(profile.Fields.Select(it => it.Name), it => it.Name).ToArray();
-        var hasNewWeek = !request.ReadText(FormMerge.Base).EndsWith(FormMerge.BaseDigestsOf(ofWeek), StringComparison.Ordinal);
+        var hasNewWeek = !request
+            .ReadText(FormMerge.Base)
+            .EndsWith(FormMerge.BaseDigestsOf(ofWeek), StringComparison.Ordinal);
         CentreForm form = new()
         {
             StoredVersion = isAboutHours ? week.StoredVersion : profile.StoredVersion,
@@ -116,7 +110,11 @@ internal sealed class CentreForm : Form
         return refusal is null ? DeskResponse.Redirect(request.Path, SharedMessages.Saved) : refusal;
     }
 
-    private static async Task<Refusal?> SaveProfile(SubmittedEdit edit, CentreModel model, CancellationToken cancellation)
+    private static async Task<Refusal?> SaveProfile(
+        SubmittedEdit edit,
+        CentreModel model,
+        CancellationToken cancellation
+    )
     {
         var request = edit.MergedRequest;
         if (model.ProfileForm["epost"].IsChangedIn(request) && request.HasInvalidEmail("epost"))
@@ -124,7 +122,10 @@ internal sealed class CentreForm : Form
             return DeskWords.InvalidInputRefusal(request.Context.Words.WriteWholeAddress);
         }
 
-        var profile = model.ProfileForm.ApplySubmittedChanges(request) with { Picture = edit.Picture ?? new PictureId("") };
+        var profile = model.ProfileForm.ApplySubmittedChanges(request) with
+        {
+            Picture = edit.Picture ?? new PictureId(""),
+        };
         var addresses = request.Context.Grains.SignInAddresses;
         if (
             await addresses.CheckContact(request.By, model.Centre.Id, profile.Contact?.Email, cancellation) is
@@ -136,7 +137,9 @@ internal sealed class CentreForm : Form
 
         var command = request.CreateCommand(expected: ExpectedVersion(edit, model.ProfileForm));
         var centre = request.Context.Grains.Centre(model.Centre.Id);
-        return (await centre.Edit(command, profile, edit.PictureAltText, request.ErasesEarlierVersions, cancellation)).Refusal;
+        return (
+            await centre.Edit(command, profile, edit.PictureAltText, request.ErasesEarlierVersions, cancellation)
+        ).Refusal;
     }
 
     /// <summary>A conflict in either part refuses both.</summary>

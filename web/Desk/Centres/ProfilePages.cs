@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Web.Centres;
@@ -82,7 +80,10 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
         };
     }
 
-    /// <summary>The fields of a profile. With <paramref name="hours"/>, it has the telephone number and the address that the site shows.</summary>
+    /// <summary>
+    /// The fields of a profile. With <paramref name="hours"/>, it has the telephone number and the address that the
+    /// site shows.
+    /// </summary>
     public static Form<CentreProfile> BuildForm(DeskContext at, CentreView centre, CentreHours? hours)
     {
         var words = at.Words;

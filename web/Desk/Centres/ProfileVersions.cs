@@ -1,15 +1,13 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Versions;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Centres;
 
-/// <summary>The versions of what a centre says about itself. Its picture, language, kind and board stay as they are.</summary>
+/// <summary>
+/// The versions of what a centre says about itself. Its picture, language, kind and board stay as they are.
+/// </summary>
 internal sealed class ProfileVersions(IGrainFactory grains) : IVersionedTextKind
 {
     public const string Name = "senteret";

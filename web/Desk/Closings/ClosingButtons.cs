@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.Closings;
 
 /// <summary>The values of the buttons for an offering on days when the centre is closed.</summary>

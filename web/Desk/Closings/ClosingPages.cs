@@ -1,17 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
-using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -68,7 +57,11 @@ public sealed record ShownClosing(
         return new(
             from,
             until,
-            [.. planned.Where(it => it.Activity is null && it.Day >= first && (IsAffected(it) || TakesPlaceDespiteClosing(it)))],
+            [
+                .. planned.Where(it =>
+                    it.Activity is null && it.Day >= first && (IsAffected(it) || TakesPlaceDespiteClosing(it))
+                ),
+            ],
             [.. planned.Where(it => it is { Activity: not null, Precision: not TimePrecision.Rough })]
         )
         {
@@ -99,8 +92,14 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
             { ButtonName = "svar", AllowedButtonValues = ClosingButtons.All },
     ];
 
-    /// <summary>Records that all dates of one offering on the page take place although the centre is closed, or takes that back.</summary>
-    private async Task<DeskResponse> SetDespiteClosing(DeskRequest request, ShownClosing closing, CancellationToken cancellation)
+    /// <summary>
+    /// Records that all dates of one offering on the page take place although the centre is closed, or takes that back.
+    /// </summary>
+    private async Task<DeskResponse> SetDespiteClosing(
+        DeskRequest request,
+        ShownClosing closing,
+        CancellationToken cancellation
+    )
     {
         var here = ShownClosing.PagePathFor(request.Context, closing.FirstDay, closing.LastDay);
         var answer = request.ReadText("svar");
@@ -122,8 +121,13 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
             return DeskResponse.Redirect(here);
         }
 
-        var house = closing.AffectedOfferingDates.First(it => it.Offering!.Id == id).Offering!.Facts.Place.Location?.Centre;
-        if (answer == ClosingButtons.GoAhead && await HostQuestion.AskIfNeeded(renderer, request, house, here) is { } aboutHost)
+        var house = closing
+            .AffectedOfferingDates.First(it => it.Offering!.Id == id)
+            .Offering!.Facts.Place.Location?.Centre;
+        if (
+            answer == ClosingButtons.GoAhead
+            && await HostQuestion.AskIfNeeded(renderer, request, house, here) is { } aboutHost
+        )
         {
             return aboutHost;
         }

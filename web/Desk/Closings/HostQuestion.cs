@@ -1,10 +1,11 @@
-using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Closings;
 
-/// <summary>Asks a guest organiser whether the host has agreed, before something takes place on the host's closed premises.</summary>
+/// <summary>
+/// Asks a guest organiser whether the host has agreed, before something takes place on the host's closed premises.
+/// </summary>
 /// <param name="HostCentre">The centre whose house it is.</param>
 /// <param name="FormPath">Where the form was sent.</param>
 /// <param name="ReturnPath">The page that the question came from.</param>
@@ -25,6 +26,9 @@ public sealed record HostQuestion(OrganisationId HostCentre, string FormPath, st
             return null;
         }
 
-        return await renderer.RenderDeskPage<HostQuestionPage>(request.Context, new HostQuestion(host, request.Path, back));
+        return await renderer.RenderDeskPage<HostQuestionPage>(
+            request.Context,
+            new HostQuestion(host, request.Path, back)
+        );
     }
 }

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.Words;
 

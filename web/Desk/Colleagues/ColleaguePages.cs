@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
@@ -20,7 +17,10 @@ public sealed record SignInLinkModel(string RecipientName, string SignInUrl);
 /// <summary>An organisation's staff.</summary>
 /// <param name="Staff">The staff, by name.</param>
 /// <param name="SignInAddresses">Their sign-in addresses.</param>
-public sealed record ColleaguesModel(ImmutableArray<StaffView> Staff, ImmutableArray<SignInAddressView> SignInAddresses);
+public sealed record ColleaguesModel(
+    ImmutableArray<StaffView> Staff,
+    ImmutableArray<SignInAddressView> SignInAddresses
+);
 
 /// <summary>The model of the page that asks before a colleague is removed.</summary>
 /// <param name="AllStaff">All staff, whose sign-in addresses a leader may have set.</param>
@@ -102,7 +102,10 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     {
         var all = (await LoadColleagues(request, cancellation)).Value;
         return all?.Staff.FirstOrDefault(person => person.Person == request.RouteId<PersonId>()) is { } colleague
-            ? await renderer.RenderDeskPage<RemoveColleaguePage>(request.Context, new RemoveColleagueModel(colleague, all))
+            ? await renderer.RenderDeskPage<RemoveColleaguePage>(
+                request.Context,
+                new RemoveColleagueModel(colleague, all)
+            )
             : DeskResponse.Redirect(request.Context.Links.Colleagues);
     }
 
@@ -126,7 +129,8 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
                 : await ShowColleagues(request.WithError(revoked.Refusal), cancellation);
         }
 
-        var role = request.PressedButton == ColleagueButtons.Remove ? Role.None : request.ReadChoice("rolle", Role.None);
+        var role =
+            request.PressedButton == ColleagueButtons.Remove ? Role.None : request.ReadChoice("rolle", Role.None);
         var changed =
             role == Role.None && request.PressedButton != ColleagueButtons.Remove
                 ? request.Context.Words.UnknownButton
@@ -147,7 +151,11 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         return await ShowColleagues(refused, cancellation);
     }
 
-    private async Task<DeskResponse> CreateSignInLink(DeskRequest request, PersonView person, CancellationToken cancellation)
+    private async Task<DeskResponse> CreateSignInLink(
+        DeskRequest request,
+        PersonView person,
+        CancellationToken cancellation
+    )
     {
         var role = person.Authorities.FirstOrDefault(authority => authority.Organisation == request.Organisation)?.Role
             ?? Role.None;
@@ -162,7 +170,9 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         {
             Purpose = KeyPurpose.SignInLink,
         };
-        var link = await grains.ApiKey(request.DeriveId<KeyId>("key")).Issue(request.CreateCommand(":link"), key, cancellation);
+        var link = await grains
+            .ApiKey(request.DeriveId<KeyId>("key"))
+            .Issue(request.CreateCommand(":link"), key, cancellation);
         return await ShowSignInLink(request, person.Details, link, cancellation);
     }
 

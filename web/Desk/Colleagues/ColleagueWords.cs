@@ -1,5 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Colleagues;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Persons;
 using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Layout;
@@ -27,12 +25,20 @@ internal sealed class SignOutEverywherePages(IGrainFactory grains, PageRenderer 
         new("signedOutEverywherePage", "GET", ColleagueLinks.Route.AfterSignOutEverywhere, Role.Reader, Resolving<PersonId>(ShowNextSteps)),
     ];
 
-    private async Task<DeskResponse> ShowConfirmation(DeskRequest request, PersonId person, CancellationToken cancellation) =>
+    private async Task<DeskResponse> ShowConfirmation(
+        DeskRequest request,
+        PersonId person,
+        CancellationToken cancellation
+    ) =>
         await LoadModel(request, person, cancellation) is { } model
             ? await renderer.RenderDeskPage<SignOutEverywherePage>(request.Context, model)
             : DeskResponse.Redirect(request.Context.Links.Colleagues);
 
-    private async Task<DeskResponse> SignOutEverywhere(DeskRequest request, PersonId person, CancellationToken cancellation)
+    private async Task<DeskResponse> SignOutEverywhere(
+        DeskRequest request,
+        PersonId person,
+        CancellationToken cancellation
+    )
     {
         StaffAccount account = new(person, request.Organisation);
         if (await grains.Colleagues.SignOutEverywhere(request.CreateCommand(), account, cancellation) is { } refusal)
@@ -54,7 +60,13 @@ internal sealed class SignOutEverywherePages(IGrainFactory grains, PageRenderer 
         }
 
         var nextSignIn = model.IsOwnAccount ? await NextSignInOptions.Load(request, grains, cancellation) : null;
-        return await renderer.RenderDeskPage<SignedOutEverywherePage>(request.Context, model with { NextSignIn = nextSignIn });
+        return await renderer.RenderDeskPage<SignedOutEverywherePage>(
+            request.Context,
+            model with
+            {
+                NextSignIn = nextSignIn,
+            }
+        );
     }
 
     /// <summary>Null if the caller may not see the person.</summary>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Layout;
@@ -33,7 +30,9 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
     public static string SignInPathFor(string codes, string language) =>
         $"{DemoPaths.SignIn}?sprak={language}&{CodesField}={codes}";
 
-    /// <summary>Redeems no code. A used link leads on to the desk in the browser that used it, also in another language.</summary>
+    /// <summary>
+    /// Redeems no code. A used link leads on to the desk in the browser that used it, also in another language.
+    /// </summary>
     private async Task<DeskResponse> ShowSignInOrResumeSession(DeskRequest request, CancellationToken cancellation)
     {
         var codes = request.Query[CodesField].FirstOrDefault() ?? "";
@@ -69,7 +68,12 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
         ];
         if (sessions.IsEmpty)
         {
-            return ResumeExistingSession(request, links) ?? (await ShowLinkExpired(request)) with { StatusCode = 401, CountsAsGuess = true };
+            return ResumeExistingSession(request, links)
+                ?? (await ShowLinkExpired(request)) with
+                {
+                    StatusCode = 401,
+                    CountsAsGuess = true,
+                };
         }
 
         return RedirectToDesk(request, sessions[0].Request.Organisation!.Value) with
@@ -79,8 +83,15 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
         };
     }
 
-    /// <summary>The links up to the first wrong code, so that a request is one guess. The page calls them examples, so others are left out.</summary>
-    private async Task<List<CentreSignInLink>> ResolveLinks(DeskRequest request, string codes, CancellationToken cancellation)
+    /// <summary>
+    /// The links up to the first wrong code, so that a request is one guess. The page calls them examples, so others
+    /// are left out.
+    /// </summary>
+    private async Task<List<CentreSignInLink>> ResolveLinks(
+        DeskRequest request,
+        string codes,
+        CancellationToken cancellation
+    )
     {
         // A link of 0.6.0 lists all its codes.
         var candidates = codes.Contains('.') ? codes.Split('.').Distinct() : SignInChain.From(codes);

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
@@ -79,10 +78,14 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
     public ImmutableArray<Field> GroupInputsOrSelf => GroupInputs.IsEmpty ? [this] : GroupInputs;
 
     /// <summary>The value as people read it.</summary>
-    public string DisplayValue => string.Join(" – ", GroupInputsOrSelf.Select(it => it.ChosenLabels).Where(it => it.Length > 0));
+    public string DisplayValue =>
+        string.Join(" – ", GroupInputsOrSelf.Select(it => it.ChosenLabels).Where(it => it.Length > 0));
 
-    /// <summary>Changes with the value, but not with line ends, surrounding white space or the order of boxes.</summary>
-    public string ValueDigest => Digests.ShortHash(string.Join('\u001e', GroupInputsOrSelf.Select(it => it.NormalisedValue)), length: 16);
+    /// <summary>
+    /// Changes with the value, but not with line ends, surrounding white space or the order of boxes.
+    /// </summary>
+    public string ValueDigest =>
+        Digests.ShortHash(string.Join('\u001e', GroupInputsOrSelf.Select(it => it.NormalisedValue)), length: 16);
 
     private string ChosenLabels =>
         string.Join(", ", StoredValues.Select(value => Options.FirstOrDefault(it => it.Value == value).Label ?? value));
@@ -195,7 +198,10 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
         };
 
     /// <summary>Every value of an enum as an option.</summary>
-    public static IEnumerable<(string Value, string Label)> EnumOptions<T>(Func<T, string> label, Func<T, string>? value = null)
+    public static IEnumerable<(string Value, string Label)> EnumOptions<T>(
+        Func<T, string> label,
+        Func<T, string>? value = null
+    )
         where T : struct, Enum => Enum.GetValues<T>().Select(it => (value?.Invoke(it) ?? it.ToString(), label(it)));
 
     /// <summary>A time as <c>datetime-local</c> inputs have it.</summary>
@@ -210,7 +216,9 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
             GroupInputs = [.. GroupInputs.Select(it => it.WithSubmittedValues(form))],
         };
 
-    /// <summary>The text that was typed into it, tidied as its type needs. <see cref="Form.TooLongError"/> checks the length.</summary>
+    /// <summary>
+    /// The text that was typed into it, tidied as its type needs. <see cref="Form.TooLongError"/> checks the length.
+    /// </summary>
     internal string ReadSubmittedText(DeskRequest request) =>
         Type switch
         {
@@ -225,7 +233,8 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
     internal bool MatchesDigest(string? digest) =>
         digest == ValueDigest || ValueInEachLanguage.Any(it => (this with { StoredValues = it }).ValueDigest == digest);
 
-    internal bool IsChangedIn(DeskRequest request) => WithSubmittedValues(request.SubmittedFields).ValueDigest != ValueDigest;
+    internal bool IsChangedIn(DeskRequest request) =>
+        WithSubmittedValues(request.SubmittedFields).ValueDigest != ValueDigest;
 
     private static string? FormatInvariant(IFormattable? value, string format) =>
         value?.ToString(format, CultureInfo.InvariantCulture);

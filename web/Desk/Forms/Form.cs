@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.Selections;
@@ -27,8 +26,8 @@ internal interface IFormModel<T> : IFormModel
 }
 
 /// <summary>
-/// The fields of something that several people edit, with their stored values. Its inputs, unsaved text, merging and the
-/// question about personal data follow from them. It is built for each request.
+/// The fields of something that several people edit, with their stored values. Its inputs, unsaved text, merging and
+/// the question about personal data follow from them. It is built for each request.
 /// </summary>
 /// <remarks>
 /// <para>Each text field at the desk needs a length limit, recovery of unsaved text, merging of simultaneous edits, a
@@ -66,7 +65,9 @@ public abstract class Form
     /// <summary>Says whether it is public after a merged request; null if no button changes that.</summary>
     internal Func<DeskRequest, bool>? IsPublicAfter { get; init; }
 
-    /// <summary>Gives the digest that a field is merged with in a form of release 0.4; null if that form does not say.</summary>
+    /// <summary>
+    /// Gives the digest that a field is merged with in a form of release 0.4; null if that form does not say.
+    /// </summary>
     internal Func<Field, string?>? LegacyBaseDigest { get; set; }
 
     /// <summary>Other public texts, whose passages need no question.</summary>
@@ -91,10 +92,14 @@ public abstract class Form
         var input = FlattenedInputs.FirstOrDefault(field =>
             request.ReadText(field.Name, int.MaxValue).Length > field.MaxLength && field.IsChangedIn(request)
         );
-        return input is not null ? $"{input.Label}: {request.Context.Words.FieldTooLongMessage(new FieldTooLongException(input.MaxLength!.Value))}" : null;
+        return input is not null
+            ? $"{input.Label}: {request.Context.Words.FieldTooLongMessage(new FieldTooLongException(input.MaxLength!.Value))}"
+            : null;
     }
 
-    /// <summary>What becomes public. A number or an address in a field of its own is meant to, and may be repeated in the texts.</summary>
+    /// <summary>
+    /// What becomes public. A number or an address in a field of its own is meant to, and may be repeated in the texts.
+    /// </summary>
     internal TextsToPublish PublicTexts(DeskRequest request)
     {
         var texts = FlattenedInputs.Where(it => it.IsPublic && (it.IsMultiline || it.Type == InputType.Text)).ToArray();
@@ -102,7 +107,11 @@ public abstract class Form
             .Where(it => it.Type is InputType.Tel or InputType.Email)
             .Select(it => $"Telefon {it.ReadSubmittedText(request)}");
         return TextsToPublish.Of(
-            [IsPublic ? string.Join("\n\n", texts.Select(it => it.DisplayValue)) : "", .. contacts, .. KnownPublicTexts],
+            [
+                IsPublic ? string.Join("\n\n", texts.Select(it => it.DisplayValue)) : "",
+                .. contacts,
+                .. KnownPublicTexts,
+            ],
             string.Join("\n\n", texts.Select(it => it.ReadSubmittedText(request)))
         );
     }
@@ -126,7 +135,9 @@ public sealed class Form<T>(T stored) : Form
         return Add(field, (record, request) => text.With(record, field!.ReadSubmittedText(request)));
     }
 
-    /// <summary>Adds any other field, unless it is null. Without <paramref name="bind"/>, the handler reads it.</summary>
+    /// <summary>
+    /// Adds any other field, unless it is null. Without <paramref name="bind"/>, the handler reads it.
+    /// </summary>
     internal Form<T> Add(Field? field, Func<T, DeskRequest, T>? bind = null) =>
         AddFields(field is null ? [] : [field], bind);
 
@@ -164,7 +175,10 @@ public sealed class Form<T>(T stored) : Form
             [boxes, Field.SingleLine(words.OtherTags, "nye-emneord") with { IsPublic = true }],
             (record, request) =>
             {
-                var all = request.SubmittedFields["emneord"].OfType<string>().Concat(TagLineParser.SplitIntoTags(request.ReadText("nye-emneord")));
+                var all = request
+                    .SubmittedFields["emneord"]
+                    .OfType<string>()
+                    .Concat(TagLineParser.SplitIntoTags(request.ReadText("nye-emneord")));
                 return tags.With(record, string.Join('\n', all.DistinctBy(SuggestedTag.KeyOf)));
             }
         );

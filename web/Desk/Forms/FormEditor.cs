@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Materials;
@@ -16,11 +13,15 @@ namespace NetworkBackend.Web.Desk.Forms;
 /// <summary>A submitted form that is ready to be written.</summary>
 /// <param name="MergedRequest">The request, merged with what others have saved.</param>
 /// <param name="ExpectedVersion">
-/// The version that the command expects. With a conflict there is none, so the command is refused, unless the same form was
-/// saved before: then it gets its first answer, and its sender does not see their own text as somebody else's.
+/// The version that the command expects. With a conflict there is none, so the command is refused, unless the same form
+/// was saved before: then it gets its first answer, and its sender does not see their own text as somebody else's.
 /// </param>
 /// <param name="Files">The attached files.</param>
-internal sealed record SubmittedEdit(DeskRequest MergedRequest, long ExpectedVersion, ImmutableArray<AttachedFile> Files)
+internal sealed record SubmittedEdit(
+    DeskRequest MergedRequest,
+    long ExpectedVersion,
+    ImmutableArray<AttachedFile> Files
+)
 {
     public Command Command => MergedRequest.CreateCommand(expected: ExpectedVersion);
 
@@ -31,7 +32,9 @@ internal sealed record SubmittedEdit(DeskRequest MergedRequest, long ExpectedVer
     public string PictureAltText => MergedRequest.ReadLine("alt", int.MaxValue);
 }
 
-/// <summary>Saves the forms of what several people edit. A form that is not saved is shown again with all its input.</summary>
+/// <summary>
+/// Saves the forms of what several people edit. A form that is not saved is shown again with all its input.
+/// </summary>
 /// <remarks>
 /// <para>Each form includes the version of the item that the writer began to edit, so the server needs no session state
 /// to detect a conflict. The form can therefore be submitted after a server restart, to another gateway, and without
@@ -72,7 +75,9 @@ internal sealed class FormEditor(
                     MergeText(request, form, field, digest, cancellation)
                 );
                 var hasConflicts = !merged.Context.MergeConflicts.IsEmpty;
-                var error = request.Context.ErrorMessage ?? FileUploads.DescribeUploadError(request) ?? form.TooLongError(merged);
+                var error = request.Context.ErrorMessage
+                    ?? FileUploads.DescribeUploadError(request)
+                    ?? form.TooLongError(merged);
                 if (error is not null || request.HasField(PersonalDataQuestion.Correct))
                 {
                     return await renderer.RenderDeskPage<TPage>(merged.Context.WithError(error), model) with
@@ -115,7 +120,12 @@ internal sealed class FormEditor(
             return request.RedirectToSection();
         };
 
-    private async Task<DeskResponse?> AskAboutPersonalData(DeskRequest sent, Form form, SubmittedEdit edit, CancellationToken cancellation)
+    private async Task<DeskResponse?> AskAboutPersonalData(
+        DeskRequest sent,
+        Form form,
+        SubmittedEdit edit,
+        CancellationToken cancellation
+    )
     {
         var texts = await files.AddTextsOfNewFiles(
             form.PublicTexts(edit.MergedRequest),
@@ -127,7 +137,10 @@ internal sealed class FormEditor(
         return await gate.AskAboutFindings(sent, texts, cancellation);
     }
 
-    /// <summary>Merges word by word if the text that both began with is among the earlier versions. Otherwise the whole texts conflict.</summary>
+    /// <summary>
+    /// Merges word by word if the text that both began with is among the earlier versions. Otherwise the whole texts
+    /// conflict.
+    /// </summary>
     private async Task<MergedText> MergeText(
         DeskRequest request,
         Form form,
@@ -138,13 +151,18 @@ internal sealed class FormEditor(
     {
         var mine = request.ReadText(field.Name).Trim('\n');
         var theirs = field.DisplayValue.Trim('\n');
-        if (digest is not null && await histories.FindVersionedText(request, form.VersionHistoryKey, cancellation) is { } history)
+        if (
+            digest is not null
+            && await histories.FindVersionedText(request, form.VersionHistoryKey, cancellation) is { } history
+        )
         {
             var recent = (await history.ListVersionsBefore(long.MaxValue, RecentVersions)).Select(it => it.Number);
             foreach (var number in recent.Prepend(request.ReadNumber(form.VersionFieldName) ?? 0).Where(it => it > 0))
             {
                 var version = await history.ReadVersion(number);
-                var old = version?.Fields.FirstOrDefault(it => it.ValueDigest.StartsWith(digest, StringComparison.Ordinal));
+                var old = version?.Fields.FirstOrDefault(it =>
+                    it.ValueDigest.StartsWith(digest, StringComparison.Ordinal)
+                );
                 if (old is not null)
                 {
                     return MergedText.FromDifferences(
@@ -162,11 +180,18 @@ internal sealed class FormEditor(
         var author = form.EventStreamKey is var (kind, id)
             ? await grains.VersionQueries.LastAuthor(request.By, kind, id, cancellation)
             : null;
-        if (author is null && await histories.FindVersionedText(request, form.VersionHistoryKey, cancellation) is { } history)
+        if (
+            author is null
+            && await histories.FindVersionedText(request, form.VersionHistoryKey, cancellation) is { } history
+        )
         {
             author = (await history.ListVersionsBefore(long.MaxValue, 1)).FirstOrDefault()?.By;
         }
 
-        return request.Context.Words.ConcurrentChangeNotice(author, await new AuthorNameLookup(grains).LoadColleagueNames(request, cancellation), request.Context);
+        return request.Context.Words.ConcurrentChangeNotice(
+            author,
+            await new AuthorNameLookup(grains).LoadColleagueNames(request, cancellation),
+            request.Context
+        );
     }
 }

@@ -5,8 +5,8 @@ using NetworkBackend.Web.Desk.Versions;
 namespace NetworkBackend.Web.Desk.Forms;
 
 /// <summary>
-/// Merges what somebody typed with what others have saved since the form was opened. A field that the form did not change
-/// gets its stored value. The form has a digest of each field as it was, so it can be merged again and again.
+/// Merges what somebody typed with what others have saved since the form was opened. A field that the form did not
+/// change gets its stored value. The form has a digest of each field as it was, so it can be merged again and again.
 /// </summary>
 internal static class FormMerge
 {
@@ -16,7 +16,9 @@ internal static class FormMerge
     /// <summary>The beginning of the names of the fields that answer a conflict.</summary>
     public const string Choice = "velg-";
 
-    /// <summary>The answers to a conflict. They also begin the names of the fields that have each side's text alone.</summary>
+    /// <summary>
+    /// The answers to a conflict. They also begin the names of the fields that have each side's text alone.
+    /// </summary>
     public const string Mine = "min",
         Theirs = "deres";
 
@@ -30,7 +32,9 @@ internal static class FormMerge
     /// <summary>Returns the request with the merged form and its conflicts.</summary>
     /// <param name="request">The request as it was sent.</param>
     /// <param name="stored">What is stored now.</param>
-    /// <param name="mergeText">Merges a text that both changed, given the digest of the text that both began with.</param>
+    /// <param name="mergeText">
+    /// Merges a text that both changed, given the digest of the text that both began with.
+    /// </param>
     public static async Task<DeskRequest> Merge(
         DeskRequest request,
         Form stored,
@@ -49,17 +53,24 @@ internal static class FormMerge
         {
             var sentBase = bases[field.Name].FirstOrDefault() ?? stored.LegacyBaseDigest?.Invoke(field);
 
-            // A field can be new in the form, such as a language. If nothing is stored in it, nothing can be overwritten.
+            // A field can be new in the form, such as a language. If nothing is stored in it, nothing can be
+            // overwritten.
             var before = sentBase ?? (isCurrent || field.DisplayValue.Length == 0 ? field.ValueDigest : null);
             var typed = field.WithSubmittedValues(request.SubmittedFields);
             var wasInForm = sentBase is not null || (isCurrent && HasBoxesWithoutDigest(request, stored, field));
             var isSent =
-                field.GroupInputsOrSelf.Any(it => request.HasField(it.Name)) || (field.Type == InputType.Checkbox && wasInForm);
+                field.GroupInputsOrSelf.Any(it => request.HasField(it.Name))
+                || (field.Type == InputType.Checkbox && wasInForm);
             var answer = field.MatchesDigest(before) ? request.ReadText(Choice + field.Name) : "";
             if (answer.Split('-') is [var side, var digest] && request.HasField($"{side}-{field.Name}"))
             {
                 // Somebody who has edited the text with both means that one.
-                merged.Add((field.Name, digest == typed.ValueDigest ? request.ReadText($"{side}-{field.Name}") : typed.StoredValues));
+                merged.Add(
+                    (
+                        field.Name,
+                        digest == typed.ValueDigest ? request.ReadText($"{side}-{field.Name}") : typed.StoredValues
+                    )
+                );
             }
             else if (!isSent || typed.ValueDigest == before || answer == Theirs)
             {

@@ -35,7 +35,9 @@ public sealed class FormState(
 
     /// <summary>True if the page answers this form, and it was not saved.</summary>
     internal bool IsSubmittedButUnsaved =>
-        at.UnsavedFormTexts.SubmittedOrigin is { } sent ? sent.FormKey == key : at.SubmittedFields.Count > 0 && action.Split('?')[0] == at.UnsavedFormTexts.RequestPath;
+        at.UnsavedFormTexts.SubmittedOrigin is { } sent
+            ? sent.FormKey == key
+            : at.SubmittedFields.Count > 0 && action.Split('?')[0] == at.UnsavedFormTexts.RequestPath;
 
     /// <summary>Further unsaved texts of this form, newest first.</summary>
     internal IEnumerable<UnsavedText> OtherUnsavedTexts =>
@@ -46,19 +48,27 @@ public sealed class FormState(
 
     /// <summary>The inputs with unsaved text that others have saved something else in.</summary>
     internal IEnumerable<Field> InputsChangedByOthers =>
-        inputs.Values.Where(it => it.Type != InputType.Hidden && it.DisplayValue.Length > 0 && OutdatedBaseDigest(it) is not null);
+        inputs.Values.Where(it =>
+            it.Type != InputType.Hidden && it.DisplayValue.Length > 0 && OutdatedBaseDigest(it) is not null
+        );
 
     /// <summary>Unsaved text for which the form has no input any more.</summary>
     internal IEnumerable<string> OrphanedTexts =>
         FormOrigin.ChangedTexts(typed.Values.Where(it => !inputs.ContainsKey(it.Name)));
 
-    /// <summary>The digests that saving merges with. Unsaved text is based on what was stored when it was typed.</summary>
+    /// <summary>
+    /// The digests that saving merges with. Unsaved text is based on what was stored when it was typed.
+    /// </summary>
     internal string MergeBaseDigests =>
         IsSubmittedButUnsaved && at.SubmittedFields.TryGetValue(FormMerge.Base, out var sent)
             ? sent.ToString()
-            : FormMerge.BaseDigestsOf(form!.Fields, it => it.GroupInputsOrSelf.Select(OutdatedBaseDigest).OfType<string>().FirstOrDefault());
+            : FormMerge.BaseDigestsOf(form!.Fields, it =>
+                it.GroupInputsOrSelf.Select(OutdatedBaseDigest).OfType<string>().FirstOrDefault()
+            );
 
-    /// <summary>The value of the hidden field that describes the form; null if nothing can be typed, or nothing is kept.</summary>
+    /// <summary>
+    /// The value of the hidden field that describes the form; null if nothing can be typed, or nothing is kept.
+    /// </summary>
     internal FormOrigin? Origin =>
         key is null || !HasVisibleInput
             ? null
@@ -92,8 +102,13 @@ public sealed class FormState(
 
         var shown = ValuesToShow(input);
         var own =
-            input.Options.IsEmpty || input.HasOrganisationPicker ? shown : input.Options.Select(it => it.Value).Intersect(shown);
-        if (!FormOrigin.IsBaseVersionField(input.Name) && Digests.HashInputValues(own) != Digests.HashInputValues(input.StoredValues))
+            input.Options.IsEmpty || input.HasOrganisationPicker
+                ? shown
+                : input.Options.Select(it => it.Value).Intersect(shown);
+        if (
+            !FormOrigin.IsBaseVersionField(input.Name)
+            && Digests.HashInputValues(own) != Digests.HashInputValues(input.StoredValues)
+        )
         {
             fold?.ExpandWithOuterFolds();
         }
@@ -110,7 +125,9 @@ public sealed class FormState(
 
         // Browsers send nothing for boxes without a tick.
         var wasUnticked = input.Type == InputType.Checkbox && SubmittedDigest(input) is not null;
-        return IsSubmittedButUnsaved && (wasUnticked || at.SubmittedFields.ContainsKey(input.Name)) ? at.SubmittedFields[input.Name] : input.StoredValues;
+        return IsSubmittedButUnsaved && (wasUnticked || at.SubmittedFields.ContainsKey(input.Name))
+            ? at.SubmittedFields[input.Name]
+            : input.StoredValues;
     }
 
     /// <summary>An input counts as changed for as long as it differs from what it had when the person began.</summary>
@@ -120,7 +137,11 @@ public sealed class FormState(
         ?? Digests.HashInputValues(input.StoredValues);
 
     private string? SubmittedDigest(Field input) =>
-        IsSubmittedButUnsaved ? at.UnsavedFormTexts.SubmittedOrigin?.InitialFields.FirstOrDefault(it => it.Name == input.Name)?.ValueDigest : null;
+        IsSubmittedButUnsaved
+            ? at
+                .UnsavedFormTexts.SubmittedOrigin?.InitialFields.FirstOrDefault(it => it.Name == input.Name)
+                ?.ValueDigest
+            : null;
 
     private bool DiffersFromStored(TypedField unsaved) =>
         !FormOrigin.IsBaseVersionField(unsaved.Name)

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
@@ -17,7 +15,9 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
     /// <summary>Leaves room for recent partners, however many centres are regional.</summary>
     private const int MostRegional = 5;
 
-    /// <summary>How many updates are searched for partners. Activities and joint texts are announced by updates.</summary>
+    /// <summary>
+    /// How many updates are searched for partners. Activities and joint texts are announced by updates.
+    /// </summary>
     private const int RecentUpdates = 30;
 
     /// <summary>True if it is chosen or likely, so that nobody has to search for it.</summary>
@@ -32,7 +32,10 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
         IEnumerable<string?> chosen
     )
     {
-        var unattended = await at.Grains.UpdateQueries.Unattended([.. at.Site.OrganisationNames.Keys], CancellationToken.None);
+        var unattended = await at.Grains.UpdateQueries.Unattended(
+            [.. at.Site.OrganisationNames.Keys],
+            CancellationToken.None
+        );
         var marked = unattended.Select(it => it.Value).ToHashSet();
         var regional = at.OtherRegionalCentreIds.ToHashSet();
         var members = at.PartnerOptions.Select(it => it.Value).ToHashSet();
@@ -56,7 +59,9 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
     {
         var regional = at.OtherRegionalCentreIds.ToHashSet();
         var unasked = field.Options.Select(it => it.Value).Where(it => !field.StoredValues.Contains(it));
-        return at is { Organisation: not null, IsDemoExample: false } && regional.Count > 1 && regional.IsSubsetOf(unasked);
+        return at is { Organisation: not null, IsDemoExample: false }
+            && regional.Count > 1
+            && regional.IsSubsetOf(unasked);
     }
 
     private static IEnumerable<OrganisationChoice> MostLikelyFirst(

@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.UnsavedTexts;
@@ -36,7 +32,8 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     internal DeskLinks Links => new(HomePath);
 
     /// <summary>The organisation's name; the site's name on pages without an organisation.</summary>
-    public string OrganisationOrSiteName => Organisation is { } organisation ? Site.NameOf(organisation) : Site.SiteName;
+    public string OrganisationOrSiteName =>
+        Organisation is { } organisation ? Site.NameOf(organisation) : Site.SiteName;
 
     /// <summary>True if the caller may edit and respond for the organisation.</summary>
     public bool MayEdit => Organisation is { } organisation && By.MayEditFor(organisation);
@@ -53,7 +50,9 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>The language in which a new update, offering or activity begins.</summary>
     public string LanguageOfNewText => Words.IsEnglish ? Words.Language : WrittenLanguage;
 
-    /// <summary>The text that stands for something in lists: the English one at the English desk, otherwise the first.</summary>
+    /// <summary>
+    /// The text that stands for something in lists: the English one at the English desk, otherwise the first.
+    /// </summary>
     internal UpdateText? ChooseText(ImmutableArray<UpdateText> texts) =>
         Languages.Choose(texts, Words.IsEnglish ? "en" : null, it => it.Language);
 
@@ -64,7 +63,9 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>True if the caller may manage the organisation's people.</summary>
     public bool MayManageStaff => Organisation is { } organisation && By.MayLead(organisation);
 
-    /// <summary>True if the browser has sessions for several organisations, or for an organisation and the installation.</summary>
+    /// <summary>
+    /// True if the browser has sessions for several organisations, or for an organisation and the installation.
+    /// </summary>
     public bool HasSeveralSessions { get; init; }
 
     /// <summary>Adds the language to a public URL, because anonymous visitors get no cookie.</summary>
@@ -73,7 +74,9 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>The language that the URL of the request names; null for none.</summary>
     public string? LanguageInUrl { get; init; }
 
-    /// <summary>Adds the language to a URL only if it was just chosen, so that a default never replaces a stored choice.</summary>
+    /// <summary>
+    /// Adds the language to a URL only if it was just chosen, so that a default never replaces a stored choice.
+    /// </summary>
     public string WithChosenLanguage(string address) => DeskLanguage.AddToUrl(address, LanguageInUrl);
 
     /// <summary>The URL of the page, without its language.</summary>
@@ -91,7 +94,9 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>What the caller has typed and not saved.</summary>
     internal PageForms UnsavedFormTexts { get; init; } = new();
 
-    /// <summary>For components that look up what they show, such as the picture that an unsaved form has chosen.</summary>
+    /// <summary>
+    /// For components that look up what they show, such as the picture that an unsaved form has chosen.
+    /// </summary>
     internal IGrainFactory Grains { get; init; } = null!;
 
     /// <summary>True at the desk of one of the demo's examples.</summary>
@@ -111,7 +116,8 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
         Site.MemberOrganisations.Where(it => it.Id != Organisation).Select(it => (it.Id.Value, it.Name));
 
     /// <summary>All other organisations, as options of a form.</summary>
-    internal IEnumerable<(string Value, string Label)> OtherOrganisationOptions => OtherCentreOptions.Concat(PartnerOptions);
+    internal IEnumerable<(string Value, string Label)> OtherOrganisationOptions =>
+        OtherCentreOptions.Concat(PartnerOptions);
 
     /// <summary>The ids of the other regional centres.</summary>
     internal IEnumerable<string> OtherRegionalCentreIds =>
@@ -122,9 +128,13 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     internal CentreContact? ContactOf(OrganisationId? centre) =>
         Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile.Contact;
 
-    /// <summary>An id of the person in the browser's storage, so that it shows nobody else's text; empty for the public.</summary>
+    /// <summary>
+    /// An id of the person in the browser's storage, so that it shows nobody else's text; empty for the public.
+    /// </summary>
     public string BrowserStorageId =>
-        (By.Person?.Value ?? By.Key?.Value) is { } who && By.Role != Role.None ? Digests.ShortHash(who, length: 16) : "";
+        (By.Person?.Value ?? By.Key?.Value) is { } who && By.Role != Role.None
+            ? Digests.ShortHash(who, length: 16)
+            : "";
 
     /// <summary>True if the browser must drop the submitted form from its history.</summary>
     public bool DropsFormFromHistory { get; init; }

@@ -10,7 +10,9 @@ internal delegate Task<DeskResponse> DeskHandler(DeskRequest request, Cancellati
 internal delegate Task<T?> Finder<T>(DeskRequest request, CancellationToken cancellation)
     where T : class;
 
-/// <summary>Handlers for paths that name something. If it is not found, they lead to the list that it would be in.</summary>
+/// <summary>
+/// Handlers for paths that name something. If it is not found, they lead to the list that it would be in.
+/// </summary>
 internal static class DeskHandlers
 {
     public static DeskHandler Resolving<T>(
@@ -30,5 +32,6 @@ internal static class DeskHandlers
 
     public static DeskHandler ShowHandler<TPage, T>(this PageRenderer renderer, Finder<T> find)
         where TPage : DeskPageOf<T>
-        where T : class => Resolving(find, (request, model, _) => renderer.RenderDeskPage<TPage>(request.Context, model));
+        where T : class =>
+        Resolving(find, (request, model, _) => renderer.RenderDeskPage<TPage>(request.Context, model));
 }

@@ -1,10 +1,10 @@
-using NetworkBackend.Callers;
-
 namespace NetworkBackend.Web.Desk.Layout;
 
 /// <summary>What a request says about the language of the desk.</summary>
 /// <param name="LanguageInUrl">The language in the URL; null for none.</param>
-/// <param name="BrowserLanguage">The language of the cookie, or else the form of Norwegian that the browser prefers.</param>
+/// <param name="BrowserLanguage">
+/// The language of the cookie, or else the form of Norwegian that the browser prefers.
+/// </param>
 internal sealed record DeskLanguage(string? LanguageInUrl, string BrowserLanguage)
 {
     /// <summary>The name of the query parameter and of the cookie.</summary>
@@ -19,7 +19,9 @@ internal sealed record DeskLanguage(string? LanguageInUrl, string BrowserLanguag
             ? address
             : $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{Parameter}={language}";
 
-    /// <summary>Returns the language for somebody who is signed in, and stores it if they have just chosen it.</summary>
+    /// <summary>
+    /// Returns the language for somebody who is signed in, and stores it if they have just chosen it.
+    /// </summary>
     public async Task<string> ResolveAndSaveChoice(Caller by, IGrainFactory grains, CancellationToken cancellation)
     {
         if (LanguageInUrl is null)

@@ -1,8 +1,8 @@
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Web.Desk.Layout;
 
-/// <summary>The addresses of a desk. Each concept adds its own as extension members, in the class <c>…Paths</c> of its folder.</summary>
+/// <summary>
+/// The addresses of a desk. Each concept adds its own as extension members, in the class <c>…Paths</c> of its folder.
+/// </summary>
 /// <param name="HomePath">The path of the start page, with which the others begin.</param>
 internal readonly record struct DeskLinks(string HomePath)
 {

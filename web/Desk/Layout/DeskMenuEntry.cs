@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Generators;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.Words;
@@ -9,7 +8,11 @@ namespace NetworkBackend.Web.Desk.Layout;
 /// <param name="Order">Entries are in this order.</param>
 /// <param name="SelectPath">Picks its address.</param>
 /// <param name="GetLabel">Its text.</param>
-internal sealed partial record DeskMenuEntry(int Order, Func<DeskLinks, string> SelectPath, Func<DeskContext, string> GetLabel)
+internal sealed partial record DeskMenuEntry(
+    int Order,
+    Func<DeskLinks, string> SelectPath,
+    Func<DeskContext, string> GetLabel
+)
 {
     public static ImmutableArray<DeskMenuEntry> All { get; } = [.. DiscoverEntries().OrderBy(it => it.Order)];
 

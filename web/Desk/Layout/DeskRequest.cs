@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
@@ -7,11 +6,8 @@ using Microsoft.Extensions.Primitives;
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Html.Reading;
 using NetworkBackend.Ids;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Layout;
@@ -25,7 +21,9 @@ public sealed record BrowserSession(OrganisationId? Organisation, string Session
     public override string ToString() => $"BrowserSession {{ Organisation = {Organisation} }}";
 }
 
-/// <summary>A submitted field is too long. Browsers enforce the limit, except for lists with one element per line.</summary>
+/// <summary>
+/// A submitted field is too long. Browsers enforce the limit, except for lists with one element per line.
+/// </summary>
 /// <param name="most">The maximum number of characters or lines.</param>
 /// <param name="isList">True if there are too many lines.</param>
 public sealed class FieldTooLongException(int most, bool isList = false) : Exception
@@ -63,17 +61,26 @@ public sealed record DeskRequest(
     /// <summary>Returns the request with an error message.</summary>
     public DeskRequest WithError(string? error) => this with { Context = Context.WithError(error) };
 
-    /// <summary>Returns the request with other values; a field without any is removed. Its commands stay the same.</summary>
+    /// <summary>
+    /// Returns the request with other values; a field without any is removed. Its commands stay the same.
+    /// </summary>
     public DeskRequest WithFields(params IEnumerable<(string Name, StringValues Values)> fields)
     {
-        var all = SubmittedFields.Select(it => (Name: it.Key, Values: it.Value))
+        var all = SubmittedFields
+            .Select(it => (Name: it.Key, Values: it.Value))
             .Concat(fields)
             .GroupBy(it => it.Name, (_, same) => same.Last());
         FormCollection form = new(all.Where(it => it.Values.Count > 0).ToDictionary(), SubmittedFields.Files);
-        return this with { Context = Context with { SubmittedFields = form }, FormAsSubmitted = FormAsSubmitted ?? SubmittedFields };
+        return this with
+        {
+            Context = Context with { SubmittedFields = form },
+            FormAsSubmitted = FormAsSubmitted ?? SubmittedFields,
+        };
     }
 
-    /// <summary>Redirects to the list that the page belongs to, such as <c>/desk/sagatun/saker</c>, or else to the tasks.</summary>
+    /// <summary>
+    /// Redirects to the list that the page belongs to, such as <c>/desk/sagatun/saker</c>, or else to the tasks.
+    /// </summary>
     public DeskResponse RedirectToSection() =>
         DeskResponse.Redirect(
             Path.Split('/') is [_, _, _, not VersionPaths.Segment and var section, _, ..]
@@ -90,13 +97,17 @@ public sealed record DeskRequest(
     /// <summary>True after <see cref="DeskResponse.MarksPageOpened"/>, until the browser closes.</summary>
     public bool HasOpenedPage { get; init; }
 
-    /// <summary>True if the sender's address has made too many sign-ups. The form is then given back, and nothing is done.</summary>
+    /// <summary>
+    /// True if the sender's address has made too many sign-ups. The form is then given back, and nothing is done.
+    /// </summary>
     public bool IsOverSignUpLimit { get; init; }
 
     /// <summary>The submitted fields; empty for a GET request.</summary>
     public IFormCollection SubmittedFields => Context.SubmittedFields;
 
-    /// <summary>The fields as they were sent, if changes of others were merged into <see cref="SubmittedFields"/> afterwards.</summary>
+    /// <summary>
+    /// The fields as they were sent, if changes of others were merged into <see cref="SubmittedFields"/> afterwards.
+    /// </summary>
     public IFormCollection? FormAsSubmitted { get; init; }
 
     /// <summary>The caller.</summary>
@@ -117,7 +128,10 @@ public sealed record DeskRequest(
     /// <exception cref="FieldTooLongException">The field is too long.</exception>
     public string ReadText(string name, int longest = 200_000)
     {
-        var text = SubmittedFields[name].FirstOrDefault()?.ReplaceLineEndings("\n").Replace("\0", "", StringComparison.Ordinal)
+        var text = SubmittedFields[name]
+            .FirstOrDefault()
+            ?.ReplaceLineEndings("\n")
+            .Replace("\0", "", StringComparison.Ordinal)
             ?? "";
         return text.Length <= longest ? text : throw new FieldTooLongException(longest);
     }
@@ -129,7 +143,10 @@ public sealed record DeskRequest(
     /// <summary>Returns a field as a single line without surrounding white space.</summary>
     /// <exception cref="FieldTooLongException">The field is too long.</exception>
     public string ReadLine(string name, int longest = 300) =>
-        string.Concat(PastedControlCharacters.Replace(ReadText(name, longest)).Select(it => char.IsControl(it) ? ' ' : it)).Trim();
+        string.Concat(
+                PastedControlCharacters.Replace(ReadText(name, longest)).Select(it => char.IsControl(it) ? ' ' : it)
+            )
+            .Trim();
 
     /// <summary>Returns a field as a single line, by default up to 200 characters; null if it is empty.</summary>
     public string? ReadLineOrNull(string name, int longest = 200) =>
@@ -139,7 +156,9 @@ public sealed record DeskRequest(
     public string? ReadUrl(string name, int longest = 2000) =>
         ReadLineOrNull(name, longest) is { } typed ? Forms.TypedAddress.WithScheme(typed) : null;
 
-    /// <summary>Returns an e-mail address without what came along when it was pasted; null if the field is empty.</summary>
+    /// <summary>
+    /// Returns an e-mail address without what came along when it was pasted; null if the field is empty.
+    /// </summary>
     public string? ReadEmail(string name) =>
         ReadLineOrNull(name, LongestPastedAddress) is { } typed ? EmailAddress.Clean(typed) : null;
 
@@ -199,7 +218,8 @@ public sealed record DeskRequest(
         [.. Enum.GetValues<T>().Where(it => SubmittedFields[name].Contains(value?.Invoke(it) ?? it.ToString()))];
 
     /// <summary>Returns the other organisations that are ticked, centres first.</summary>
-    public ImmutableArray<OrganisationId> TickedOrganisations(string name) => TickedCentres(name).AddRange(TickedMembers(name));
+    public ImmutableArray<OrganisationId> TickedOrganisations(string name) =>
+        TickedCentres(name).AddRange(TickedMembers(name));
 
     /// <summary>Returns the other centres that are ticked, one by one or as all the regional ones.</summary>
     public ImmutableArray<OrganisationId> TickedCentres(string name)
@@ -210,14 +230,24 @@ public sealed record DeskRequest(
             ticked.UnionWith(Context.OtherRegionalCentreIds);
         }
 
-        return [.. Context.Site.Centres.Select(it => it.Id).Where(it => it != Organisation && ticked.Contains(it.Value))];
+        return
+        [
+            .. Context.Site.Centres.Select(it => it.Id).Where(it => it != Organisation && ticked.Contains(it.Value)),
+        ];
     }
 
     /// <summary>Returns the other member organisations that are ticked.</summary>
     public ImmutableArray<OrganisationId> TickedMembers(string name) =>
-        [.. Context.Site.MemberOrganisations.Select(it => it.Id).Where(it => it != Organisation && SubmittedFields[name].Contains(it.Value))];
+        [
+            .. Context
+                .Site.MemberOrganisations.Select(it => it.Id)
+                .Where(it => it != Organisation && SubmittedFields[name].Contains(it.Value)),
+        ];
 
-    /// <summary>Returns a participant's name with e-mail address or telephone number, from the fields <c>navn</c> and <c>kontakt</c>.</summary>
+    /// <summary>
+    /// Returns a participant's name with e-mail address or telephone number, from the fields <c>navn</c> and
+    /// <c>kontakt</c>.
+    /// </summary>
     public RegistrantDetails ReadRegistrant() =>
         ReadText("kontakt").Contains('@', StringComparison.Ordinal)
             ? new(
@@ -236,8 +266,9 @@ public sealed record DeskRequest(
             );
 
     /// <summary>
-    /// Returns a participant's corrected details, from the fields <c>navn</c>, <c>epost</c>, <c>telefon</c> and <c>merknad</c>. Empty fields are cleared.
-    /// An address or number that was not touched is left out: somebody else can have corrected it meanwhile, and the wrong one would get the link.
+    /// Returns a participant's corrected details, from the fields <c>navn</c>, <c>epost</c>, <c>telefon</c> and
+    /// <c>merknad</c>. Empty fields are cleared. An address or number that was not touched is left out: somebody else
+    /// can have corrected it meanwhile, and the wrong one would get the link.
     /// </summary>
     public RegistrantDetails ReadCorrectedRegistrant() =>
         new(
@@ -254,11 +285,14 @@ public sealed record DeskRequest(
     /// <summary>The number of people in a registration; null if none is given.</summary>
     public int? PartySize => ReadNumber("antall") is > 0 and var people ? people : null;
 
-    /// <summary>True if a field has what the page showed. Forms have that in a hidden field whose name begins with <c>var-</c>.</summary>
+    /// <summary>
+    /// True if a field has what the page showed. Forms have that in a hidden field whose name begins with <c>var-</c>.
+    /// </summary>
     private bool IsFieldUnchanged(string name) => HasField($"var-{name}") && ReadText(name) == ReadText($"var-{name}");
 
     /// <summary>
-    /// Returns the answers to an activity's questions, from the fields <c>mat</c>, <c>overnatting</c> and <c>transport</c>. Missing fields keep their answers.
+    /// Returns the answers to an activity's questions, from the fields <c>mat</c>, <c>overnatting</c> and
+    /// <c>transport</c>. Missing fields keep their answers.
     /// </summary>
     public SignUpAnswers ReadSignUpAnswers() =>
         new(
@@ -273,7 +307,8 @@ public sealed record DeskRequest(
         );
 
     /// <summary>
-    /// True if the form has the random number of our own forms. Without it, two people who send the same would count as one, and get the same private link.
+    /// True if the form has the random number of our own forms. Without it, two people who send the same would count as
+    /// one, and get the same private link.
     /// </summary>
     public bool HasFormNonce => SubmittedFields[FormNumberField].ToString().Length >= ShortestFormNumber;
 
@@ -297,7 +332,8 @@ public sealed record DeskRequest(
     /// <summary>Creates an idempotent command from the form. Other content makes another command.</summary>
     /// <param name="step">Distinguishes several commands of one form.</param>
     /// <param name="expected">The expected version, if it matters.</param>
-    public Command CreateCommand(string step = "", long? expected = null) => new(By, $"{SubmissionDigest()}{step}", "desk", expected);
+    public Command CreateCommand(string step = "", long? expected = null) =>
+        new(By, $"{SubmissionDigest()}{step}", "desk", expected);
 
     /// <summary>Returns an id for a resource that the form creates. The same form always gives the same id.</summary>
     public TId DeriveId<TId>(string prefix, string step = "")
@@ -316,7 +352,9 @@ public sealed record DeskRequest(
         var sent = FormAsSubmitted ?? SubmittedFields;
         var fields = sent.OrderBy(it => it.Key, StringComparer.Ordinal)
             .Select(it => $"{it.Key}={string.Join('\u001f', it.Value.ToArray())}");
-        var files = SubmittedFields.Files.Select(it => string.Create(CultureInfo.InvariantCulture, $"{it.Name}={it.Length}"));
+        var files = SubmittedFields.Files.Select(it =>
+            string.Create(CultureInfo.InvariantCulture, $"{it.Name}={it.Length}")
+        );
         return Convert.ToHexStringLower(
             SHA256.HashData(
                 Encoding.UTF8.GetBytes(

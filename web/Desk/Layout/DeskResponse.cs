@@ -1,17 +1,8 @@
-using System.Collections.Immutable;
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Files;
 using NetworkBackend.Keys;
 using NetworkBackend.Web.Desk.Responses;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Desk.Words;
 
@@ -26,7 +17,9 @@ public sealed record DeskResponse
     /// <summary>A file instead of a page. Its name is the last segment of the URL.</summary>
     public ImmutableArray<byte>? FileContent { get; init; }
 
-    /// <summary>The name under which a browser saves <see cref="FileContent"/>; null for the last segment of the URL.</summary>
+    /// <summary>
+    /// The name under which a browser saves <see cref="FileContent"/>; null for the last segment of the URL.
+    /// </summary>
     public string? FileName { get; init; }
 
     /// <summary>A file of an update instead of a page, which is sent in parts.</summary>
@@ -57,7 +50,8 @@ public sealed record DeskResponse
     public ImmutableArray<BrowserSession> EndedSessions { get; init; } = [];
 
     /// <summary>
-    /// True if this browser may see the page from now on. Chats and mail programs open links to show or scan them, so other people's names wait for a button.
+    /// True if this browser may see the page from now on. Chats and mail programs open links to show or scan them, so
+    /// other people's names wait for a button.
     /// </summary>
     public bool MarksPageOpened { get; init; }
 
@@ -66,10 +60,21 @@ public sealed record DeskResponse
 
     /// <summary>Returns a Word document.</summary>
     public static DeskResponse WordDocument(ImmutableArray<byte> content) =>
-        new() { FileContent = content, MediaType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document" };
+        new()
+        {
+            FileContent = content,
+            MediaType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+        };
 
-    /// <summary>Returns HTML documents of one kind as a page to print. It has no script, so a line above says how, and leads back.</summary>
-    internal static DeskResponse PrintablePage(IEnumerable<ImmutableArray<byte>> documents, string back, DeskWords words)
+    /// <summary>
+    /// Returns HTML documents of one kind as a page to print. It has no script, so a line above says how, and leads
+    /// back.
+    /// </summary>
+    internal static DeskResponse PrintablePage(
+        IEnumerable<ImmutableArray<byte>> documents,
+        string back,
+        DeskWords words
+    )
     {
         var parts = documents
             .Select(it => Encoding.UTF8.GetString(it.AsSpan()).Split(["<body>", "</body>"], StringSplitOptions.None))

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.Layout;
 
 /// <summary>Pages and forms of the desk that belong together. Found by type.</summary>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Materials;

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.UnsavedTexts;
@@ -20,8 +17,8 @@ namespace NetworkBackend.Web.Desk.Materials;
 internal sealed record UploadedFormFile(string FieldName, string Name, Stream Content);
 
 /// <summary>
-/// Files sent with a form. They are stored as they arrive, so that none is whole in memory and nobody has to choose them again after an error. The form then
-/// has their ids.
+/// Files sent with a form. They are stored as they arrive, so that none is whole in memory and nobody has to choose
+/// them again after an error. The form then has their ids.
 /// </summary>
 internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISingleton
 {
@@ -53,7 +50,8 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
         form[$"{InPlaceOf}{id}"].FirstOrDefault() is { Length: > 0 } newer ? newer : id;
 
     /// <summary>True for the fields of a form that send files to be stored as they arrive.</summary>
-    public static bool IsUploadField(string field) => field == New || field.StartsWith(NewVersion, StringComparison.Ordinal);
+    public static bool IsUploadField(string field) =>
+        field == New || field.StartsWith(NewVersion, StringComparison.Ordinal);
 
     /// <summary>Receives a file and stores it. Returns the field that the form has instead.</summary>
     /// <param name="by">The caller, an editor of the organisation.</param>
@@ -89,7 +87,9 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
         [
             .. from text in at.SubmittedFields[Ids]
             where !at.SubmittedFields[Removed].Contains(text)
-            let id = FileId.TryFrom(NewestVersionId(at.SubmittedFields, text ?? ""), out var known) ? known : (FileId?)null
+            let id = FileId.TryFrom(NewestVersionId(at.SubmittedFields, text ?? ""), out var known)
+                ? known
+                : (FileId?)null
             where id is not null
             select id.Value,
         ];
@@ -124,11 +124,13 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             [
                 .. form.Texts,
                 // The name of a file can say something about somebody, too.
-                .. (await ReadFileTexts([.. chosen.Except(published)], cancellation)).Select(extracted => new PublicText(
-                    $"{extracted.File.Name}\n{extracted.Text}",
-                    extracted.File.Name,
-                    FileUrls.ExactVersionPath(extracted.File, desk)
-                )),
+                .. (await ReadFileTexts([.. chosen.Except(published)], cancellation)).Select(
+                    extracted => new PublicText(
+                        $"{extracted.File.Name}\n{extracted.Text}",
+                        extracted.File.Name,
+                        FileUrls.ExactVersionPath(extracted.File, desk)
+                    )
+                ),
             ],
             [.. form.ExistingTexts, .. (await ReadFileTexts(published, cancellation)).Select(it => it.Text)]
         )
@@ -162,7 +164,8 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
 
         // The text has the title once as a property, and again if it is on a page. There it can run over several lines.
         async Task<bool> HasHiddenTitle(AttachedFile file, string title) =>
-            title.Length > 0 && Letters((await ReadFileTexts([file], cancellation))[0].Text).AsSpan().Count(Letters(title)) < 2;
+            title.Length > 0
+            && Letters((await ReadFileTexts([file], cancellation))[0].Text).AsSpan().Count(Letters(title)) < 2;
 
         static string Letters(string text) => string.Concat(text.Where(char.IsLetterOrDigit)).ToUpperInvariant();
     }
@@ -174,10 +177,8 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             [""] => null,
             [StorageException.Full, _] =>
                 $"{request.Context.Words.ServerIsFull}. {request.Context.Words.TellTheOperator} {request.Context.Words.ChooseFilesAgain(RefusedFileNames(request))}",
-            [var fault, var name] when Enum.TryParse<FileFault>(fault, out var known) => request.Context.Words.DescribeFileFault(
-                known,
-                name
-            ),
+            [var fault, var name] when Enum.TryParse<FileFault>(fault, out var known) =>
+                request.Context.Words.DescribeFileFault(known, name),
             _ => request.Context.Words.ChooseFilesAgain(RefusedFileNames(request)),
         };
 
@@ -185,7 +186,10 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     public static string UnstoredFileNames(DeskRequest request) =>
         string.Join(
             ", ",
-            request.SubmittedFields.Files.Select(it => it.FileName).Append(RefusedFileNames(request)).Where(it => it.Length > 0)
+            request
+                .SubmittedFields.Files.Select(it => it.FileName)
+                .Append(RefusedFileNames(request))
+                .Where(it => it.Length > 0)
         );
 
     private static string RefusedFileNames(DeskRequest request) =>

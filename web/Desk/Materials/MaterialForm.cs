@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
@@ -13,7 +12,11 @@ namespace NetworkBackend.Web.Desk.Materials;
 internal static class MaterialForm
 {
     /// <summary>Adds them, with one more link than is stored or typed.</summary>
-    public static Form<UpdateContent> AddMaterialFields(this Form<UpdateContent> form, UpdateContent stored, DeskRequest typed)
+    public static Form<UpdateContent> AddMaterialFields(
+        this Form<UpdateContent> form,
+        UpdateContent stored,
+        DeskRequest typed
+    )
     {
         var words = typed.Context.Words;
         var site = typed.Context.Site.Words;

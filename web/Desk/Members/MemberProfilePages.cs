@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -57,7 +53,11 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
         );
     }
 
-    private async Task<Outcome<DeskResponse>> SaveProfile(SubmittedEdit edit, MemberProfileModel model, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveProfile(
+        SubmittedEdit edit,
+        MemberProfileModel model,
+        CancellationToken cancellation
+    )
     {
         var member = edit.MergedRequest.Organisation;
         var profile = model.Form.ApplySubmittedChanges(edit.MergedRequest);

@@ -1,16 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
@@ -21,7 +10,9 @@ namespace NetworkBackend.Web.Desk.Members;
 /// <summary>The people whom a co-organising member has signed up for an activity.</summary>
 public sealed record PartnerListModel(ActivityView Activity, ImmutableArray<RegistrationView> SignedUpByPartner);
 
-/// <summary>Lets a member that co-organises an activity sign people up and off. The grain shows it nobody else.</summary>
+/// <summary>
+/// Lets a member that co-organises an activity sign people up and off. The grain shows it nobody else.
+/// </summary>
 internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     // csharpier-ignore
@@ -58,7 +49,11 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
         return new(activity, people.RemoveAll(it => it.State == RegistrationState.Cancelled));
     }
 
-    private async Task<DeskResponse> ChangeSignUps(DeskRequest request, PartnerListModel model, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeSignUps(
+        DeskRequest request,
+        PartnerListModel model,
+        CancellationToken cancellation
+    )
     {
         var activity = grains.Activity(model.Activity.Id);
         var isOnline = model.Activity.Format == ActivityFormat.Digital || request.HasField("nett");

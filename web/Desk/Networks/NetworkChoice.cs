@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -25,7 +23,8 @@ public sealed record NetworkChoice(
     /// <summary>The box that stands in for the script which ticks the national network.</summary>
     public const string IfJoint = "nasjonalt-hvis-felles";
 
-    public static NetworkChoice None { get; } = new(Options: [], SuggestedNetwork: null, NationalNetwork: null, NationalMembers: []);
+    public static NetworkChoice None { get; } =
+        new(Options: [], SuggestedNetwork: null, NationalNetwork: null, NationalMembers: []);
 
     /// <param name="owner">The item's owner.</param>
     /// <param name="stored">The item's networks; null for a new item.</param>
@@ -35,7 +34,13 @@ public sealed record NetworkChoice(
         OrganisationId owner,
         IEnumerable<NetworkId>? stored,
         CancellationToken cancellation
-    ) => await LoadAmong(request, await request.Context.Grains.NetworkQueries.OpenTo(owner, cancellation), stored, cancellation);
+    ) =>
+        await LoadAmong(
+            request,
+            await request.Context.Grains.NetworkQueries.OpenTo(owner, cancellation),
+            stored,
+            cancellation
+        );
 
     /// <summary>The same, given the networks in which the owner may post.</summary>
     internal static async Task<NetworkChoice> LoadAmong(
@@ -75,11 +80,15 @@ public sealed record NetworkChoice(
     internal static string NetworkQueryString(DeskRequest request) =>
         NetworkId.TryFrom(request.Query[Name], out var id) ? $"?{Name}={id}" : "";
 
-    /// <summary>The national network, if a form without a script asks for it and all invited centres belong to it.</summary>
+    /// <summary>
+    /// The national network, if a form without a script asks for it and all invited centres belong to it.
+    /// </summary>
     internal NetworkId? NetworkForJointItem(DeskRequest request, ImmutableArray<OrganisationId> invited)
     {
         var centres = invited.Intersect(request.Context.Site.Centres.Select(it => it.Id)).ToList();
-        return request.HasField(IfJoint) && centres.Count > 0 && centres.TrueForAll(NationalMembers.Contains) ? NationalNetwork : null;
+        return request.HasField(IfJoint) && centres.Count > 0 && centres.TrueForAll(NationalMembers.Contains)
+            ? NationalNetwork
+            : null;
     }
 
     /// <summary>The input for an item that has at most one network. <see cref="NetworkInputs"/> shows it.</summary>
@@ -98,5 +107,9 @@ public sealed record NetworkChoice(
         NetworkId.TryFrom(request.ReadText(Name), out var id) ? id : null;
 
     internal ImmutableArray<NetworkId> ReadTicked(DeskRequest request) =>
-        [.. Options.Where(it => request.SubmittedFields[Name].Contains(it.Value)).Select(it => new NetworkId(it.Value))];
+        [
+            .. Options
+                .Where(it => request.SubmittedFields[Name].Contains(it.Value))
+                .Select(it => new NetworkId(it.Value)),
+        ];
 }

@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
@@ -18,7 +14,9 @@ namespace NetworkBackend.Web.Desk.Networks;
 
 /// <summary>The model of a network's page at the desk.</summary>
 /// <param name="Memberships">Its memberships in every state.</param>
-/// <param name="MayPost">True if the organisation may begin an item in it: after the last day, only news and activities.</param>
+/// <param name="MayPost">
+/// True if the organisation may begin an item in it: after the last day, only news and activities.
+/// </param>
 /// <param name="News">A page of its updates, with those for members if the caller may read them.</param>
 /// <param name="NextCursor">The cursor of the next page; null for none.</param>
 public sealed record NetworkDeskModel(
@@ -67,7 +65,13 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     public ImmutableArray<DeskPage> Pages =>
         [
             new("ownNetworksPage", "GET", DeskLinks.Routes.Networks, Role.Reader, ShowOwnNetworks),
-            new("ownNetworkPage", "GET", NetworkLinks.Route, Role.Reader, DeskHandlers.Resolving<NetworkId>(ShowNetwork)),
+            new(
+                "ownNetworkPage",
+                "GET",
+                NetworkLinks.Route,
+                Role.Reader,
+                DeskHandlers.Resolving<NetworkId>(ShowNetwork)
+            ),
             new(
                 "inviteToNetwork",
                 "POST",
@@ -95,7 +99,9 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             },
         ];
 
-    /// <summary>Invites the ticked organisations, and returns the first refusal. One refusal does not stop the others.</summary>
+    /// <summary>
+    /// Invites the ticked organisations, and returns the first refusal. One refusal does not stop the others.
+    /// </summary>
     public static async Task<Refusal?> InviteTicked(DeskRequest request, NetworkId network)
     {
         Refusal? refusal = null;
@@ -130,7 +136,13 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
 
         var memberships = await AllPages.ReadAll<MembershipView>(
             (last, limit) =>
-                grains.NetworkQueries.Members(id, new MembershipFilter(State: null, Role: null), last?.Member.Value, limit, cancellation)
+                grains.NetworkQueries.Members(
+                    id,
+                    new MembershipFilter(State: null, Role: null),
+                    last?.Member.Value,
+                    limit,
+                    cancellation
+                )
         );
         var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
 
@@ -163,7 +175,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             (last, limit) =>
                 grains.OfferingQueries.Select(
                     Caller.Public,
-                    new Selection() { Networks = [id] },
+                    new Selection { Networks = [id] },
                     last?.Id.Value,
                     limit,
                     cancellation
@@ -187,7 +199,11 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         );
     }
 
-    private async Task<DeskResponse> InviteAndRedirect(DeskRequest request, NetworkId id, CancellationToken cancellation)
+    private async Task<DeskResponse> InviteAndRedirect(
+        DeskRequest request,
+        NetworkId id,
+        CancellationToken cancellation
+    )
     {
         var refusal = request.HasField("hvem")
             ? await InviteTicked(request, id)

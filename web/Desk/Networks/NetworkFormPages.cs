@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
 using NetworkBackend.Html;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -18,7 +15,8 @@ namespace NetworkBackend.Web.Desk.Networks;
 /// <summary>The model of the form that starts or edits a network.</summary>
 /// <param name="StoredNetwork">The network; null for a new one.</param>
 /// <param name="Form">Its fields.</param>
-public sealed record NetworkFormModel(NetworkView? StoredNetwork, Form<NetworkProfile> Form) : IFormModel<NetworkProfile>;
+public sealed record NetworkFormModel(NetworkView? StoredNetwork, Form<NetworkProfile> Form)
+    : IFormModel<NetworkProfile>;
 
 /// <summary>Lets leaders start a network, and edit one that they coordinate.</summary>
 internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
@@ -126,7 +124,11 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
             ? day
             : null;
 
-    private async Task<Outcome<DeskResponse>> SaveNetwork(SubmittedEdit edit, NetworkFormModel model, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveNetwork(
+        SubmittedEdit edit,
+        NetworkFormModel model,
+        CancellationToken cancellation
+    )
     {
         var request = edit.MergedRequest;
         if (IsUnreadable("fra") || IsUnreadable("til"))
@@ -162,7 +164,9 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         if (!started.Succeeded)
         {
             var exists = (await grains.Network(id).Get(cancellation)).Succeeded;
-            return exists ? DeskWords.InvalidInputRefusal(words.RefusalMessageFor("network.name_taken")!) : started.Refusal;
+            return exists
+                ? DeskWords.InvalidInputRefusal(words.RefusalMessageFor("network.name_taken")!)
+                : started.Refusal;
         }
 
         if (request.By.IsOperator)
@@ -170,7 +174,12 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
             // An operator belongs to no organisation, so the network cannot know at whose desk it was started.
             await grains
                 .Membership(id, request.Organisation)
-                .Sync(request.CreateCommand(":coordinator"), MembershipView.Coordinator, since: null, CancellationToken.None);
+                .Sync(
+                    request.CreateCommand(":coordinator"),
+                    MembershipView.Coordinator,
+                    since: null,
+                    CancellationToken.None
+                );
         }
 
         // The next page shows who is invited, and offers the others again.
@@ -178,7 +187,9 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         return DeskResponse.Redirect(request.Context.Links.Network(id), NetworkMessages.Started);
     }
 
-    /// <summary>A renamed network keeps its id, so a free name may need a number. A repeated form finds its own network.</summary>
+    /// <summary>
+    /// A renamed network keeps its id, so a free name may need a number. A repeated form finds its own network.
+    /// </summary>
     private static NetworkId? DeriveNetworkId(string name, SiteContext site)
     {
         var slug = string.Concat(SiteLinks.Slugify(name).Take(LongestSlug)).TrimEnd('-');

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Networks;

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
@@ -76,7 +73,9 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
             item = await FindJointText(request, network, consultation, cancellation);
         }
 
-        return item is null && update is not null ? await FindUpdate(request, network, update.Value, cancellation) : item;
+        return item is null && update is not null
+            ? await FindUpdate(request, network, update.Value, cancellation)
+            : item;
     }
 
     private async Task<RemovableItem?> FindUpdate(
@@ -136,7 +135,11 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
     }
 
     /// <summary>The next page lists the tasks, so it shows whether this one is gone.</summary>
-    private async Task<DeskResponse> AcknowledgeRemoval(DeskRequest request, NetworkId network, CancellationToken cancellation)
+    private async Task<DeskResponse> AcknowledgeRemoval(
+        DeskRequest request,
+        NetworkId network,
+        CancellationToken cancellation
+    )
     {
         if (request.RouteId<OfferingId>("item") is { } offering)
         {
@@ -158,9 +161,17 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
         return DeskResponse.Redirect(request.Context.HomePath);
     }
 
-    private async Task<DeskResponse> RemoveFromNetwork(DeskRequest request, RemovableItem item, CancellationToken cancellation)
+    private async Task<DeskResponse> RemoveFromNetwork(
+        DeskRequest request,
+        RemovableItem item,
+        CancellationToken cancellation
+    )
     {
-        var removed = await item.RemovalCommand(request.CreateCommand(), new NetworkRemoval(item.Network, request.ReadText("grunn")), cancellation);
+        var removed = await item.RemovalCommand(
+            request.CreateCommand(),
+            new NetworkRemoval(item.Network, request.ReadText("grunn")),
+            cancellation
+        );
         return removed.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.Network(item.Network), NetworkMessages.Removed)
             : await renderer.RenderDeskPage<NetworkRemovalPage>(request.Context.WithError(removed.Refusal), item);

@@ -6,7 +6,9 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Web.Desk.Offerings;
 
-/// <summary>The form of an offering that has ended: the texts of the usual form, and the reasons of its dates.</summary>
+/// <summary>
+/// The form of an offering that has ended: the texts of the usual form, and the reasons of its dates.
+/// </summary>
 internal static class EndedOfferingForm
 {
     public static Form<OfferingFacts> ReduceToTexts(Form<OfferingFacts> form, OfferingFacts stored, DeskContext at)
@@ -16,7 +18,11 @@ internal static class EndedOfferingForm
         var reasons =
             from exception in stored.Times.Exceptions.Index()
             where exception.Item.Reason is not null
-            let day = NorwegianDates.FormatDayHeading(exception.Item.Date.ToDateTime(default), at.Site.Words, at.Site.Now)
+            let day = NorwegianDates.FormatDayHeading(
+                exception.Item.Date.ToDateTime(default),
+                at.Site.Words,
+                at.Site.Now
+            )
             select Field.For(
                 WeeklyExceptionFields.Reason,
                 day,

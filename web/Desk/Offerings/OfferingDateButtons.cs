@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.Offerings;
 
 /// <summary>The values of the buttons that change one date of an offering.</summary>

@@ -1,18 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -60,13 +48,20 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     private DeskHandler Save => editor.SaveHandler<OfferingEditPage, OfferingForm>(LoadFormModel, SaveOrPublish);
 
     /// <summary>Saves an offering. A new one or a draft can be published in the same step.</summary>
-    private async Task<Outcome<DeskResponse>> SaveOrPublish(SubmittedEdit edit, OfferingForm stored, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveOrPublish(
+        SubmittedEdit edit,
+        OfferingForm stored,
+        CancellationToken cancellation
+    )
     {
         var request = edit.MergedRequest;
         var wasDraft = stored.StoredOffering is null or { State: OfferingState.Draft };
 
         // A form with times was opened before the offering ended. It goes the usual way, and is refused.
-        if (stored.StoredOffering is { State: OfferingState.Ended } ended && !request.SubmittedFields.ContainsKey("kl-fra-0"))
+        if (
+            stored.StoredOffering is { State: OfferingState.Ended } ended
+            && !request.SubmittedFields.ContainsKey("kl-fra-0")
+        )
         {
             var corrected = await grains
                 .Offering(ended.Id)
@@ -75,7 +70,11 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var publishes = wasDraft && request.PressedButton == OfferingButtons.Publish;
-        var (facts, error) = stored.ReadSubmittedFacts(request, isDraft: wasDraft && !publishes, request.Context.Site.Today);
+        var (facts, error) = stored.ReadSubmittedFacts(
+            request,
+            isDraft: wasDraft && !publishes,
+            request.Context.Site.Today
+        );
         if (facts is null)
         {
             return DeskWords.InvalidInputRefusal(error!);
@@ -104,7 +103,10 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             facts.Texts
         );
         return saved.Select(after =>
-            DeskResponse.Redirect(address, !publishes && HasLostDates(before, after) ? OfferingMessages.DatesRemoved : done)
+            DeskResponse.Redirect(
+                address,
+                !publishes && HasLostDates(before, after) ? OfferingMessages.DatesRemoved : done
+            )
         );
     }
 
@@ -123,7 +125,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             "" or DeskButtons.Save => hasOnlyReason ? OfferingDateButtons.Cancel : OfferingDateButtons.ChangeTime,
             _ => answer,
         };
-        var time = answer == OfferingDateButtons.ChangeTime ? HoursForm.ReadTimeRange(request, "kl-fra", "kl-til") : null;
+        var time =
+            answer == OfferingDateButtons.ChangeTime ? HoursForm.ReadTimeRange(request, "kl-fra", "kl-til") : null;
         if (HoursForm.ParseDate(request.ReadLine("dato")) is not { } day)
         {
             return await Show(request.WithError(request.Context.Words.NoSuchDay), cancellation);
@@ -135,7 +138,10 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var house = answer == OfferingDateButtons.GoAhead ? saved.Facts.Place.Location?.Centre : null;
-        if (await HostQuestion.AskIfNeeded(renderer, request, house, request.Context.Links.Offering(saved.Id)) is { } aboutHost)
+        if (
+            await HostQuestion.AskIfNeeded(renderer, request, house, request.Context.Links.Offering(saved.Id)) is
+            { } aboutHost
+        )
         {
             return aboutHost;
         }
@@ -163,7 +169,12 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var done = await (
             answer switch
             {
-                OfferingDateButtons.GoAhead => offering.GoOn(request.CreateCommand(), [day], goesOn: true, cancellation),
+                OfferingDateButtons.GoAhead => offering.GoOn(
+                    request.CreateCommand(),
+                    [day],
+                    goesOn: true,
+                    cancellation
+                ),
                 OfferingDateButtons.Undo when isOwn => offering.RestoreDate(request.CreateCommand(), day, cancellation),
                 _ when time is not null && request.HasField("ekstra") => offering.AddTime(
                     request.CreateCommand(),
@@ -181,12 +192,15 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
 
         var isClosed =
             answer is OfferingDateButtons.ChangeTime or OfferingDateButtons.Undo
-            && (await ShownClosing.LoadAffectedItems(grains, request, day, day, cancellation)).AffectedOfferingDates.Any(date =>
-                date.Offering!.Id == saved.Id && ShownClosing.IsAffected(date)
-            );
+            && (
+                await ShownClosing.LoadAffectedItems(grains, request, day, day, cancellation)
+            ).AffectedOfferingDates.Any(date => date.Offering!.Id == saved.Id && ShownClosing.IsAffected(date));
         if (isClosed)
         {
-            return DeskResponse.Redirect(ShownClosing.PagePathFor(request.Context, day, day), OfferingMessages.SavedButClosed);
+            return DeskResponse.Redirect(
+                ShownClosing.PagePathFor(request.Context, day, day),
+                OfferingMessages.SavedButClosed
+            );
         }
 
         var message = answer switch
@@ -218,7 +232,11 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>
-    private async Task<DeskResponse> ConfirmStillCorrect(DeskRequest request, OfferingView saved, CancellationToken cancellation)
+    private async Task<DeskResponse> ConfirmStillCorrect(
+        DeskRequest request,
+        OfferingView saved,
+        CancellationToken cancellation
+    )
     {
         var done = await grains.Offering(saved.Id).Check(request.CreateCommand(), cancellation);
         return done.Succeeded
@@ -232,7 +250,11 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             : RedirectToList(request);
 
     /// <summary>Pauses an offering, publishes it again, ends it, or erases the texts of one that has ended.</summary>
-    private async Task<DeskResponse> ChangeState(DeskRequest request, OfferingView saved, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeState(
+        DeskRequest request,
+        OfferingView saved,
+        CancellationToken cancellation
+    )
     {
         var (to, done) = request.ReadText("til") switch
         {
@@ -300,7 +322,10 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return request.RouteValues.ContainsKey("id")
                 ? null
                 : OfferingForm
-                    .New(request.Context, (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile)
+                    .New(
+                        request.Context,
+                        (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile
+                    )
                     .WithFormFields(
                         request,
                         await NetworkChoice.Load(request, request.Organisation, stored: null, cancellation)
@@ -314,7 +339,10 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         {
             CentreLanguage = request.Context.WrittenLanguage,
             NextDates = [.. (await next).Dates.Where(date => date.Offering!.Id == id)],
-            PastDates = [.. past.Dates.Where(date => date.Offering!.Id == id && date.Starts <= now && !date.IsCancelled)],
+            PastDates =
+            [
+                .. past.Dates.Where(date => date.Offering!.Id == id && date.Starts <= now && !date.IsCancelled),
+            ],
         }.WithFormFields(
             request,
             await NetworkChoice.Load(request, request.Organisation, saved.Facts.ShownIn ?? [], cancellation)

@@ -194,14 +194,18 @@ internal static class OfferingEditWords
                 _ => words.EveryWeek,
             };
 
-        /// <summary>Says what matters to people who want to come, e.g. "Bare kom · Gratis · For alle · Storgata 1, 2317 Hamar".</summary>
+        /// <summary>
+        /// Says what matters to people who want to come, e.g. "Bare kom · Gratis · For alle · Storgata 1, 2317 Hamar".
+        /// </summary>
         public string SummaryForVisitors(OfferingFacts facts) => string.Join(" · ", new[]
         {
             words.LabelOf(facts.Access), facts.Price ?? words.Free, facts.ForWhom.IsEmpty ? words.ForAll : string.Join(", ", facts.ForWhom.Select(words.LabelOf)),
             facts.Place.Town is null ? words.OnlineOrByTelephone : facts.Place.Address ?? $"{facts.Place.Town}. {words.AddressOnContact}",
         });
 
-        /// <summary>Says when a time returns, e.g. "mandager og torsdager 18–20" or "første mandag i måneden 18–20".</summary>
+        /// <summary>
+        /// Says when a time returns, e.g. "mandager og torsdager 18–20" or "første mandag i måneden 18–20".
+        /// </summary>
         public string DescribeTimes(WeeklyTime time, SiteWords site)
         {
             var isPlain = time is { Every: 1, OfMonth: null };

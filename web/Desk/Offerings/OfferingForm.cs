@@ -1,26 +1,14 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
-using NetworkBackend.Web.Activities;
-using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
 using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Updates;
-using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Materials;
@@ -36,7 +24,9 @@ namespace NetworkBackend.Web.Desk.Offerings;
 /// <param name="StoredOffering">The stored offering; null for a new one.</param>
 public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffering) : IFormModel<OfferingFacts>
 {
-    /// <summary>The forms of all times are compared with what is stored, also those that the page does not show.</summary>
+    /// <summary>
+    /// The forms of all times are compared with what is stored, also those that the page does not show.
+    /// </summary>
     private const int FewestTimes = 6;
 
     /// <summary>The values of boxes are their labels in Bokmål, in all languages of the interface.</summary>
@@ -135,7 +125,13 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
             .Add(Field.Checkbox(words.NoFixedTimes, "uten-tider", IsOnRequest))
             .BeginFold(words.WhereIsIt)
             .Add(LocationField.ToField(request.Context, Facts.Place.Location), WithLocationFromForm)
-            .Add(Field.Checkbox(words.OnlineOrByTelephone, "nett", StoredOffering is not null && Facts.Place.Town is null))
+            .Add(
+                Field.Checkbox(
+                    words.OnlineOrByTelephone,
+                    "nett",
+                    StoredOffering is not null && Facts.Place.Town is null
+                )
+            )
             .AddText(OfferingFactsFields.PlaceTown, words.TownOf, "sted")
             .AddText(OfferingFactsFields.PlaceVenue, words.HouseOrRoom, "hus")
             .AddText(OfferingFactsFields.PlaceAddress, words.StreetAddress, "adresse")
@@ -164,7 +160,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                 (facts, typed) =>
                     facts with
                     {
-                        Access = typed.ReadChoices<OfferingAccess>("adgang", names.LabelOf).FirstOrDefault(facts.Access),
+                        Access = typed
+                            .ReadChoices<OfferingAccess>("adgang", names.LabelOf)
+                            .FirstOrDefault(facts.Access),
                     }
             )
             .Add(
@@ -190,7 +188,11 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                     SpokenLanguageOptions.Select(it => (it, NativeLanguageName(it, words))),
                     Facts.Languages
                 ),
-                (it, typed) => it with { Languages = [.. SpokenLanguageOptions.Where(typed.SubmittedFields["snakker"].Contains)] }
+                (it, typed) =>
+                    it with
+                    {
+                        Languages = [.. SpokenLanguageOptions.Where(typed.SubmittedFields["snakker"].Contains)],
+                    }
             )
             .BeginFold(words.WhatKind)
             .Add(
@@ -224,7 +226,10 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
         return this with
         {
             NetworkOptions = networks,
-            Form = StoredOffering?.State == OfferingState.Ended ? EndedOfferingForm.ReduceToTexts(form, Facts, request.Context) : form,
+            Form =
+                StoredOffering?.State == OfferingState.Ended
+                    ? EndedOfferingForm.ReduceToTexts(form, Facts, request.Context)
+                    : form,
         };
 
         Field Title(string language, string suffix) =>
@@ -239,7 +244,12 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
             };
 
         Field Body(string language, string suffix) =>
-            Field.For(UpdateTextFields.Body, words.WhatHappens + suffix, $"om-{language}", TextInLanguage(language)?.Body) with
+            Field.For(
+                UpdateTextFields.Body,
+                words.WhatHappens + suffix,
+                $"om-{language}",
+                TextInLanguage(language)?.Body
+            ) with
             {
                 TextLanguage = language,
             };
@@ -367,12 +377,18 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     /// <summary>A day as <c>date</c> fields have it.</summary>
     internal static string? FormatDateInput(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
-    /// <summary>Applies the submitted location. A chosen centre brings its town and address. Elsewhere, the centre's own address is no longer right.</summary>
+    /// <summary>
+    /// Applies the submitted location. A chosen centre brings its town and address. Elsewhere, the centre's own address
+    /// is no longer right.
+    /// </summary>
     private static OfferingFacts WithLocationFromForm(OfferingFacts facts, DeskRequest request)
     {
         var location = LocationField.Read(request);
         var centre = location?.Centre ?? facts.Place.Location?.Centre ?? request.Organisation;
-        var house = New(request.Context, request.Context.Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile).Facts.Place;
+        var house = New(
+            request.Context,
+            request.Context.Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile
+        ).Facts.Place;
         var place = location switch
         {
             { Kind: LocationKind.House } => facts.Place with
@@ -386,13 +402,17 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
         return facts with { Place = place with { Location = location } };
     }
 
-    /// <summary>The stored times are seen at first, apart from how often they are. One empty time is folded away.</summary>
+    /// <summary>
+    /// The stored times are seen at first, apart from how often they are. One empty time is folded away.
+    /// </summary>
     private Field WeeklyTimeField(int index, DeskContext at)
     {
         var words = at.Words;
         var time = Facts.Times.Times.ElementAtOrDefault(index);
         var shown = Math.Max(1, Facts.Times.Times.Length);
-        var days = HoursForm.DaysOfWeek.Select(it => (FormValueOf(it), NorwegianDates.Capitalise(at.Site.Words.NameOfWeekday(it))));
+        var days = HoursForm.DaysOfWeek.Select(it =>
+            (FormValueOf(it), NorwegianDates.Capitalise(at.Site.Words.NameOfWeekday(it)))
+        );
         var often = Field.Radios(
             time is null || shown == 1 ? words.HowOften : words.DescribeTimes(time, at.Site.Words),
             $"ofte-{index}",
@@ -409,7 +429,12 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                 FoldTitle = index < shown ? words.HowOften : null,
             }
         );
-        return index < shown ? group : group with { FoldTitle = index == shown ? words.AnotherTime : Forms.Form.Unplaced };
+        return index < shown
+            ? group
+            : group with
+            {
+                FoldTitle = index == shown ? words.AnotherTime : Forms.Form.Unplaced,
+            };
     }
 
     internal ImmutableArray<UpdateText> ReadTexts(DeskRequest request)
@@ -448,8 +473,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                 return ([], true);
             }
 
-            var rhythm = RecurrenceOptions.FirstOrDefault(one => request.SubmittedFields[$"ofte-{index}"].Contains(FormValueOf(one)))
-                ?? RecurrenceOptions[0];
+            var rhythm = RecurrenceOptions.FirstOrDefault(one =>
+                request.SubmittedFields[$"ofte-{index}"].Contains(FormValueOf(one))
+            ) ?? RecurrenceOptions[0];
             times.Add(rhythm with { Days = days, Starts = time.Starts, Ends = time.Ends, Overnight = time.Overnight });
         }
 

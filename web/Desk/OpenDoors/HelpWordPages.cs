@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
@@ -24,7 +20,9 @@ public sealed record HelpWordsModel(ImmutableArray<HelpEntry> Entries, Immutable
     public Form Form => EntryForms[EntryIndex];
 }
 
-/// <summary>The words for which the search shows help first. All centres share the list, and each entry has a form of its own.</summary>
+/// <summary>
+/// The words for which the search shows help first. All centres share the list, and each entry has a form of its own.
+/// </summary>
 internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
     /// <summary>The rows for help in each entry.</summary>
@@ -57,7 +55,11 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     }
 
     /// <summary>Saves one entry. Without words, it is removed; after the last one, it is new.</summary>
-    private async Task<Outcome<DeskResponse>> SaveEntry(SubmittedEdit edit, HelpWordsModel model, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveEntry(
+        SubmittedEdit edit,
+        HelpWordsModel model,
+        CancellationToken cancellation
+    )
     {
         var noSuchTarget = DeskWords.InvalidInputRefusal(edit.MergedRequest.Context.Words.NoSuchTarget);
         if (WithFormInput(edit.MergedRequest, model.Entries.ElementAtOrDefault(model.EntryIndex)) is not { } written)
@@ -103,8 +105,9 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
         target is { Kind: HelpKind.Centre } ? at.Site.NameOf(new OrganisationId(target.Target)) : target?.Target;
 
     /// <summary>
-    /// Finds the entry that the form is about. Its number alone is not enough, because others can have removed entries before it: the entry still has some of
-    /// the fields that the form was based on. If nothing is left of it, somebody removed it, and the form's entry is a new one.
+    /// Finds the entry that the form is about. Its number alone is not enough, because others can have removed entries
+    /// before it: the entry still has some of the fields that the form was based on. If nothing is left of it, somebody
+    /// removed it, and the form's entry is a new one.
     /// </summary>
     private static int FindEntryIndex(DeskRequest request, ImmutableArray<HelpEntry> entries)
     {
@@ -187,7 +190,10 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     private static bool MatchesIdOrName(CentreView centre, string typed) =>
         centre.Id.Value == typed || string.Equals(centre.Profile.Name, typed, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Changes the texts in the language of the interface. A new text is the same in all until somebody writes the others.</summary>
+    /// <summary>
+    /// Changes the texts in the language of the interface. A new text is the same in all until somebody writes the
+    /// others.
+    /// </summary>
     private static HelpTarget WithFormInput(DeskRequest request, HelpTarget old, string title, string text) =>
         request.Context.Words.Language switch
         {

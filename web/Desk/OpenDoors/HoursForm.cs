@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Centres;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -17,9 +15,16 @@ namespace NetworkBackend.Web.Desk.OpenDoors;
 /// <param name="StoredVersion">The version that it is based on; 0 if there are none yet.</param>
 /// <param name="PendingSeasonQuestion">The season that the desk asks about; null for none.</param>
 /// <param name="NeedsConfirmation">True if somebody should confirm the hours.</param>
-public sealed record HoursForm(CentreHours Hours, long StoredVersion, SeasonQuestion? PendingSeasonQuestion, bool NeedsConfirmation)
+public sealed record HoursForm(
+    CentreHours Hours,
+    long StoredVersion,
+    SeasonQuestion? PendingSeasonQuestion,
+    bool NeedsConfirmation
+)
 {
-    /// <summary>The telephone number and the address in the centre's profile, where the hours have others; null if they agree.</summary>
+    /// <summary>
+    /// The telephone number and the address in the centre's profile, where the hours have others; null if they agree.
+    /// </summary>
     public CentreContact? DifferingProfileContact { get; init; }
 
     /// <summary>The refusal of days that differ, if it is a question to their author.</summary>
@@ -44,16 +49,29 @@ public sealed record HoursForm(CentreHours Hours, long StoredVersion, SeasonQues
     internal WeeklyTime? FirstWeeklyTimeOn(DayOfWeek day) =>
         Hours.Week.Times.FirstOrDefault(it => IsEveryWeek(it) && it.Days.Contains(day));
 
-    /// <summary>The times that the seven rows do not show, each with the days on which they do not: further ones on a day, and those of some weeks.</summary>
+    /// <summary>
+    /// The times that the seven rows do not show, each with the days on which they do not: further ones on a day, and
+    /// those of some weeks.
+    /// </summary>
     internal IEnumerable<WeeklyTime> AdditionalTimes =>
         Hours
-            .Week.Times.Select(it => it with { Days = it.Days.RemoveAll(day => ReferenceEquals(FirstWeeklyTimeOn(day), it)) })
+            .Week.Times.Select(it =>
+                it with
+                {
+                    Days = it.Days.RemoveAll(day => ReferenceEquals(FirstWeeklyTimeOn(day), it)),
+                }
+            )
             .Where(it => !it.Days.IsEmpty);
 
-    /// <summary>True if the times have a last day, or a first one that is still to come. People should ring first on other days.</summary>
+    /// <summary>
+    /// True if the times have a last day, or a first one that is still to come. People should ring first on other days.
+    /// </summary>
     internal bool HasEndOrFutureStart(DateOnly today) => Hours.Week.Until is not null || Hours.Week.From > today;
 
-    /// <summary>The Monday of the next week, or this one, in which a new time for every second week would be; null if its author can choose.</summary>
+    /// <summary>
+    /// The Monday of the next week, or this one, in which a new time for every second week would be; null if its author
+    /// can choose.
+    /// </summary>
     internal DateOnly? FixedFortnightlyMonday(DateOnly today)
     {
         if (Hours.Week.From is not { } first || (first <= today && Hours.Week.Times.All(it => it.Every == 1)))
@@ -66,8 +84,8 @@ public sealed record HoursForm(CentreHours Hours, long StoredVersion, SeasonQues
     }
 
     /// <summary>
-    /// Reads the week from the form: a row for each weekday, one for all workdays that were not changed themselves, the other times, and a new one. Null if a
-    /// time is wrong.
+    /// Reads the week from the form: a row for each weekday, one for all workdays that were not changed themselves, the
+    /// other times, and a new one. Null if a time is wrong.
     /// </summary>
     internal WeeklyTimes? ReadWeek(DeskRequest request, DateOnly today)
     {
@@ -77,7 +95,8 @@ public sealed record HoursForm(CentreHours Hours, long StoredVersion, SeasonQues
             var starts = $"{Starts}{index}";
             var ends = $"{Ends}{index}";
             var isUnchanged =
-                (ParseTime(request.ReadLine(starts)), ParseEndTime(request.ReadLine(ends))) == (FirstWeeklyTimeOn(day)?.Starts, FirstWeeklyTimeOn(day)?.Ends);
+                (ParseTime(request.ReadLine(starts)), ParseEndTime(request.ReadLine(ends)))
+                == (FirstWeeklyTimeOn(day)?.Starts, FirstWeeklyTimeOn(day)?.Ends);
             if (index < Workdays && isUnchanged && !IsTimeRangeEmpty(request, AllStart, AllEnd))
             {
                 starts = AllStart;
@@ -139,7 +158,13 @@ public sealed record HoursForm(CentreHours Hours, long StoredVersion, SeasonQues
             .AddFields(
                 DaysOfWeek.Select(
                     (day, i) =>
-                        TimeRangeField(words, NorwegianDates.Capitalise(site.NameOfWeekday(day)), $"{Starts}{i}", $"{Ends}{i}", FirstWeeklyTimeOn(day))
+                        TimeRangeField(
+                            words,
+                            NorwegianDates.Capitalise(site.NameOfWeekday(day)),
+                            $"{Starts}{i}",
+                            $"{Ends}{i}",
+                            FirstWeeklyTimeOn(day)
+                        )
                 )
             )
             .Add(Field.Checkbox(words.OnHolidays, "helligdag", Hours.Week.OnHolidays))
@@ -176,10 +201,17 @@ public sealed record HoursForm(CentreHours Hours, long StoredVersion, SeasonQues
     }
 
     /// <summary>The inputs for a start and an end.</summary>
-    internal static Field TimeRangeField(DeskWords words, string label, string starts, string ends, WeeklyTime? time = null) =>
-        Field.Group(label, Field.Time(words.From, starts, time?.Starts), Field.Time(words.To, ends, time?.Ends));
+    internal static Field TimeRangeField(
+        DeskWords words,
+        string label,
+        string starts,
+        string ends,
+        WeeklyTime? time = null
+    ) => Field.Group(label, Field.Time(words.From, starts, time?.Starts), Field.Time(words.To, ends, time?.Ends));
 
-    /// <summary>Identifies a time by all its values, so that the form removes no other one that has taken its place.</summary>
+    /// <summary>
+    /// Identifies a time by all its values, so that the form removes no other one that has taken its place.
+    /// </summary>
     internal static string KeyOf(WeeklyTime time) =>
         string.Create(
             CultureInfo.InvariantCulture,
@@ -203,8 +235,16 @@ public sealed record HoursForm(CentreHours Hours, long StoredVersion, SeasonQues
     internal const string OnAllDays = "alle";
     internal const string Period = "periode";
 
-    /// <summary>Reads two times of day; null if one is missing or wrong. A night that somebody confirmed in the stored times needs no new answer.</summary>
-    internal static TimeOfDay? ReadTimeRange(DeskRequest request, string starts, string ends, WeeklyTimes? stored = null)
+    /// <summary>
+    /// Reads two times of day; null if one is missing or wrong. A night that somebody confirmed in the stored times
+    /// needs no new answer.
+    /// </summary>
+    internal static TimeOfDay? ReadTimeRange(
+        DeskRequest request,
+        string starts,
+        string ends,
+        WeeklyTimes? stored = null
+    )
     {
         if (ParseTime(request.ReadLine(starts)) is not { } from || ParseEndTime(request.ReadLine(ends)) is not { } to)
         {
@@ -250,7 +290,10 @@ public sealed record HoursForm(CentreHours Hours, long StoredVersion, SeasonQues
     internal static bool IsTimeRangeEmpty(DeskRequest request, string starts, string ends) =>
         request.ReadLine(starts).Length == 0 && request.ReadLine(ends).Length == 0;
 
-    /// <summary>The same answer leaves the hours equal to the stored ones, so that saving only the profile does not count as a check.</summary>
+    /// <summary>
+    /// The same answer leaves the hours equal to the stored ones, so that saving only the profile does not count as a
+    /// check.
+    /// </summary>
     private static CentreHours WithStepFree(CentreHours hours, DeskRequest typed)
     {
         var stored = hours.StepFree ?? StepFreeEntrance.NotStated;
@@ -293,7 +336,10 @@ public sealed record HoursForm(CentreHours Hours, long StoredVersion, SeasonQues
         return week with { Until = null, From = monday };
     }
 
-    /// <summary>Adds a time. Every second week counts from the week of the first day, which moves only if that changes no other time.</summary>
+    /// <summary>
+    /// Adds a time. Every second week counts from the week of the first day, which moves only if that changes no other
+    /// time.
+    /// </summary>
     private WeeklyTimes WithAddedTime(
         WeeklyTimes week,
         TimeOfDay time,

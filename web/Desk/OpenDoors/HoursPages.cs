@@ -1,18 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
@@ -38,7 +26,13 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
                 AllowedButtonValues = [HoursButtons.Closed, HoursButtons.AsUsual, HoursButtons.OtherTimes],
             },
             new("confirmHours", "POST", DeskLinks.Routes.Hours.ConfirmStillCorrect, Role.Editor, ConfirmStillCorrect),
-            new("chooseContact", "POST", DeskLinks.Routes.Hours.ResolveContactConflict, Role.Editor, ResolveContactConflict),
+            new(
+                "chooseContact",
+                "POST",
+                DeskLinks.Routes.Hours.ResolveContactConflict,
+                Role.Editor,
+                ResolveContactConflict
+            ),
         ];
 
     private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
@@ -55,7 +49,10 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
                 }
             );
 
-    /// <summary>Adds a day or several that differ, or changes some in the list. What colleagues do with other days does not matter.</summary>
+    /// <summary>
+    /// Adds a day or several that differ, or changes some in the list. What colleagues do with other days does not
+    /// matter.
+    /// </summary>
     private async Task<DeskResponse> SaveException(DeskRequest request, CancellationToken cancellation)
     {
         if (request.HasField(OtherDaysForm.Remove) || request.HasField(OtherDaysForm.Widen))
@@ -98,7 +95,9 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     )
     {
         var affected = await ShownClosing.LoadAffectedItems(grains, request, saved.Date, saved.Last, cancellation);
-        var matters = saved.IsClosing ? !affected.HasNothingPlanned : affected.AffectedOfferingDates.Any(ShownClosing.IsAffected);
+        var matters = saved.IsClosing
+            ? !affected.HasNothingPlanned
+            : affected.AffectedOfferingDates.Any(ShownClosing.IsAffected);
         return DeskResponse.Redirect(
             matters ? ShownClosing.PagePathFor(request.Context, saved.Date, saved.Last) : request.Context.Links.Hours,
             saved.IsClosing ? OpenDoorsMessages.Closed : SharedMessages.Saved
@@ -130,7 +129,10 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     /// <summary>Takes the answer to which of two telephone numbers or addresses is right.</summary>
     private async Task<DeskResponse> ResolveContactConflict(DeskRequest request, CancellationToken cancellation)
     {
-        ContactChange right = new(request.ReadLineOrNull("riktig-telefon", 40), request.ReadLineOrNull("riktig-adresse", 300));
+        ContactChange right = new(
+            request.ReadLineOrNull("riktig-telefon", 40),
+            request.ReadLineOrNull("riktig-adresse", 300)
+        );
         if (request.HasField(PersonalDataQuestion.Correct))
         {
             return DeskResponse.Redirect(request.Context.Links.Hours);
@@ -144,13 +146,17 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
         var done = await grains.Hours(request.Organisation).SettleContact(request.CreateCommand(), right, cancellation);
         return done.Succeeded
             ? DeskResponse.Redirect(
-                request.ReadText("side") == ProfilePaths.Segment ? request.Context.Links.CentreProfile : request.Context.Links.Hours,
+                request.ReadText("side") == ProfilePaths.Segment
+                    ? request.Context.Links.CentreProfile
+                    : request.Context.Links.Hours,
                 SharedMessages.Saved
             )
             : await Show(request, done.Refusal, cancellation);
     }
 
-    /// <summary>The page that shows whom another address touches; null if it touches nobody, or was confirmed there.</summary>
+    /// <summary>
+    /// The page that shows whom another address touches; null if it touches nobody, or was confirmed there.
+    /// </summary>
     private async Task<DeskResponse?> AskAboutAddressChange(
         DeskRequest request,
         string address,

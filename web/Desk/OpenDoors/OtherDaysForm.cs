@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Weekly;
 
@@ -11,7 +10,9 @@ internal static class OtherDaysForm
     public const string Remove = "fjern";
     public const string Widen = "utvid";
 
-    /// <summary>The fields that answer whether the times apply to closed days, and what becomes of other exceptions.</summary>
+    /// <summary>
+    /// The fields that answer whether the times apply to closed days, and what becomes of other exceptions.
+    /// </summary>
     public const string ClosedDays = "stengte-dager";
     public const string Others = "andre-dager";
 
@@ -22,7 +23,10 @@ internal static class OtherDaysForm
         ("kl-fra-2", "kl-til-2"),
     ];
 
-    /// <summary>The new exception, or what is wrong with the form. Without a button, as after Enter, it is open if the form has times.</summary>
+    /// <summary>
+    /// The new exception, or what is wrong with the form. Without a button, as after Enter, it is open if the form has
+    /// times.
+    /// </summary>
     public static (WeeklyException? Exception, string? Error) ReadNewException(DeskRequest request)
     {
         var words = request.Context.Words;
@@ -63,7 +67,9 @@ internal static class OtherDaysForm
         return (exception, null);
     }
 
-    /// <summary>The times after a button in the list. An exception that a colleague has removed meanwhile stays away.</summary>
+    /// <summary>
+    /// The times after a button in the list. An exception that a colleague has removed meanwhile stays away.
+    /// </summary>
     public static WeeklyTimes ApplyButtonToWeek(DeskRequest request, WeeklyTimes week)
     {
         var chosen = week.Exceptions.FirstOrDefault(one =>

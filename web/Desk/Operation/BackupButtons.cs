@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.Operation;
 
 /// <summary>The values of the buttons that say where backups are made.</summary>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Restores;
 using NetworkBackend.Web.Desk.Words;
@@ -21,7 +19,10 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
     {
         var isTime = DateTimeOffset.TryParse(request.ReadText("tid"), CultureInfo.InvariantCulture, out var seen);
         var isConfirmed = isTime && (await grains.Maintenance.ConfirmClock(request.By, seen, cancellation)).Value;
-        return DeskResponse.Redirect(DeskLinks.Operation, isConfirmed ? SharedMessages.Saved : RestoreMessages.ClockChanged);
+        return DeskResponse.Redirect(
+            DeskLinks.Operation,
+            isConfirmed ? SharedMessages.Saved : RestoreMessages.ClockChanged
+        );
     }
 
     private async Task<DeskResponse> DeclareBackupLocation(DeskRequest request, CancellationToken cancellation)

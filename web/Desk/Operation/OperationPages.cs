@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Colleagues;
@@ -60,11 +57,20 @@ internal sealed class OperationPages(
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("operationPage", "GET", DeskLinks.Operation, Role.Operator, ShowOperatorsPage) { OutageHandler = ShowStatus },
+            new("operationPage", "GET", DeskLinks.Operation, Role.Operator, ShowOperatorsPage)
+            {
+                OutageHandler = ShowStatus,
+            },
             new("addCentre", "POST", OperationPaths.Centres, Role.Operator, AddCentre),
             new("addOrganisation", "POST", OperationPaths.Organisations, Role.Operator, AddOrganisation),
             new("revokeKey", "POST", OperationPaths.Key(new("{id}")), Role.Operator, RevokeKey),
-            new("askToMakeOperatorPasskey", "POST", OperationPaths.PasskeyChallenge, Role.Operator, BeginPasskeyRegistration)
+            new(
+                "askToMakeOperatorPasskey",
+                "POST",
+                OperationPaths.PasskeyChallenge,
+                Role.Operator,
+                BeginPasskeyRegistration
+            )
             {
                 NeedsRecentSignIn = true,
             },
@@ -88,7 +94,12 @@ internal sealed class OperationPages(
             site.Centres.Select(centre => CentreSetup.Read(grains, request.By, centre, keys, cancellation))
         );
         var coordinators = site.NationalNetwork is { } national
-            ? await NetworkSetupPages.LoadCurrentMembers(grains, national.Id, NetworkSetupPages.Coordinator, cancellation)
+            ? await NetworkSetupPages.LoadCurrentMembers(
+                grains,
+                national.Id,
+                NetworkSetupPages.Coordinator,
+                cancellation
+            )
             : [];
         OperationModel installation = new(
             [.. centres],
@@ -112,7 +123,10 @@ internal sealed class OperationPages(
     private async Task<StatusModel> LoadStatus(Caller by, CancellationToken cancellation) =>
         new((await grains.StatusQueries.Read(by, cancellation)).Value!, dashboard.IsOn, proxyFaults.RecentFaults);
 
-    /// <summary>The typed id of a new organisation or network, or else one derived from its name. It is permanent, so the operator sees it first.</summary>
+    /// <summary>
+    /// The typed id of a new organisation or network, or else one derived from its name. It is permanent, so the
+    /// operator sees it first.
+    /// </summary>
     public static string ProposeId(DeskRequest request, string name) =>
         request.ReadLineOrNull("adresse", 64) ?? SiteLinks.Slugify(request.ReadLine(name, 200));
 
@@ -163,21 +177,30 @@ internal sealed class OperationPages(
 
         if (request.Context.Site.OrganisationNames.Values.Contains(name, StringComparer.OrdinalIgnoreCase))
         {
-            return await ShowOperatorsPage(request.WithError(request.Context.Words.RefusalMessageFor("precondition.exists")), cancellation);
+            return await ShowOperatorsPage(
+                request.WithError(request.Context.Words.RefusalMessageFor("precondition.exists")),
+                cancellation
+            );
         }
 
         var chosen = request.ReadText("slag");
         var kind = request.Context.Words.OrganisationKinds.Any(it => it.Kind == chosen) ? chosen : "ngo";
         var made = await grains
             .Member(id)
-            .Put(request.CreateCommand(expected: 0), new MemberProfile(kind, name, request.ReadLineOrNull("nummer", 20), null), cancellation);
+            .Put(
+                request.CreateCommand(expected: 0),
+                new MemberProfile(kind, name, request.ReadLineOrNull("nummer", 20), null),
+                cancellation
+            );
         return made.Succeeded
             ? DeskResponse.Redirect(DeskLinks.Of(id).Colleagues, SharedMessages.Saved)
             : await ShowOperatorsPage(request.WithError(made.Refusal), cancellation);
     }
 
     private async Task<DeskResponse> BeginPasskeyRegistration(DeskRequest request, CancellationToken cancellation) =>
-        DeskResponse.FromPasskeyChallenge(await passkeys.BeginRegistration(request, request.Context.Words.RoleLabel(Role.Operator), cancellation));
+        DeskResponse.FromPasskeyChallenge(
+            await passkeys.BeginRegistration(request, request.Context.Words.RoleLabel(Role.Operator), cancellation)
+        );
 
     private async Task<DeskResponse> AddPasskey(DeskRequest request, CancellationToken cancellation) =>
         await passkeys.CompleteRegistration(request, cancellation) is null

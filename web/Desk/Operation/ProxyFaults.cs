@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using NetworkBackend.Monitoring;
 
 namespace NetworkBackend.Web.Desk.Operation;

@@ -9,13 +9,14 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Web.Desk.Pasting;
 
 /// <summary>
-/// Texts that people edit as they look. The browser sends the text as it was, and beside it the parts after editing. Then nothing has to be converted while
-/// there is no connection.
+/// Texts that people edit as they look. The browser sends the text as it was, and beside it the parts after editing.
+/// Then nothing has to be converted while there is no connection.
 /// </summary>
 public static partial class EditedTexts
 {
     /// <summary>
-    /// Follows the name of a text in the name of the field with its parts: a JSON list of the numbers of unchanged ones, and the HTML of the others.
+    /// Follows the name of a text in the name of the field with its parts: a JSON list of the numbers of unchanged
+    /// ones, and the HTML of the others.
     /// </summary>
     private const string Parts = "~html";
 
@@ -32,7 +33,8 @@ public static partial class EditedTexts
     private const int MostEditors = 8;
 
     /// <summary>True for the names that editors have. No other field is converted.</summary>
-    public static bool IsEditorField(string name) => name == "tekst" || name.StartsWith("tekst-", StringComparison.Ordinal);
+    public static bool IsEditorField(string name) =>
+        name == "tekst" || name.StartsWith("tekst-", StringComparison.Ordinal);
 
     /// <summary>Returns the form with the edited texts; null if it has too much to convert.</summary>
     public static IFormCollection? ApplyEditsToForm(IFormCollection form)

@@ -1,13 +1,14 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Callers;
 using NetworkBackend.Html.Converting;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Pictures;
 
 namespace NetworkBackend.Web.Desk.Pasting;
 
-/// <summary>Converts texts between Markdown and HTML, and what people paste from Word, e-mails and web pages. For the desk's own script.</summary>
+/// <summary>
+/// Converts texts between Markdown and HTML, and what people paste from Word, e-mails and web pages. For the desk's own
+/// script.
+/// </summary>
 internal sealed class PastingPages : IDeskSection
 {
     private const int Longest = 2_000_000;
@@ -27,25 +28,31 @@ internal sealed class PastingPages : IDeskSection
     private static DeskResponse PlainTextResponse(string text) =>
         new() { PageContent = text, MediaType = "text/plain; charset=utf-8" };
 
-    /// <summary>Says what becomes of comments and tracked changes in the field <c>html</c>; nothing if it has none.</summary>
+    /// <summary>
+    /// Says what becomes of comments and tracked changes in the field <c>html</c>; nothing if it has none.
+    /// </summary>
     private static string DescribeReviewMarks(DeskRequest request) =>
         ClipboardText.HasReviewMarks(request.ReadText("html", Longest)) ? request.Context.Words.ReviewMarksLeftOut : "";
 
-    /// <summary>Says which pictures the conversion of the field <c>html</c> leaves out; nothing if it has none.</summary>
+    /// <summary>
+    /// Says which pictures the conversion of the field <c>html</c> leaves out; nothing if it has none.
+    /// </summary>
     private static string DescribeOmittedPictures(DeskRequest request)
     {
         var words = request.Context.Words;
         var names = HtmlPictures.DisplayNamesIn(request.ReadText("html", Longest));
         var list = string.Join(
             ", ",
-            names.Select((name, index) => name.Length > 0 ? words.InQuotationMarks(name) : $"{words.Picture} {index + 1}")
+            names.Select(
+                (name, index) => name.Length > 0 ? words.InQuotationMarks(name) : $"{words.Picture} {index + 1}"
+            )
         );
         return names.Count == 0 ? "" : $"{words.PicturesLeftOut}: {list}.";
     }
 
     /// <summary>
-    /// Converts the field <c>html</c> or <c>tekst</c> to Markdown, or with <c>som=html</c> to HTML for editing. With any other status, the browser keeps the
-    /// text without its format.
+    /// Converts the field <c>html</c> or <c>tekst</c> to Markdown, or with <c>som=html</c> to HTML for editing. With
+    /// any other status, the browser keeps the text without its format.
     /// </summary>
     private static DeskResponse ConvertText(DeskRequest request) =>
         ReadAsMarkdown(request) is { } markdown
@@ -57,7 +64,9 @@ internal sealed class PastingPages : IDeskSection
                 StatusCode = StatusCodes.Status422UnprocessableEntity,
             };
 
-    /// <summary>Without <c>limt</c>, the text is the editor's own, and has to look as it does when it is stored.</summary>
+    /// <summary>
+    /// Without <c>limt</c>, the text is the editor's own, and has to look as it does when it is stored.
+    /// </summary>
     private static string? ReadAsMarkdown(DeskRequest request)
     {
         if (!request.SubmittedFields.ContainsKey("tekst"))

@@ -1,6 +1,5 @@
-using NetworkBackend.PersonalData;
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
+using NetworkBackend.PersonalData;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Materials;
 using NetworkBackend.Web.Layout;
@@ -11,11 +10,20 @@ namespace NetworkBackend.Web.Desk.PersonalData;
 internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer renderer) : ISingleton
 {
     /// <summary>Returns the page with the question; null if there is nothing to ask about.</summary>
-    public async Task<DeskResponse?> AskAboutFindings(DeskRequest request, TextsToPublish form, CancellationToken cancellation)
+    public async Task<DeskResponse?> AskAboutFindings(
+        DeskRequest request,
+        TextsToPublish form,
+        CancellationToken cancellation
+    )
     {
         ImmutableArray<string> confirmed = [.. PersonalDataQuestion.ReadConfirmedIds(request.SubmittedFields)];
         var findings = await grains.PublicationCheck.Find(
-            new PublicationTexts(request.Organisation, [.. form.Texts.Select(it => it.Text)], form.ExistingTexts, confirmed),
+            new PublicationTexts(
+                request.Organisation,
+                [.. form.Texts.Select(it => it.Text)],
+                form.ExistingTexts,
+                confirmed
+            ),
             cancellation
         );
         var files = form.FilesNeedingReview.RemoveAll(it =>
@@ -35,7 +43,10 @@ internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer render
             .. findings.Select(it => it.Id).Distinct(),
             .. files.Select(it => it.Properties.Id.Value),
         ];
-        PersonalDataQuestion question = new(request.Path, [.. request.SubmittedFields], [.. passages], asked) { FilesNeedingReview = files };
+        PersonalDataQuestion question = new(request.Path, [.. request.SubmittedFields], [.. passages], asked)
+        {
+            FilesNeedingReview = files,
+        };
         if (asked.IsEmpty)
         {
             return null;

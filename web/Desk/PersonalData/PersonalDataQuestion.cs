@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.Files;
@@ -17,7 +16,10 @@ public sealed record PersonalDataQuestion(
     ImmutableArray<string> FindingIds
 )
 {
-    /// <summary>The button that publishes. Its value has the ids of the findings, separated by spaces, and forms that are shown again keep it.</summary>
+    /// <summary>
+    /// The button that publishes. Its value has the ids of the findings, separated by spaces, and forms that are shown
+    /// again keep it.
+    /// </summary>
     public const string Confirmed = "kan-sta";
 
     /// <summary>The button that returns to the form.</summary>
@@ -62,7 +64,10 @@ public sealed record MarkedPassage(
     public string? CorrectionPageUrl { get; init; }
 
     /// <summary>Returns the lines of a text that contain findings. Findings in the same line are together.</summary>
-    public static IEnumerable<MarkedPassage> ExtractPassages(string text, IEnumerable<(FindingKind Kind, int From, int To)> findings)
+    public static IEnumerable<MarkedPassage> ExtractPassages(
+        string text,
+        IEnumerable<(FindingKind Kind, int From, int To)> findings
+    )
     {
         List<(int From, int To, List<(FindingKind Kind, int From, int To)> Found)> parts = [];
         var ordered = findings

@@ -1,14 +1,18 @@
-using System.Collections.Immutable;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Web.Desk.PersonalData;
 
 /// <summary>The texts that become public with a form.</summary>
-/// <param name="ExistingTexts">What is public in their place now, and what else was said about the same: its passages need no question.</param>
+/// <param name="ExistingTexts">
+/// What is public in their place now, and what else was said about the same: its passages need no question.
+/// </param>
 internal sealed record TextsToPublish(ImmutableArray<PublicText> Texts, ImmutableArray<string> ExistingTexts)
 {
-    /// <summary>New files that have authors or a title, or were not checked completely. Somebody has to see that before they are public.</summary>
+    /// <summary>
+    /// New files that have authors or a title, or were not checked completely. Somebody has to see that before they are
+    /// public.
+    /// </summary>
     public ImmutableArray<FileNeedingReview> FilesNeedingReview { get; init; } = [];
 
     /// <summary>Texts that are in the form.</summary>

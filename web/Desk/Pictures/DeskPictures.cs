@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Callers;
 using NetworkBackend.Pictures;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Updates;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
@@ -32,7 +30,8 @@ public sealed class GalleryForm
 
     internal static string CaptionFieldName(PictureId? id) => $"bildetekst-{id}";
 
-    internal static Field RemovalCheckbox(DeskWords words, PictureId id) => Field.Checkbox(words.RemovePicture, $"uten-{id}");
+    internal static Field RemovalCheckbox(DeskWords words, PictureId id) =>
+        Field.Checkbox(words.RemovePicture, $"uten-{id}");
 
     internal static Field CaptionField(DeskWords words, UpdatePicture picture) =>
         Field.For(UpdatePictureFields.Caption, words.Caption, CaptionFieldName(picture.Id), picture.Caption);
@@ -62,7 +61,11 @@ public sealed class GalleryForm
         foreach (var picture in existing)
         {
             var texts = stored.FirstOrDefault(it => it.Id == picture.Id) ?? new(picture.Id);
-            fields.AddRange([Description(picture, $"-{picture.Id}"), CaptionField(words, texts), CreditField(words, texts)]);
+            fields.AddRange([
+                Description(picture, $"-{picture.Id}"),
+                CaptionField(words, texts),
+                CreditField(words, texts),
+            ]);
         }
 
         return new()
@@ -90,9 +93,15 @@ public sealed class GalleryForm
         }
     }
 
-    /// <summary>The pictures in their order, given the one that the inputs of <see cref="PictureUploads"/> have now.</summary>
+    /// <summary>
+    /// The pictures in their order, given the one that the inputs of <see cref="PictureUploads"/> have now.
+    /// </summary>
     internal ImmutableArray<ShownPicture> OrderedPictures(PictureId? lead) =>
-        [.. PictureOrder.ReplacePicture(OrderedPictureIds, LeadPictureId, lead).Join(ExistingPictures, id => id, it => it.Id, (_, picture) => picture)];
+        [
+            .. PictureOrder
+                .ReplacePicture(OrderedPictureIds, LeadPictureId, lead)
+                .Join(ExistingPictures, id => id, it => it.Id, (_, picture) => picture),
+        ];
 
     internal ImmutableArray<UpdatePicture> ReadPictures(SubmittedEdit edit)
     {
@@ -109,7 +118,8 @@ public sealed class GalleryForm
             },
         ];
 
-        string Read(Field field) => field.IsChangedIn(edit.MergedRequest) ? field.ReadSubmittedText(edit.MergedRequest) : field.DisplayValue;
+        string Read(Field field) =>
+            field.IsChangedIn(edit.MergedRequest) ? field.ReadSubmittedText(edit.MergedRequest) : field.DisplayValue;
     }
 
     internal ImmutableArray<AltText> ReadAltTexts(SubmittedEdit edit) =>
@@ -127,7 +137,9 @@ public sealed class GalleryForm
                 && !edit.MergedRequest.HasField($"pynt-{picture.Id}")
             );
         var number = OrderedPictures(edit.Picture).TakeWhile(it => it.Id != undescribed?.Id).Count() + 1;
-        return undescribed is null ? null : DeskWords.InvalidInputRefusal($"{words.Picture} {number}: {words.DescribePicture}");
+        return undescribed is null
+            ? null
+            : DeskWords.InvalidInputRefusal($"{words.Picture} {number}: {words.DescribePicture}");
     }
 
     /// <summary>Erases uploads that were removed before they were ever saved. No page would lead to them.</summary>
@@ -135,7 +147,9 @@ public sealed class GalleryForm
     {
         foreach (var id in OrderedPictureIds.Except(StoredPictures.Concat(ReadPictures(edit)).Select(it => it.Id)))
         {
-            await edit.MergedRequest.Context.Grains.Picture(id).RemoveUnused(edit.MergedRequest.CreateCommand($":{id}"), cancellation);
+            await edit
+                .MergedRequest.Context.Grains.Picture(id)
+                .RemoveUnused(edit.MergedRequest.CreateCommand($":{id}"), cancellation);
         }
     }
 

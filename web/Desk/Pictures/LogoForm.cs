@@ -4,16 +4,25 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Pictures;
 
-/// <summary>The logo in the form of a profile. It needs no description, because the name always stands beside it.</summary>
+/// <summary>
+/// The logo in the form of a profile. It needs no description, because the name always stands beside it.
+/// </summary>
 internal static class LogoForm
 {
-    /// <summary>The names of the file's input, of the hidden field with the picture's id, and of the box that removes it.</summary>
+    /// <summary>
+    /// The names of the file's input, of the hidden field with the picture's id, and of the box that removes it.
+    /// </summary>
     public const string File = "logo",
         Id = "logo-id",
         Removed = "uten-logo";
 
     /// <summary>Adds the field that <see cref="LogoFields"/> shows. A removed logo has an empty id.</summary>
-    public static Form<T> AddLogoField<T>(this Form<T> form, DeskWords words, PictureId? stored, Func<T, PictureId, T> with)
+    public static Form<T> AddLogoField<T>(
+        this Form<T> form,
+        DeskWords words,
+        PictureId? stored,
+        Func<T, PictureId, T> with
+    )
         where T : class =>
         form.Add(
             Field.Hidden(Id, stored?.Value) with

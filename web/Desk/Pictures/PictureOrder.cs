@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 

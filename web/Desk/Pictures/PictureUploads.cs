@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
@@ -9,7 +7,9 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Pictures;
 
-/// <summary>Pictures uploaded with a form. They are stored immediately, so that nobody has to choose them again after an error.</summary>
+/// <summary>
+/// Pictures uploaded with a form. They are stored immediately, so that nobody has to choose them again after an error.
+/// </summary>
 internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encode) : ISingleton
 {
     /// <summary>The input for the file of the only or first picture.</summary>
@@ -55,7 +55,11 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
     {
         var picture = await FindPicture(at, stored, cancellation);
         var alt = picture?.Caption.Alt;
-        return [HiddenPictureIdField(at.Words, picture?.Id), AltTextFields(at.Words, alt, isDecoration: alt is "", suffix: "")];
+        return
+        [
+            HiddenPictureIdField(at.Words, picture?.Id),
+            AltTextFields(at.Words, alt, isDecoration: alt is "", suffix: ""),
+        ];
     }
 
     public static Field HiddenPictureIdField(DeskWords words, PictureId? picture) =>
@@ -77,7 +81,9 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         return Field.Group(words.WhatItShows, text, box) with { FoldTitle = Form.Unplaced };
     }
 
-    /// <summary>Stores the pictures that a form was sent with. Returns the request with their ids, and names those that failed.</summary>
+    /// <summary>
+    /// Stores the pictures that a form was sent with. Returns the request with their ids, and names those that failed.
+    /// </summary>
     public async Task<DeskRequest> StoreUploads(DeskRequest request, CancellationToken cancellation)
     {
         request = request.HasField(Removed) ? request.WithFields((Id, ""), (Removed, default)) : request;
@@ -119,11 +125,14 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
             : request.WithError($"{string.Join(", ", unreadable)}: {request.Context.Words.UnreadablePicture}");
     }
 
-    /// <summary>An empty description means decoration, so the form has to say that it is meant, or have a caption.</summary>
+    /// <summary>
+    /// An empty description means decoration, so the form has to say that it is meant, or have a caption.
+    /// </summary>
     public static Refusal? CheckAltText(SubmittedEdit edit)
     {
         var isMeant =
-            edit.MergedRequest.HasField("pynt") || edit.MergedRequest.ReadTextOrNull(GalleryForm.CaptionFieldName(edit.Picture)) is not null;
+            edit.MergedRequest.HasField("pynt")
+            || edit.MergedRequest.ReadTextOrNull(GalleryForm.CaptionFieldName(edit.Picture)) is not null;
         return edit is { Picture: not null, PictureAltText: "" } && !isMeant
             ? DeskWords.InvalidInputRefusal(edit.MergedRequest.Context.Words.DescribePicture)
             : null;
@@ -145,6 +154,12 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         var picture = grains.Picture(request.DeriveId<PictureId>("pic", step));
         return sizes.IsEmpty
             ? null
-            : await picture.Store(request.CreateCommand(step), request.Organisation, new PictureCaption(alt), sizes, cancellation);
+            : await picture.Store(
+                request.CreateCommand(step),
+                request.Organisation,
+                new PictureCaption(alt),
+                sizes,
+                cancellation
+            );
     }
 }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Webhooks;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.Programs;
 
 /// <summary>The values of the buttons that change a program's key.</summary>

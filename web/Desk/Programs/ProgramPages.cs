@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
@@ -28,8 +25,14 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("programsPage", "GET", DeskLinks.Routes.Programs, Role.Leader, ListKeysAndFailingWebhooks) { NeedsRecentSignIn = true },
-            new("connectProgram", "POST", DeskLinks.Routes.Programs, Role.Leader, IssueKey) { NeedsRecentSignIn = true },
+            new("programsPage", "GET", DeskLinks.Routes.Programs, Role.Leader, ListKeysAndFailingWebhooks)
+            {
+                NeedsRecentSignIn = true,
+            },
+            new("connectProgram", "POST", DeskLinks.Routes.Programs, Role.Leader, IssueKey)
+            {
+                NeedsRecentSignIn = true,
+            },
             new(
                 "changeProgram",
                 "POST",
@@ -58,18 +61,25 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
 
     private async Task<DeskResponse> IssueKey(DeskRequest request, CancellationToken cancellation)
     {
-        var purposes = ProgramPurpose.AvailableFor(request.Context).Where(it => request.SubmittedFields["formal"].Contains(it.FormValue));
+        var purposes = ProgramPurpose
+            .AvailableFor(request.Context)
+            .Where(it => request.SubmittedFields["formal"].Contains(it.FormValue));
         var scopes = ProgramPurpose.ScopesOf(purposes);
 
         // A key without scopes would have all the permissions of its role.
         if (scopes.IsEmpty)
         {
-            return await ListKeysAndFailingWebhooks(request.WithError(request.Context.Words.ChoosePurpose), cancellation);
+            return await ListKeysAndFailingWebhooks(
+                request.WithError(request.Context.Words.ChoosePurpose),
+                cancellation
+            );
         }
 
         var label = request.ReadLine("navn", KeyRequestLimits.Label);
         KeyRequest key = new(label, request.Organisation, Role.Editor, Person: null, scopes, Expires: null);
-        var issued = await grains.ApiKey(request.DeriveId<KeyId>("key")).Issue(request.CreateCommand(), key, cancellation);
+        var issued = await grains
+            .ApiKey(request.DeriveId<KeyId>("key"))
+            .Issue(request.CreateCommand(), key, cancellation);
         return await ShowIssuedKey(request, issued, cancellation);
     }
 
@@ -91,7 +101,11 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
     }
 
     /// <summary>A revoked key has no secret, also when the form that issued it is sent again.</summary>
-    private async Task<DeskResponse> ShowIssuedKey(DeskRequest request, Outcome<KeyView> key, CancellationToken cancellation) =>
+    private async Task<DeskResponse> ShowIssuedKey(
+        DeskRequest request,
+        Outcome<KeyView> key,
+        CancellationToken cancellation
+    ) =>
         key switch
         {
             { Refusal: { } refusal } => await ListKeysAndFailingWebhooks(request.WithError(refusal), cancellation),

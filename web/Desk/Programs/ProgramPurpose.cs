@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Words;
@@ -94,12 +92,16 @@ internal sealed record ProgramPurpose(
         ),
     ];
 
-    public static ImmutableArray<ProgramPurpose> AvailableFor(DeskContext at) => at.IsCentre ? All : All.Remove(offerings);
+    public static ImmutableArray<ProgramPurpose> AvailableFor(DeskContext at) =>
+        at.IsCentre ? All : All.Remove(offerings);
 
     public static ImmutableArray<string> ScopesOf(IEnumerable<ProgramPurpose> purposes) =>
         [.. purposes.SelectMany(it => it.Scopes).Distinct()];
 
-    /// <summary>The purposes that add up to exactly the permissions of a key; none for other keys, which were issued through the API.</summary>
+    /// <summary>
+    /// The purposes that add up to exactly the permissions of a key; none for other keys, which were issued through the
+    /// API.
+    /// </summary>
     public static ImmutableArray<ProgramPurpose> MatchingKey(KeyRequest key)
     {
         var scopes = key.Scopes.ToHashSet();

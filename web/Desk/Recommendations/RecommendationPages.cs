@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
@@ -70,12 +66,18 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     }
 
     /// <summary>Adds, corrects or removes one recommendation. The others stay as they are.</summary>
-    private async Task<DeskResponse> SaveRecommendation(DeskRequest request, UpdateId id, CancellationToken cancellation)
+    private async Task<DeskResponse> SaveRecommendation(
+        DeskRequest request,
+        UpdateId id,
+        CancellationToken cancellation
+    )
     {
         var number = request.ReadNumber("nummer");
         var outcome = request.HasField("fjern")
             ? await grains.Recommendations(id).Remove(request.CreateCommand(), number ?? 0, cancellation)
-            : await grains.Recommendations(id).Put(request.CreateCommand(), ReadRecommendation(request, number), cancellation);
+            : await grains
+                .Recommendations(id)
+                .Put(request.CreateCommand(), ReadRecommendation(request, number), cancellation);
         return await RespondToOutcome(request, id, outcome, cancellation);
     }
 
@@ -108,7 +110,14 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
 
         var observation = request.ReadText(FieldName("sett", number), CommandTextLimits.Observation);
         var nextDay = HoursForm.ParseDate(request.ReadLine(FieldName("neste", number)));
-        var outcome = await grain.See(command, number, observation, nextDay, request.ErasesEarlierVersions, cancellation);
+        var outcome = await grain.See(
+            command,
+            number,
+            observation,
+            nextDay,
+            request.ErasesEarlierVersions,
+            cancellation
+        );
         return await RespondToOutcome(request, id, outcome, cancellation);
     }
 
@@ -127,7 +136,9 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     {
         var name = request.ReadLineOrNull(FieldName("tjeneste", number));
         var member = request
-            .Context.Site.OrganisationNames.Where(one => string.Equals(one.Value, name, StringComparison.OrdinalIgnoreCase))
+            .Context.Site.OrganisationNames.Where(one =>
+                string.Equals(one.Value, name, StringComparison.OrdinalIgnoreCase)
+            )
             .Select(one => (OrganisationId?)one.Key)
             .FirstOrDefault();
         return new(
@@ -139,11 +150,15 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         );
     }
 
-    /// <summary>The name of a field. Each recommendation has its own, so that a form that is shown again fills no other.</summary>
+    /// <summary>
+    /// The name of a field. Each recommendation has its own, so that a form that is shown again fills no other.
+    /// </summary>
     public static string FieldName(string name, int? number) =>
         $"{name}-{number?.ToString(CultureInfo.InvariantCulture) ?? New}";
 
-    /// <summary>Also while the report is a draft: its recommendations become public with it, and nobody is asked then.</summary>
+    /// <summary>
+    /// Also while the report is a draft: its recommendations become public with it, and nobody is asked then.
+    /// </summary>
     private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation)
     {
         if (request.HasField("fjern") || request.RouteId<UpdateId>() is not { } id)

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Persons;
 using NetworkBackend.Requests;
 using NetworkBackend.Web.Desk.Layout;
@@ -14,7 +12,10 @@ namespace NetworkBackend.Web.Desk.Requests;
 /// <param name="Data">What is stored.</param>
 public sealed record StoredDataModel(string PersonName, DataSubject SubjectToErase, StoredData Data);
 
-/// <summary>Finds people who ask what is stored about them, shows all of it, and erases it: for a centre's leaders, and for operators.</summary>
+/// <summary>
+/// Finds people who ask what is stored about them, shows all of it, and erases it: for a centre's leaders, and for
+/// operators.
+/// </summary>
 internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     private const string Ids = "hvem";
@@ -50,15 +51,21 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
             {
                 NeedsRecentSignIn = true,
             },
-            new($"erasePerson{where}", "POST", links.PersonRequests.Erase, least, ErasePersonData) { NeedsRecentSignIn = true },
+            new($"erasePerson{where}", "POST", links.PersonRequests.Erase, least, ErasePersonData)
+            {
+                NeedsRecentSignIn = true,
+            },
         ];
 
     private Task<DeskResponse> ShowSearchForm(DeskRequest request) => RenderSearchPage(request, null);
 
     private async Task<DeskResponse> FindPeople(DeskRequest request, CancellationToken cancellation)
     {
-        var found = await RequestsGrainFor(request).Find(CommandWithRandomId(request), request.ReadLine("sok"), cancellation);
-        return found.Succeeded ? await RenderSearchPage(request, found.Value) : await RenderSearchPage(request.WithError(found.Refusal), null);
+        var found = await RequestsGrainFor(request)
+            .Find(CommandWithRandomId(request), request.ReadLine("sok"), cancellation);
+        return found.Succeeded
+            ? await RenderSearchPage(request, found.Value)
+            : await RenderSearchPage(request.WithError(found.Refusal), null);
     }
 
     private async Task<DeskResponse> ShowStoredData(DeskRequest request, CancellationToken cancellation)
@@ -74,7 +81,10 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
             ?? data.Value.Registrations.FirstOrDefault()?.Registration.Details?.Name;
         return name is null
             ? DeskResponse.Redirect(request.Context.Links.PersonRequests)
-            : await renderer.RenderDeskPage<StoredDataPage>(request.Context, new StoredDataModel(name, subject, data.Value));
+            : await renderer.RenderDeskPage<StoredDataPage>(
+                request.Context,
+                new StoredDataModel(name, subject, data.Value)
+            );
     }
 
     private async Task<DeskResponse> ErasePersonData(DeskRequest request, CancellationToken cancellation)
@@ -82,7 +92,10 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
         var left = await RequestsGrainFor(request).Erase(request.CreateCommand(), ReadSubject(request), cancellation);
         if (left.Refusal?.Code == "request.last_leader")
         {
-            return await RenderSearchPage(request.WithError(request.Context.Words.RefusalMessageFor("staff.last_leader")), null);
+            return await RenderSearchPage(
+                request.WithError(request.Context.Words.RefusalMessageFor("staff.last_leader")),
+                null
+            );
         }
 
         if (!left.Succeeded)
@@ -107,8 +120,11 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     private Task<DeskResponse> RenderSearchPage(DeskRequest request, FoundPeople? found) =>
         renderer.RenderDeskPage<FindPersonPage>(request.Context, new FindPersonModel(found));
 
-    /// <summary>A command with a random id. Those of other forms are digests, from which the words could be guessed.</summary>
-    private static Command CommandWithRandomId(DeskRequest request) => new(request.By, DeskRequest.NewRandomId("ask"), "desk");
+    /// <summary>
+    /// A command with a random id. Those of other forms are digests, from which the words could be guessed.
+    /// </summary>
+    private static Command CommandWithRandomId(DeskRequest request) =>
+        new(request.By, DeskRequest.NewRandomId("ask"), "desk");
 
     private static DataSubject ReadSubject(DeskRequest request)
     {

@@ -1,17 +1,8 @@
-using System.Collections.Immutable;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses.Consultations;
 using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -88,9 +79,13 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             Sections = [.. sections.OfType<DiscussedSection>()],
             Amendments = await LoadAmendments(request, text, response, cancellation),
             ChangesSinceVerdict = await LoadChangesSinceVerdict(request, text, cancellation),
-            UnconfirmedFindings = (await text.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)).OrEmpty(),
+            UnconfirmedFindings = (
+                await text.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)
+            ).OrEmpty(),
             Submission = submission is { IsFixedFile: false } ? submission : null,
-            TextParts = response.Allows(ResponseAction.Redact) ? await text.Parts(request.By, words: "", cancellation) : [],
+            TextParts = response.Allows(ResponseAction.Redact)
+                ? await text.Parts(request.By, words: "", cancellation)
+                : [],
             UnansweredSections = waiting?.Unanswered ?? [],
             RemovableParties = await text.RemovableParties(request.By, cancellation),
             UnseenPartyChanges = waiting?.PartyChanges ?? [],
@@ -170,25 +165,35 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         var changed = (await text.DifferenceSinceVerdict(request.By, request.Organisation, cancellation)).OrEmpty();
         return
         [
-            .. await Task.WhenAll(changed.Select(async it => it with { Runs = await ToReadableDifference(it.Runs, cancellation) })),
+            .. await Task.WhenAll(
+                changed.Select(async it => it with { Runs = await ToReadableDifference(it.Runs, cancellation) })
+            ),
         ];
     }
 
     private async Task<ImmutableArray<DifferenceRun>> ToReadableDifference(
         ImmutableArray<DifferenceRun> runs,
         CancellationToken cancellation
-    ) => runs.IsEmpty ? [] : ChangedParagraphs.Extract(await grains.VersionQueries.ToReadableChanges(runs, cancellation));
+    ) =>
+        runs.IsEmpty
+            ? []
+            : ChangedParagraphs.Extract(await grains.VersionQueries.ToReadableChanges(runs, cancellation));
 
     private async Task<ResponseContact> SuggestContact(DeskRequest request, CancellationToken cancellation)
     {
-        var centre = request.Context.Site.Centres.FirstOrDefault(one => one.Id == request.Organisation)?.Profile.Contact;
+        var centre = request
+            .Context.Site.Centres.FirstOrDefault(one => one.Id == request.Organisation)
+            ?.Profile.Contact;
         var found = await grains.PersonQueries.Staff(request.By, request.Organisation, null, AtOnce, cancellation);
         var staff = found.Value;
         var name = staff.IsDefault ? null : staff.FirstOrDefault(one => one.Person == request.By.Person)?.Details?.Name;
         return new(name, centre?.Telephone, centre?.Email);
     }
 
-    private async Task<ImmutableArray<OrganisationId>> LoadCoordinators(DeskRequest request, CancellationToken cancellation)
+    private async Task<ImmutableArray<OrganisationId>> LoadCoordinators(
+        DeskRequest request,
+        CancellationToken cancellation
+    )
     {
         if (request.Context.Site.NationalNetwork is not { } national)
         {

@@ -1,15 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Networks;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
@@ -40,7 +30,9 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
     /// <summary>The centres that can begin a text. Empty if there is one already.</summary>
     public ImmutableArray<OrganisationId> PossibleLeadCentres { get; init; } = [];
 
-    /// <summary>Who leads a text that the caller cannot read; null if the caller may not know whether there is one.</summary>
+    /// <summary>
+    /// Who leads a text that the caller cannot read; null if the caller may not know whether there is one.
+    /// </summary>
     public ResponseLead? LeadOfUnreadableText { get; init; }
 
     /// <summary>The networks that a text can begin with.</summary>

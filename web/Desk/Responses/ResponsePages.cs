@@ -1,20 +1,12 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
 using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
 using NetworkBackend.Web.Desk.Responses.Parties;
 using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -89,7 +81,9 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         }
 
         var message =
-            request.PressedButton == SectionButtons.Delete ? ResponseMessages.SectionDeleted : ResponseMessages.SectionMoved;
+            request.PressedButton == SectionButtons.Delete
+                ? ResponseMessages.SectionDeleted
+                : ResponseMessages.SectionMoved;
         return DeskResponse.Redirect(request.Context.Links.Response(id), message);
     }
 
@@ -105,7 +99,9 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             : await RespondAfterCommand(request, id, refusal, cancellation);
     }
 
-    /// <summary>Changes the days of the plan. They are counted back from the deadline, so that they move with it.</summary>
+    /// <summary>
+    /// Changes the days of the plan. They are counted back from the deadline, so that they move with it.
+    /// </summary>
     private Task<DeskResponse> ChangePlanDates(DeskRequest request, CancellationToken cancellation) =>
         RunStep(
             request,
@@ -150,8 +146,14 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             cancellation
         );
 
-    /// <summary>Takes the step that the button names. Freezing and signing may lead to a question about personal data first.</summary>
-    private async Task<DeskResponse> CheckAndTakeStep(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    /// <summary>
+    /// Takes the step that the button names. Freezing and signing may lead to a question about personal data first.
+    /// </summary>
+    private async Task<DeskResponse> CheckAndTakeStep(
+        DeskRequest request,
+        ConsultationId id,
+        CancellationToken cancellation
+    )
     {
         if (request.PressedButton is not (ResponseButtons.Lock or ResponseButtons.BeginSigning))
         {
@@ -194,7 +196,9 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                         await grain.Redact(request.CreateCommand(), HeadlineRedaction(request), cancellation)
                     ).Refusal,
                     ResponseButtons.Close => (await grain.Close(request.CreateCommand(), cancellation)).Refusal,
-                    ResponseButtons.EndSigning => (await grain.EndSigning(request.CreateCommand(), cancellation)).Refusal,
+                    ResponseButtons.EndSigning => (
+                        await grain.EndSigning(request.CreateCommand(), cancellation)
+                    ).Refusal,
                     ResponseButtons.Reopen => (
                         await grain.Reopen(
                             request.CreateCommand(),
@@ -202,7 +206,9 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                             cancellation
                         )
                     ).Refusal,
-                    ResponseButtons.DiscardFile => (await grain.DiscardFile(request.CreateCommand(), cancellation)).Refusal,
+                    ResponseButtons.DiscardFile => (
+                        await grain.DiscardFile(request.CreateCommand(), cancellation)
+                    ).Refusal,
                     ResponseButtons.Abandon => (
                         await grain.Abandon(
                             request.CreateCommand(),
@@ -371,7 +377,11 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         );
 
     /// <summary>Returns the response as a Word document; after submission, the submitted file.</summary>
-    private async Task<DeskResponse> DownloadWordFile(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> DownloadWordFile(
+        DeskRequest request,
+        ConsultationId id,
+        CancellationToken cancellation
+    )
     {
         var submitted = await grains.Consultation(id).SubmittedFile(request.By, cancellation);
         var file = submitted.Succeeded
@@ -411,7 +421,9 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             request,
             id,
             refusal,
-            request.PressedButton == ResponseButtons.EraseHeadline ? ResponseMessages.HeadlineErased : SharedMessages.Saved,
+            request.PressedButton == ResponseButtons.EraseHeadline
+                ? ResponseMessages.HeadlineErased
+                : SharedMessages.Saved,
             cancellation
         );
 
@@ -423,7 +435,10 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             : null;
         return TextsToPublish.Of(
             [.. stored?.Outcome.Select(point => $"{point.Asked}\n{point.Note}") ?? []],
-            [.. TextsToPublish.FieldValuesWithPrefix(request, "punkt-"), .. TextsToPublish.FieldValuesWithPrefix(request, "merknad-")]
+            [
+                .. TextsToPublish.FieldValuesWithPrefix(request, "punkt-"),
+                .. TextsToPublish.FieldValuesWithPrefix(request, "merknad-"),
+            ]
         );
     }
 }

@@ -1,12 +1,4 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Responses;
@@ -206,7 +198,9 @@ internal static class ResponseWords
             _ => words[$"{days} dager igjen", $"{days} dagar att", $"{days} days left"],
         };
 
-        /// <summary>Returns the progress of sign-off, e.g. "3 av 5 har signert, 2 dager igjen"; empty outside of it.</summary>
+        /// <summary>
+        /// Returns the progress of sign-off, e.g. "3 av 5 har signert, 2 dager igjen"; empty outside of it.
+        /// </summary>
         public string SignOffProgress(ConsultationView consultation) =>
             consultation is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } signatures } forecast }
                 ? $"{signatures} {words["av", "av", "of"]} {forecast.Centres} {words["har signert", "har signert", "signed"]}"

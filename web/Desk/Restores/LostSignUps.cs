@@ -3,12 +3,16 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Restores;
 
-/// <summary>Answers a private link that does not work. After a restore, its holder may still believe that they have a seat.</summary>
+/// <summary>
+/// Answers a private link that does not work. After a restore, its holder may still believe that they have a seat.
+/// </summary>
 internal static class LostSignUps
 {
     private static readonly TimeSpan explainedFor = TimeSpan.FromDays(90);
 
-    /// <summary>The same for every code and activity, so that it says nothing about who comes. Null without a recent restore.</summary>
+    /// <summary>
+    /// The same for every code and activity, so that it says nothing about who comes. Null without a recent restore.
+    /// </summary>
     public static async Task<DeskResponse?> ExplainIfRecentlyRestored(
         IGrainFactory grains,
         PageRenderer renderer,

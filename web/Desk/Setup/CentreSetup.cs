@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Keys;
 using NetworkBackend.Persons;

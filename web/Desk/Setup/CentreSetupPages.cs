@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Operation;
 using NetworkBackend.Web.Desk.Words;
@@ -38,7 +34,9 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
 
     private Task<DeskResponse> CloseCentre(DeskRequest request, CancellationToken cancellation)
     {
-        OrganisationId? successor = OrganisationId.TryFrom(request.ReadLine("etterfolger"), out var chosen) ? chosen : null;
+        OrganisationId? successor = OrganisationId.TryFrom(request.ReadLine("etterfolger"), out var chosen)
+            ? chosen
+            : null;
         return ChangeCentre(
             request,
             it => it.Close(request.CreateCommand(), successor, cancellation),

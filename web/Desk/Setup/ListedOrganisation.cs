@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Html.Reading;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Operation;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -21,7 +20,9 @@ public sealed partial record ListedOrganisation(
 {
     private const int LongestId = 64;
 
-    /// <summary>A repeated line counts once. Of different lines that would get the same id, only the first can be added.</summary>
+    /// <summary>
+    /// A repeated line counts once. Of different lines that would get the same id, only the first can be added.
+    /// </summary>
     internal static IEnumerable<ListedOrganisation> ParseLines(
         IEnumerable<string> lines,
         string usualKind,
@@ -50,10 +51,16 @@ public sealed partial record ListedOrganisation(
         DeskWords words
     )
     {
-        var cells = SplitIntoCells(ListMarker.TextAfterBullet(line) ?? ListMarker.NumberedItemPattern().Replace(line, "").TrimStart(), words);
+        var cells = SplitIntoCells(
+            ListMarker.TextAfterBullet(line) ?? ListMarker.NumberedItemPattern().Replace(line, "").TrimStart(),
+            words
+        );
         var name = cells[0];
         MemberProfile profile = new(usualKind, name, OrganisationNumber: null, Municipality: null);
-        if (known.FirstOrDefault(it => EqualsIgnoringCase(NormaliseCell(it.Value), name)) is { Value: not null } existing)
+        if (
+            known.FirstOrDefault(it => EqualsIgnoringCase(NormaliseCell(it.Value), name)) is
+            { Value: not null } existing
+        )
         {
             return new(existing.Key, profile, Exists: true);
         }
@@ -95,7 +102,10 @@ public sealed partial record ListedOrganisation(
             var comma = cells[0].LastIndexOf(',');
             var last = NormaliseCell(cells[0][(comma + 1)..]);
             var afterName = cells[0].Split(',').Skip(1).Select(NormaliseCell);
-            if (last.Length > 0 && !afterName.Any(it => FindOrganisationKind(it, words) is not null || IsOrganisationNumber(it)))
+            if (
+                last.Length > 0
+                && !afterName.Any(it => FindOrganisationKind(it, words) is not null || IsOrganisationNumber(it))
+            )
             {
                 break;
             }
@@ -121,7 +131,8 @@ public sealed partial record ListedOrganisation(
 
     private static bool IsOrganisationNumber(string cell) => cell.Count(char.IsAsciiDigit) == 9;
 
-    private static bool EqualsIgnoringCase(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
+    private static bool EqualsIgnoringCase(string one, string other) =>
+        one.Equals(other, StringComparison.OrdinalIgnoreCase);
 
     [GeneratedRegex(@"[\s\p{Cc}\uFFFE]+")]
     private static partial Regex WhiteSpacePattern();

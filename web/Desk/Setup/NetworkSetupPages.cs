@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Operation;
 using NetworkBackend.Web.Desk.Words;
@@ -22,11 +18,19 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("newNetworkPage", "GET", SetupPaths.Networks, Role.Operator, (request, _) => ShowNewNetworkForm(request)),
+            new("newNetworkPage", "GET", SetupPaths.Networks, Role.Operator, (request, _) =>
+                ShowNewNetworkForm(request)
+            ),
             new("addNetwork", "POST", SetupPaths.Networks, Role.Operator, Add),
             new("networkSetupPage", "GET", NetworkSetupLinks.Route, Role.Operator, WithNetworkFromPath(Show)),
             new("renameNetwork", "POST", NetworkSetupLinks.Route, Role.Operator, WithNetworkFromPath(Rename)),
-            new("setNetworkMembers", "POST", NetworkSetupLinks.Route.Members, Role.Operator, WithNetworkFromPath(SetRoleOfTickedMembers)),
+            new(
+                "setNetworkMembers",
+                "POST",
+                NetworkSetupLinks.Route.Members,
+                Role.Operator,
+                WithNetworkFromPath(SetRoleOfTickedMembers)
+            ),
             new(
                 "removeNetworkMember",
                 "POST",

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.Setup;
 
 /// <summary>The values of the buttons of a pasted list of organisations.</summary>

@@ -1,11 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Setup;
 
-/// <summary>Lets operators add many organisations at once. They see the list first, because none can be deleted.</summary>
+/// <summary>
+/// Lets operators add many organisations at once. They see the list first, because none can be deleted.
+/// </summary>
 internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     private const int LongestLine = 300;
@@ -29,7 +29,12 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
     {
         var words = request.Context.Words;
         var pasted = request.ReadLines("liste", LongestLine, MostLines);
-        var lines = ListedOrganisation.ParseLines(pasted, request.ReadLine("slag"), request.Context.Site.OrganisationNames, words);
+        var lines = ListedOrganisation.ParseLines(
+            pasted,
+            request.ReadLine("slag"),
+            request.Context.Site.OrganisationNames,
+            words
+        );
         if (request.PressedButton != OrganisationListButtons.Add)
         {
             return await Show(request.Context, [.. lines]);
@@ -48,10 +53,21 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
                 .Member(line.Id)
                 .Put(request.CreateCommand($":{number}", expected: 0), line.Profile, cancellation);
             results.Add(
-                added.Succeeded ? line with { Exists = true } : line with { ErrorMessage = words.RefusalMessageFor(added.Refusal) }
+                added.Succeeded
+                    ? line with
+                    {
+                        Exists = true,
+                    }
+                    : line with
+                    {
+                        ErrorMessage = words.RefusalMessageFor(added.Refusal),
+                    }
             );
         }
 
-        return await Show(request.Context.WithError(results.All(it => it.Exists) ? null : words.SomeLinesRemain), [.. results]);
+        return await Show(
+            request.Context.WithError(results.All(it => it.Exists) ? null : words.SomeLinesRemain),
+            [.. results]
+        );
     }
 }

@@ -1,4 +1,3 @@
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Operation;

@@ -36,8 +36,8 @@ internal static class DeviceNames
     }
 
     /// <summary>
-    /// True for a browser within an app: the WebView of Android, and on iPhones each that does not call itself Safari. Null where nobody can tell, because
-    /// many apps on iPhones show what looks like Safari.
+    /// True for a browser within an app: the WebView of Android, and on iPhones each that does not call itself Safari.
+    /// Null where nobody can tell, because many apps on iPhones show what looks like Safari.
     /// </summary>
     /// <param name="userAgent">The header <c>User-Agent</c>.</param>
     public static bool? IsInAppBrowser(string userAgent)

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Identity;
 
 namespace NetworkBackend.Web.Desk.SignIn;
@@ -9,7 +8,10 @@ internal sealed record PasskeyOwner(string UserHandle);
 
 /// <summary>Adapts the key grains to the framework's passkey store. Only reading is supported.</summary>
 /// <param name="grains">Store the passkeys.</param>
-/// <param name="own">The passkeys of the caller: a new one must be on another device, and only these confirm who it is. Empty for anybody who signs in.</param>
+/// <param name="own">
+/// The passkeys of the caller: a new one must be on another device, and only these confirm who it is. Empty for anybody
+/// who signs in.
+/// </param>
 internal sealed class PasskeyStore(IGrainFactory grains, ImmutableArray<UserPasskeyInfo> own)
     : IUserPasskeyStore<PasskeyOwner>
 {

@@ -1,12 +1,10 @@
 using System.Buffers.Text;
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Web.Desk.Layout;
 
@@ -14,12 +12,14 @@ namespace NetworkBackend.Web.Desk.SignIn;
 
 /// <summary>The options for a WebAuthn request.</summary>
 /// <param name="AttemptId">The id under which the challenge is stored.</param>
-/// <param name="Options">The options for the browser's <c>navigator.credentials</c>, as JSON (WebAuthn, sections 5.4 and 5.5).</param>
+/// <param name="Options">
+/// The options for the browser's <c>navigator.credentials</c>, as JSON (WebAuthn, sections 5.4 and 5.5).
+/// </param>
 internal sealed record PasskeyChallenge(string AttemptId, string Options);
 
 /// <summary>
-/// Registers and verifies passkeys (WebAuthn) with the framework, and stores them in key grains. A grain holds the challenge, because the response can reach
-/// another gateway.
+/// Registers and verifies passkeys (WebAuthn) with the framework, and stores them in key grains. A grain holds the
+/// challenge, because the response can reach another gateway.
 /// </summary>
 internal sealed class Passkeys(IGrainFactory grains) : ISingleton
 {
@@ -27,7 +27,11 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     private static readonly PasskeyOwner anybody = new("");
 
     /// <summary>Starts the registration of a passkey for the signed-in caller.</summary>
-    public async Task<PasskeyChallenge> BeginRegistration(DeskRequest request, string person, CancellationToken cancellation)
+    public async Task<PasskeyChallenge> BeginRegistration(
+        DeskRequest request,
+        string person,
+        CancellationToken cancellation
+    )
     {
         PasskeyUserEntity user = new()
         {
@@ -40,7 +44,9 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
         return await StoreChallenge(made.AttestationState!, made.CreationOptionsJson, cancellation);
     }
 
-    /// <summary>Verifies and stores a new passkey, and returns its key id; null if the device's response is invalid.</summary>
+    /// <summary>
+    /// Verifies and stores a new passkey, and returns its key id; null if the device's response is invalid.
+    /// </summary>
     public async Task<KeyId?> CompleteRegistration(DeskRequest request, CancellationToken cancellation)
     {
         var challenge = await grains.SignInAttempt(request.ReadText("forsok")).End(cancellation);
@@ -66,7 +72,12 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
         var key = DeriveKeyId(passkey.CredentialId);
         var added = await grains
             .ApiKey(key)
-            .AddPasskey(request.CreateCommand(), DeviceNames.FromUserAgent(request.UserAgent), Serialise(passkey), cancellation);
+            .AddPasskey(
+                request.CreateCommand(),
+                DeviceNames.FromUserAgent(request.UserAgent),
+                Serialise(passkey),
+                cancellation
+            );
         return added.Succeeded ? key : null;
     }
 
@@ -78,7 +89,8 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
         CancellationToken cancellation
     )
     {
-        var made = await CreatePasskeyHandler(request.Context, allowed).MakeRequestOptionsAsync(anybody, CreateHttpContext(request.Context));
+        var made = await CreatePasskeyHandler(request.Context, allowed)
+            .MakeRequestOptionsAsync(anybody, CreateHttpContext(request.Context));
         return await StoreChallenge(made.AssertionState!, made.RequestOptionsJson, cancellation);
     }
 
@@ -92,7 +104,10 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
         return [.. stored.Select(it => it.Value).OfType<string>().Select(Deserialise)];
     }
 
-    /// <summary>Returns the id of a presented passkey if it was removed here; null if it is valid, or the response is unreadable.</summary>
+    /// <summary>
+    /// Returns the id of a presented passkey if it was removed here; null if it is valid, or the response is
+    /// unreadable.
+    /// </summary>
     public async Task<string?> FindRemovedPasskeyId(DeskRequest request, CancellationToken cancellation)
     {
         try
@@ -111,7 +126,9 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
         }
     }
 
-    /// <summary>Verifies a sign-in and returns the passkey's key id; null if the device's response is invalid.</summary>
+    /// <summary>
+    /// Verifies a sign-in and returns the passkey's key id; null if the device's response is invalid.
+    /// </summary>
     public async Task<KeyId?> VerifySignIn(DeskRequest request, CancellationToken cancellation)
     {
         var challenge = await grains.SignInAttempt(request.ReadText("forsok")).End(cancellation);
@@ -134,8 +151,9 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
         new($"key-{Convert.ToHexStringLower(SHA256.HashData(credential))[..40]}");
 
     /// <summary>
-    /// The user handle of new passkeys. Password managers keep one passkey for each, and may reveal it, so it names neither person nor organisation. It has 43
-    /// of 64 allowed characters. Passkeys from before 0.4.0 have another, which nothing compares.
+    /// The user handle of new passkeys. Password managers keep one passkey for each, and may reveal it, so it names
+    /// neither person nor organisation. It has 43 of 64 allowed characters. Passkeys from before 0.4.0 have another,
+    /// which nothing compares.
     /// </summary>
     internal static string UserHandleOf(Caller by) =>
         Base64Url.EncodeToString(

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignInByMail;
@@ -21,7 +17,9 @@ public sealed record SignInModel(string SignInCode, string ReturnPath)
     /// <summary>Another person's session in this browser, which the link would end; null if there is none.</summary>
     public OtherSession? OtherPersonsSession { get; init; }
 
-    /// <summary>True if an app shows the page, and not the browser that the person will use tomorrow; null if that is unknown.</summary>
+    /// <summary>
+    /// True if an app shows the page, and not the browser that the person will use tomorrow; null if that is unknown.
+    /// </summary>
     public bool? IsInAppBrowser { get; init; } = false;
 
     /// <summary>The id of a passkey that the device still has, although it was removed here; else null.</summary>
@@ -62,8 +60,9 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         ];
 
     /// <summary>
-    /// Shows the page without using the link. Mail programs open links to scan them, so only the button signs in. A link that was used before opens the desk
-    /// for somebody who is still signed in there: people keep it as their way to the desk.
+    /// Shows the page without using the link. Mail programs open links to scan them, so only the button signs in. A
+    /// link that was used before opens the desk for somebody who is still signed in there: people keep it as their way
+    /// to the desk.
     /// </summary>
     private async Task<DeskResponse> ShowSignInPage(DeskRequest request, CancellationToken cancellation)
     {
@@ -83,10 +82,16 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
 
         return await CanSkipSignIn(request, link, cancellation)
             ? DeskResponse.Redirect(link.Page ?? HomePathOf(link.Organisation))
-            : await renderer.RenderDeskPage<SignInPage>(request.Context.WithError(EndedLinkMessage(request, link)), new SignInModel("", wanted));
+            : await renderer.RenderDeskPage<SignInPage>(
+                request.Context.WithError(EndedLinkMessage(request, link)),
+                new SignInModel("", wanted)
+            );
     }
 
-    /// <summary>Returns the path to return to after the sign-in. Only paths of the desk are allowed, which prevents open redirects.</summary>
+    /// <summary>
+    /// Returns the path to return to after the sign-in. Only paths of the desk are allowed, which prevents open
+    /// redirects.
+    /// </summary>
     public static string? ReadReturnPath(DeskRequest request)
     {
         var path = request.ReadText("til");
@@ -96,7 +101,10 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         return isAllowed ? path : null;
     }
 
-    /// <summary>The path to return to, if a session of the organisation can open it. People who work for two centres may sign in for the other.</summary>
+    /// <summary>
+    /// The path to return to, if a session of the organisation can open it. People who work for two centres may sign in
+    /// for the other.
+    /// </summary>
     private static string? ReturnPathForOrganisation(DeskRequest request, OrganisationId? organisation) =>
         ReadReturnPath(request) is { } path
         && (organisation is null || $"{path}/".StartsWith($"{HomePathOf(organisation)}/", StringComparison.Ordinal))
@@ -133,12 +141,18 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         }
 
         return await CanSkipSignIn(request, link, cancellation)
-            ? DeskResponse.Redirect(ReturnPathForOrganisation(request, link.Organisation) ?? HomePathOf(link.Organisation))
+            ? DeskResponse.Redirect(
+                ReturnPathForOrganisation(request, link.Organisation) ?? HomePathOf(link.Organisation)
+            )
             : await ShowRefusal(request, EndedLinkMessage(request, link));
     }
 
     /// <summary>Asks somebody who is signed in to confirm who they are.</summary>
-    public async Task<DeskResponse> AskToConfirmIdentity(DeskPage page, DeskRequest request, CancellationToken cancellation)
+    public async Task<DeskResponse> AskToConfirmIdentity(
+        DeskPage page,
+        DeskRequest request,
+        CancellationToken cancellation
+    )
     {
         if (page.HttpMethodName != "GET")
         {
@@ -147,7 +161,10 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
 
         var ownPasskeys = await passkeys.ListForCaller(request.By, cancellation);
         var ownAddress = await grains.SignInAddresses.Own(request.By, cancellation);
-        ConfirmIdentityModel model = new(request.Path, HasPasskey: !ownPasskeys.IsEmpty) { SignInAddress = ownAddress.Usable };
+        ConfirmIdentityModel model = new(request.Path, HasPasskey: !ownPasskeys.IsEmpty)
+        {
+            SignInAddress = ownAddress.Usable,
+        };
         return await renderer.RenderDeskPage<ConfirmPage>(request.Context, model);
     }
 
@@ -162,7 +179,11 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
                 ? (await grains.ApiKey(key).Authenticate(session.SessionKey, cancellation)).Value
                 : null;
         return DeskResponse.FromPasskeyChallenge(
-            await passkeys.BeginSignIn(request, who is null ? [] : await passkeys.ListForCaller(who, cancellation), cancellation)
+            await passkeys.BeginSignIn(
+                request,
+                who is null ? [] : await passkeys.ListForCaller(who, cancellation),
+                cancellation
+            )
         );
     }
 
@@ -172,7 +193,12 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         {
             var session = await grains
                 .ApiKey(passkey)
-                .SignInWithPasskey(request.CreateCommand(), request.DeriveId<KeyId>("key"), DeviceOf(request), cancellation);
+                .SignInWithPasskey(
+                    request.CreateCommand(),
+                    request.DeriveId<KeyId>("key"),
+                    DeviceOf(request),
+                    cancellation
+                );
             return session.Succeeded
                 ? await CompleteSignIn(request, session, cancellation)
                 : await ShowRefusal(request, request.Context.Words.PasskeyEnded);
@@ -263,7 +289,9 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     private async Task<SignInLinkTarget?> FindLinkTarget(string code, CancellationToken cancellation) =>
         KeyId.In(code) is { } id ? (await grains.ApiKey(id).LinkTarget(code, cancellation)).Value : null;
 
-    /// <summary>True if this browser has what the link would give. People ask for a mailed link because their session is old.</summary>
+    /// <summary>
+    /// True if this browser has what the link would give. People ask for a mailed link because their session is old.
+    /// </summary>
     private async Task<bool> CanSkipSignIn(DeskRequest request, SignInLinkTarget link, CancellationToken cancellation)
     {
         var caller = await FindSignedInCaller(request, link.Organisation, cancellation);
@@ -315,11 +343,17 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         link switch
         {
             { IsMailed: true } => request.Context.Words.MailedLinkEnded,
-            { Organisation: { } organisation } => request.Context.Words.EndedLinkTo(request.Context.Site.NameOf(organisation)),
+            { Organisation: { } organisation } => request.Context.Words.EndedLinkTo(
+                request.Context.Site.NameOf(organisation)
+            ),
             _ => request.Context.Words.LinkEnded,
         };
 
-    private async Task<DeskResponse> ShowRefusal(DeskRequest request, string? reason = null, string? removedPasskey = null)
+    private async Task<DeskResponse> ShowRefusal(
+        DeskRequest request,
+        string? reason = null,
+        string? removedPasskey = null
+    )
     {
         var page = await renderer.RenderDeskPage<SignInPage>(
             request.Context.WithError(reason ?? request.Context.Words.LinkEnded),

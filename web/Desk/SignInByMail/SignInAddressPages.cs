@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
@@ -21,7 +18,9 @@ public sealed record ConfirmAddressModel(
     string? NotificationAddress
 )
 {
-    /// <summary>True if notifications go nowhere yet, or to the replaced address, which the person may no longer read.</summary>
+    /// <summary>
+    /// True if notifications go nowhere yet, or to the replaced address, which the person may no longer read.
+    /// </summary>
     public bool OffersNotifications =>
         NotificationAddress is null || NotificationAddress.Equals(ReplacedAddress, StringComparison.OrdinalIgnoreCase);
 }
@@ -46,7 +45,10 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
     ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
-        await renderer.RenderDeskPage<SignInAddressPage>(request.Context, await grains.SignInAddresses.Own(request.By, cancellation));
+        await renderer.RenderDeskPage<SignInAddressPage>(
+            request.Context,
+            await grains.SignInAddresses.Own(request.By, cancellation)
+        );
 
     private async Task<DeskResponse> ProposeAddress(DeskRequest request, CancellationToken cancellation)
     {

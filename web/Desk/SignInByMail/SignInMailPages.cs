@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Desk.SignUps;
@@ -38,7 +36,10 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
         if (request.IsOverSignUpLimit || !EmailAddress.IsPossible(address))
         {
             var error = request.IsOverSignUpLimit ? words.TooManyAtOnce : words.EnterOneAddress;
-            return await renderer.RenderDeskPage<SignInPage>(request.Context.WithError(error), new SignInModel("", wanted ?? ""));
+            return await renderer.RenderDeskPage<SignInPage>(
+                request.Context.WithError(error),
+                new SignInModel("", wanted ?? "")
+            );
         }
 
         // The page is complete before the look-up begins, so neither its text nor its timing says who works here.

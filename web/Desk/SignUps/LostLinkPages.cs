@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
@@ -28,7 +26,11 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
     ];
 
     /// <summary>Where a link leads that does not work.</summary>
-    public static DeskResponse RedirectForEndedLink(DeskRequest request) => RedirectWithState(request, Ended) with { CountsAsGuess = true };
+    public static DeskResponse RedirectForEndedLink(DeskRequest request) =>
+        RedirectWithState(request, Ended) with
+        {
+            CountsAsGuess = true,
+        };
 
     /// <summary>Where people arrive who have ended their own link.</summary>
     public static DeskResponse RedirectAfterLeaving(DeskRequest request) => RedirectWithState(request, Left);
@@ -81,7 +83,7 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
             return await Show(request.WithError(request.Context.Words.WriteWholeAddress), cancellation);
         }
 
-        // Not awaited, so that the time of the answer does not tell whether there was anything to send.
+        // Not awaited, so that the time of the answer does not reveal whether there was anything to send.
         grains.Activity(id).ResendLink(email, CancellationToken.None).Ignore();
         return RedirectWithState(request, Sent);
     }

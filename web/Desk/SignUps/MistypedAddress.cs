@@ -1,8 +1,8 @@
 namespace NetworkBackend.Web.Desk.SignUps;
 
 /// <summary>
-/// Recognises e-mail addresses with a slip in the name of a large provider, such as <c>gmial.com</c> or <c>gmail</c>. It only asks: small providers can have
-/// similar names.
+/// Recognises e-mail addresses with a slip in the name of a large provider, such as <c>gmial.com</c> or <c>gmail</c>.
+/// It only asks: small providers can have similar names.
 /// </summary>
 internal static class MistypedAddress
 {

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.SignUps;
 
 /// <summary>The values of the buttons of a participant's own page.</summary>

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Restores;
@@ -40,7 +37,10 @@ public sealed record OwnRegistrationModel(
     public bool CanEvaluate =>
         HasOpenEvaluation && (Registration.State == RegistrationState.Registered || Registration.HasAttended);
 
-    /// <summary>True if it is over and nobody has recorded that they came. Then a seat or a place in the queue means nothing any more.</summary>
+    /// <summary>
+    /// True if it is over and nobody has recorded that they came. Then a seat or a place in the queue means nothing any
+    /// more.
+    /// </summary>
     public bool IsOverWithoutAttendance(DateTimeOffset now) =>
         Registration.State is not (RegistrationState.Attended or RegistrationState.Cancelled)
         && (
@@ -99,7 +99,11 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
 
         if (!request.HasFormNonce)
         {
-            return await RenderSignUpForm(request.WithError(request.Context.Words.OpenFormAgain), activity, cancellation);
+            return await RenderSignUpForm(
+                request.WithError(request.Context.Words.OpenFormAgain),
+                activity,
+                cancellation
+            );
         }
 
         if (request.ReadTextOrNull(Honeypot) is not null)
@@ -136,7 +140,10 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
 
         var code = signedUp.Value.PrivateCode!;
         await grains.Mailer.LookNow(cancellation);
-        return DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(activity.Id, code)), SignUpMessages.SignedUp);
+        return DeskResponse.Redirect(
+            request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(activity.Id, code)),
+            SignUpMessages.SignedUp
+        );
     }
 
     private async Task<DeskResponse> ShowOwnRegistration(DeskRequest request, CancellationToken cancellation)
@@ -182,8 +189,8 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     }
 
     /// <summary>
-    /// Replaces the link, and shows neither the new one nor the registration. It needs no limit of its own, because only
-    /// the mailbox gets the link with which it could be done again.
+    /// Replaces the link, and shows neither the new one nor the registration. It needs no limit of its own, because
+    /// only the mailbox gets the link with which it could be done again.
     /// </summary>
     private async Task<DeskResponse> ReplaceLinkAndLeave(DeskRequest request, CancellationToken cancellation)
     {
@@ -193,11 +200,16 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var activity = grains.Activity(id);
-        var command = request.CreateCommand(SignUpButtons.Leave) with { By = PrivateLink.Of(request.RouteValues["kode"]) };
+        var command = request.CreateCommand(SignUpButtons.Leave) with
+        {
+            By = PrivateLink.Of(request.RouteValues["kode"]),
+        };
         if (await FindOwnRegistration(request, cancellation) is not { } mine)
         {
             var isRepeated = await activity.PrivateLinkMadeBy(command, cancellation) is not null;
-            return isRepeated ? LostLinkPages.RedirectAfterLeaving(request) : LostLinkPages.RedirectForEndedLink(request);
+            return isRepeated
+                ? LostLinkPages.RedirectAfterLeaving(request)
+                : LostLinkPages.RedirectForEndedLink(request);
         }
 
         var replaced = await activity.ReplacePrivateLink(command, mine.Id, cancellation);
@@ -210,7 +222,10 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         return LostLinkPages.RedirectAfterLeaving(request);
     }
 
-    /// <summary>For a link that does not work. If this very form has replaced it, the second click of a double click leads to the new one.</summary>
+    /// <summary>
+    /// For a link that does not work. If this very form has replaced it, the second click of a double click leads to
+    /// the new one.
+    /// </summary>
     private async Task<DeskResponse> RespondToInvalidLink(DeskRequest request, CancellationToken cancellation)
     {
         var command = request.CreateCommand() with { By = PrivateLink.Of(request.RouteValues["kode"]) };
@@ -218,14 +233,21 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             request.HasFormNonce
             && request.RouteId<ActivityId>() is { } id
             && await grains.Activity(id).PrivateLinkMadeBy(command, cancellation) is { } code
-            ? DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, code)), SignUpMessages.LinkReplaced)
-            : await LostSignUps.ExplainIfRecentlyRestored(grains, renderer, request, cancellation) ?? LostLinkPages.RedirectForEndedLink(request);
+            ? DeskResponse.Redirect(
+                request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, code)),
+                SignUpMessages.LinkReplaced
+            )
+            : await LostSignUps.ExplainIfRecentlyRestored(grains, renderer, request, cancellation)
+                ?? LostLinkPages.RedirectForEndedLink(request);
     }
 
     private async Task<DeskResponse> DownloadCertificate(DeskRequest request, CancellationToken cancellation)
     {
         var by = PrivateLink.Of(request.RouteValues["kode"]);
-        if (request.RouteId<ActivityId>() is not { } id || await FindOwnRegistration(request, cancellation) is not { } mine)
+        if (
+            request.RouteId<ActivityId>() is not { } id
+            || await FindOwnRegistration(request, cancellation) is not { } mine
+        )
         {
             return await RespondToInvalidLink(request, cancellation);
         }
@@ -233,15 +255,23 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var certificate = await grains.Activity(id).Certificate(by, mine.Id, ActivityFileFormat.Docx, cancellation);
         if (certificate.Succeeded)
         {
-            return DeskResponse.WordDocument(certificate.Value.Content) with { FileName = request.Context.Words.CertificateFile };
+            return DeskResponse.WordDocument(certificate.Value.Content) with
+            {
+                FileName = request.Context.Words.CertificateFile,
+            };
         }
 
         return certificate.Refusal.Kind == RefusalKind.Forbidden
             ? await ShowOwnRegistration(request.WithError(certificate.Refusal), cancellation)
-            : DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, request.RouteValues["kode"])));
+            : DeskResponse.Redirect(
+                request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, request.RouteValues["kode"]))
+            );
     }
 
-    /// <summary>Accepts offered seats, chooses the attendance mode, cancels, replaces the link, or corrects or erases what is stored.</summary>
+    /// <summary>
+    /// Accepts offered seats, chooses the attendance mode, cancels, replaces the link, or corrects or erases what is
+    /// stored.
+    /// </summary>
     private async Task<DeskResponse> ChangeOwnRegistration(DeskRequest request, CancellationToken cancellation)
     {
         if (request.PressedButton == SignUpButtons.Leave)
@@ -250,7 +280,10 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var code = request.RouteValues["kode"];
-        if (request.RouteId<ActivityId>() is not { } id || await FindOwnRegistration(request, cancellation) is not { } mine)
+        if (
+            request.RouteId<ActivityId>() is not { } id
+            || await FindOwnRegistration(request, cancellation) is not { } mine
+        )
         {
             return await RespondToInvalidLink(request, cancellation);
         }
@@ -348,7 +381,10 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         await grains.Mailer.LookNow(cancellation);
-        return DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, newCode)), SignUpMessages.LinkReplaced);
+        return DeskResponse.Redirect(
+            request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, newCode)),
+            SignUpMessages.LinkReplaced
+        );
     }
 
     private async Task<DeskResponse> ShowMinutes(DeskRequest request, CancellationToken cancellation)
@@ -368,19 +404,40 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var agreed = request.RouteId<ActivityId>() is { } id
             ? await grains
                 .Proceedings(id)
-                .Agree(request.CreateCommand() with { By = PrivateLink.Of(code) }, request.ReadLine("lest", 64), cancellation)
+                .Agree(
+                    request.CreateCommand() with
+                    {
+                        By = PrivateLink.Of(code),
+                    },
+                    request.ReadLine("lest", 64),
+                    cancellation
+                )
             : null;
         return agreed is { Succeeded: false } refused
             ? await ShowMinutes(request.WithError(refused.Refusal), cancellation)
-            : DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(request.Path), SignUpMessages.AgreedToMinutes);
+            : DeskResponse.Redirect(
+                request.Context.PublicUrlWithLanguage(request.Path),
+                SignUpMessages.AgreedToMinutes
+            );
     }
 
     private async Task<ActivityView?> FindActivity(DeskRequest request, CancellationToken cancellation) =>
-        request.RouteId<ActivityId>() is { } id ? (await grains.Activity(id).Get(Caller.Public, cancellation)).Value : null;
+        request.RouteId<ActivityId>() is { } id
+            ? (await grains.Activity(id).Get(Caller.Public, cancellation)).Value
+            : null;
 
-    private async Task<DeskResponse> RenderSignUpForm(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>
-        await renderer.RenderDeskPage<SignUpPage>(request.Context, new SignUpModel(activity, await LoadOccurrences(activity, cancellation)));
+    private async Task<DeskResponse> RenderSignUpForm(
+        DeskRequest request,
+        ActivityView activity,
+        CancellationToken cancellation
+    ) =>
+        await renderer.RenderDeskPage<SignUpPage>(
+            request.Context,
+            new SignUpModel(activity, await LoadOccurrences(activity, cancellation))
+        );
 
-    private async Task<ImmutableArray<Occurrence>> LoadOccurrences(ActivityView activity, CancellationToken cancellation) =>
-        await grains.AgendaQueries.OfActivity(activity.Id, cancellation) is { Succeeded: true } days ? days.Value : [];
+    private async Task<ImmutableArray<Occurrence>> LoadOccurrences(
+        ActivityView activity,
+        CancellationToken cancellation
+    ) => await grains.AgendaQueries.OfActivity(activity.Id, cancellation) is { Succeeded: true } days ? days.Value : [];
 }

@@ -1,4 +1,3 @@
-using NetworkBackend.Members;
 using NetworkBackend.Pages;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
@@ -22,7 +21,11 @@ internal static class NewPageIds
         }
 
         var name = centre is { } owner ? PageId.PrefixOf(owner) + slug : slug;
-        string[] names = [Truncate(name, Longest), $"{Truncate(name, Longest - SuffixLength - 1)}-{digest[..SuffixLength]}"];
+        string[] names =
+        [
+            Truncate(name, Longest),
+            $"{Truncate(name, Longest - SuffixLength - 1)}-{digest[..SuffixLength]}",
+        ];
         foreach (var candidate in names)
         {
             if (candidate != DeskLinks.New && PageId.TryFrom(candidate, out var id))

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pages;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
@@ -28,9 +24,15 @@ public sealed record StaticPageForm(string Id, ImmutableArray<UpdateText> OtherT
 /// <param name="OwnPages">The centre's own pages.</param>
 /// <param name="NetworkWide">The pages of the whole network.</param>
 /// <param name="MayEditNetworkPages">True if the caller can write these.</param>
-public sealed record SitePageLists(ImmutableArray<PageSummary> OwnPages, ImmutableArray<PageSummary> NetworkWide, bool MayEditNetworkPages);
+public sealed record SitePageLists(
+    ImmutableArray<PageSummary> OwnPages,
+    ImmutableArray<PageSummary> NetworkWide,
+    bool MayEditNetworkPages
+);
 
-/// <summary>Edits the site's static pages. For the centres that coordinate the network, and for a centre its own pages.</summary>
+/// <summary>
+/// Edits the site's static pages. For the centres that coordinate the network, and for a centre its own pages.
+/// </summary>
 internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
     private const int Most = 500;
@@ -67,7 +69,9 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
             )
         );
 
-    /// <summary>The page in the language of the interface; its text in another language, or the usual one, if there is none.</summary>
+    /// <summary>
+    /// The page in the language of the interface; its text in another language, or the usual one, if there is none.
+    /// </summary>
     private async Task<StaticPageForm?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
         var name = request.RouteValues["side"];
@@ -112,7 +116,11 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         return new(name, others, form) { MayRemove = mayEdit && page is not null && !PageId.Fixed.Contains(id) };
     }
 
-    private async Task<Outcome<DeskResponse>> SavePage(SubmittedEdit edit, StaticPageForm page, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SavePage(
+        SubmittedEdit edit,
+        StaticPageForm page,
+        CancellationToken cancellation
+    )
     {
         var request = edit.MergedRequest;
         if (!PageId.TryFrom(page.Id, out var id))
@@ -129,7 +137,12 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
             page.Id == DeskLinks.New
                 ? await CreatePage(request, change, cancellation)
                 : await grains.Page(id).Revise(edit.Command, change, cancellation);
-        return saved.Select(it => DeskResponse.Redirect(request.Context.Site.Links.PathOf(it.Id)) with { HasSavedText = true });
+        return saved.Select(it =>
+            DeskResponse.Redirect(request.Context.Site.Links.PathOf(it.Id)) with
+            {
+                HasSavedText = true,
+            }
+        );
     }
 
     private async Task<Outcome<PageView>> CreatePage(

@@ -52,7 +52,11 @@ internal sealed class StaticPageVersions(IGrainFactory grains) : IVersionedTextK
                     {
                         var translations = view.Texts.Where(text => text.Language != earlier.Language);
                         var conditional = command with { Expected = expected };
-                        var revised = await page.Revise(conditional, new PageChange([earlier, .. translations]), cancellation);
+                        var revised = await page.Revise(
+                            conditional,
+                            new PageChange([earlier, .. translations]),
+                            cancellation
+                        );
                         return revised.Refusal;
                     }
                 );

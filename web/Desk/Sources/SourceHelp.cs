@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;

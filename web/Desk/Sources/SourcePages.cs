@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
@@ -27,7 +24,13 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         [
             new("sourcesPage", "GET", DeskLinks.Routes.Sources, Role.Reader, List),
             new("addSource", "POST", DeskLinks.Routes.Sources, Role.Editor, Add),
-            new("changeSource", "POST", DeskLinks.Routes.Source(new("{id}")), Role.Editor, Resolving<SourceId>(RunButtonCommand))
+            new(
+                "changeSource",
+                "POST",
+                DeskLinks.Routes.Source(new("{id}")),
+                Role.Editor,
+                Resolving<SourceId>(RunButtonCommand)
+            )
             {
                 AllowedButtonValues = SourceButtons.All,
             },
@@ -114,7 +117,11 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             (await source.Change(request.CreateCommand(), change, cancellation)).Refusal;
     }
 
-    private async Task<DeskResponse> RespondAfterCommand(DeskRequest request, Refusal? refusal, CancellationToken cancellation) =>
+    private async Task<DeskResponse> RespondAfterCommand(
+        DeskRequest request,
+        Refusal? refusal,
+        CancellationToken cancellation
+    ) =>
         refusal is null
             ? DeskResponse.Redirect(request.Context.Links.Sources, SharedMessages.Saved)
             : await List(request.WithError(refusal), cancellation);

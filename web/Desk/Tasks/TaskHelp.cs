@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.UnsavedTexts;

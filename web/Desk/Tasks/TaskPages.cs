@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
@@ -10,15 +8,6 @@ using NetworkBackend.Updates;
 using NetworkBackend.Waiting;
 using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Agendas;
 using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Layout;
@@ -37,7 +26,9 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     /// <summary>How the caller can sign in next time; null if the tasks were refused.</summary>
     public NextSignInOptions? NextSignIn { get; init; }
 
-    /// <summary>What other centres answered about the organisation's own updates, as far as nobody has read it.</summary>
+    /// <summary>
+    /// What other centres answered about the organisation's own updates, as far as nobody has read it.
+    /// </summary>
     public ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>> UnreadConsentAnswers { get; init; } =
         ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>>.Empty;
 
@@ -88,7 +79,11 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     private const int MostAnswered = 20;
 
     public static DeskMenuEntry Menu { get; } =
-        new(1, links => links.HomePath, at => at.Words.Waiting) { HelpTopics = words => words.HelpWithTasks, IsVisibleTo = _ => true };
+        new(1, links => links.HomePath, at => at.Words.Waiting)
+        {
+            HelpTopics = words => words.HelpWithTasks,
+            IsVisibleTo = _ => true,
+        };
 
     public ImmutableArray<DeskPage> Pages =>
         [
@@ -141,7 +136,9 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
                 OfferingsToConfirm = await LoadOfferings(request, shown, cancellation),
                 HiddenTaskCount = tasks.Value.Length - shown.Length,
                 Networks = networks,
-                UpdatesForMembers = networks.IsEmpty ? [] : await LoadUpdatesForMembers(request, networks, cancellation),
+                UpdatesForMembers = networks.IsEmpty
+                    ? []
+                    : await LoadUpdatesForMembers(request, networks, cancellation),
                 MayPostNews =
                     request.Context.IsCentre
                     || await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation) is not [],
@@ -280,8 +277,16 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var activity = grains.Activity(id);
         var answer = button switch
         {
-            OrganiserButtons.Accept => await activity.Accept(request.CreateCommand(), request.Organisation, cancellation),
-            OrganiserButtons.Decline => await activity.Leave(request.CreateCommand(), request.Organisation, cancellation),
+            OrganiserButtons.Accept => await activity.Accept(
+                request.CreateCommand(),
+                request.Organisation,
+                cancellation
+            ),
+            OrganiserButtons.Decline => await activity.Leave(
+                request.CreateCommand(),
+                request.Organisation,
+                cancellation
+            ),
             _ => await activity.Acknowledge(
                 request.CreateCommand(),
                 request.Organisation,
@@ -299,7 +304,11 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     }
 
     /// <summary>Leads a host to the page where it can still lend its venue.</summary>
-    private async Task<DeskResponse> RedirectAfterLeaving(DeskContext at, ActivityView activity, CancellationToken cancellation)
+    private async Task<DeskResponse> RedirectAfterLeaving(
+        DeskContext at,
+        ActivityView activity,
+        CancellationToken cancellation
+    )
     {
         var doubtful = await grains.AgendaQueries.InDoubt([activity], cancellation);
         return doubtful.Any(it => it.Cause == OccurrenceCause.HostDeclined && it.Place.House == at.Organisation)

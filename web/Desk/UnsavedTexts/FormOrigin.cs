@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
@@ -24,7 +23,8 @@ internal sealed record InitialFieldState(string Name, bool IsTextField, string V
 }
 
 /// <summary>
-/// Where a form comes from. It is in a hidden field, so that no server has to remember the page, and everything works after a restart and without scripts.
+/// Where a form comes from. It is in a hidden field, so that no server has to remember the page, and everything works
+/// after a restart and without scripts.
 /// </summary>
 /// <param name="PagePath">The path of the page that the form was opened on. Forms can be sent to another one.</param>
 /// <param name="FormKey">What <see cref="Forms.DeskForm"/> calls the form.</param>
@@ -67,7 +67,14 @@ internal sealed partial record FormOrigin(
 
     /// <summary>The fields of the form as they were sent.</summary>
     public ImmutableArray<TypedField> ReadTypedFields(IFormCollection form) =>
-        [.. InitialFields.Select(it => new TypedField(it.Name, [.. ReadValues(form, it.Name)], it.ValueDigest, it.IsChoiceField))];
+        [
+            .. InitialFields.Select(it => new TypedField(
+                it.Name,
+                [.. ReadValues(form, it.Name)],
+                it.ValueDigest,
+                it.IsChoiceField
+            )),
+        ];
 
     public static bool IsTextInput(Field input) => input.Options.IsEmpty && input.Type != InputType.Hidden;
 
@@ -83,7 +90,10 @@ internal sealed partial record FormOrigin(
             .SelectMany(it => it.Values)
             .Where(it => it.Length > 0);
 
-    /// <summary>The beginning of what was typed, for lists: the first field, which is the title of most forms, or the first text that was changed.</summary>
+    /// <summary>
+    /// The beginning of what was typed, for lists: the first field, which is the title of most forms, or the first text
+    /// that was changed.
+    /// </summary>
     public string PreviewTitleOf(ImmutableArray<TypedField> typed)
     {
         var texts = InitialFields.Zip(typed).Where(it => it.First.IsTextField).Select(it => it.Second).ToArray();
@@ -115,8 +125,8 @@ internal sealed partial record FormOrigin(
         );
 
     /// <summary>
-    /// True for a hidden field that says which version the form is based on. If that has changed, saving merges both or shows both, so the old value has to
-    /// stay.
+    /// True for a hidden field that says which version the form is based on. If that has changed, saving merges both or
+    /// shows both, so the old value has to stay.
     /// </summary>
     public static bool IsBaseVersionField(string name) =>
         name
@@ -131,8 +141,11 @@ internal sealed partial record FormOrigin(
                 or "fra-se"
                 or "fra-en"; // of news, until 0.4
 
-    /// <summary>Unchanged fields are not stored: they are other people's text, which must be gone when they erase it.</summary>
-    public static bool IsToBeStored(TypedField typedField) => IsChanged(typedField) || IsBaseVersionField(typedField.Name);
+    /// <summary>
+    /// Unchanged fields are not stored: they are other people's text, which must be gone when they erase it.
+    /// </summary>
+    public static bool IsToBeStored(TypedField typedField) =>
+        IsChanged(typedField) || IsBaseVersionField(typedField.Name);
 
     /// <summary>True if somebody changed the field.</summary>
     public static bool IsChanged(TypedField typedField) =>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Web.Desk.UnsavedTexts;

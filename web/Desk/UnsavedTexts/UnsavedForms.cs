@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
-using NetworkBackend.Callers;
 using NetworkBackend.UnsavedTexts;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -22,7 +20,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
 
     private const int Longest = 2_000_000;
 
-    /// <summary>The version of a text that was sent with its form. Whatever is typed into the page afterwards has a higher one.</summary>
+    /// <summary>
+    /// The version of a text that was sent with its form. Whatever is typed into the page afterwards has a higher one.
+    /// </summary>
     private const long AsSent = 1;
 
     // csharpier-ignore
@@ -30,7 +30,10 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
 
     private DeskPage[] PagesForScope(string where, DeskLinks links, Role least) =>
         [
-            new($"keepText{where}", "POST", links.AutosaveText, least, AutosaveOrPutAside) { KeepsNoUnsavedText = true },
+            new($"keepText{where}", "POST", links.AutosaveText, least, AutosaveOrPutAside)
+            {
+                KeepsNoUnsavedText = true,
+            },
             new($"discardText{where}", "POST", links.DiscardText, least, DiscardOrRestore)
             {
                 KeepsNoUnsavedText = true,
@@ -41,7 +44,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>The address of the page with a text in its form.</summary>
     public static string FormUrlWithText(UnsavedText text) => $"{text.Page}?{TextParameter}={text.Of.Number}";
 
-    /// <summary>The request with a form's unsaved text as its fields, for pages whose inputs depend on what was typed.</summary>
+    /// <summary>
+    /// The request with a form's unsaved text as its fields, for pages whose inputs depend on what was typed.
+    /// </summary>
     public static async Task<DeskRequest> WithUnsavedText(DeskRequest request, string key) =>
         await request.Context.UnsavedFormTexts.ReadUnsavedText(key) is not { } text
             ? request
@@ -49,8 +54,14 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
                 text.Fields.Where(FormOrigin.IsChanged).Select(it => (it.Name, new StringValues([.. it.Values])))
             );
 
-    /// <summary>Opens a page with the caller's unsaved text in its forms. A text whose form is gone gets a page of its own.</summary>
-    public async Task<DeskResponse> OpenWithUnsavedText(DeskRequest request, DeskHandler answer, CancellationToken cancellation)
+    /// <summary>
+    /// Opens a page with the caller's unsaved text in its forms. A text whose form is gone gets a page of its own.
+    /// </summary>
+    public async Task<DeskResponse> OpenWithUnsavedText(
+        DeskRequest request,
+        DeskHandler answer,
+        CancellationToken cancellation
+    )
     {
         if (!CanKeepUnsavedTexts(request))
         {
@@ -80,7 +91,11 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     }
 
     /// <summary>Opens the page of a submitted form again, with its text.</summary>
-    public async Task<DeskResponse> ReopenSubmittedForm(DeskRequest request, DeskHandler answer, CancellationToken cancellation)
+    public async Task<DeskResponse> ReopenSubmittedForm(
+        DeskRequest request,
+        DeskHandler answer,
+        CancellationToken cancellation
+    )
     {
         await KeepText(request, cancellation);
         return await OpenWithUnsavedText(
@@ -97,7 +112,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         );
     }
 
-    /// <summary>Prepares a submitted form for being shown again. Its files have arrived, so they need not be chosen again.</summary>
+    /// <summary>
+    /// Prepares a submitted form for being shown again. Its files have arrived, so they need not be chosen again.
+    /// </summary>
     /// <param name="request">The form.</param>
     /// <param name="isPage">True if its path is also that of a page.</param>
     public static DeskRequest PrepareSubmittedForm(DeskRequest request, bool isPage)
@@ -109,7 +126,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             PagePath = origin?.PagePath ?? (isPage ? request.Path : null),
             SubmittedOrigin = origin,
         };
-        return (request with { Context = request.Context with { UnsavedFormTexts = forms } }).WithFields((FormOrigin.ChosenFiles, default));
+        return (request with { Context = request.Context with { UnsavedFormTexts = forms } }).WithFields(
+            (FormOrigin.ChosenFiles, default)
+        );
     }
 
     /// <summary>Follows a submitted form: forgets what is saved now, and keeps the text in all other cases.</summary>
@@ -146,7 +165,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
 
     /// <summary>Keeps the text of a submitted form that was not saved.</summary>
     public Task KeepText(DeskRequest request, CancellationToken cancellation) =>
-        CanKeepUnsavedTexts(request) && FormOrigin.FromRequest(request) is { } origin && ReadFormNumber(request) is { } number
+        CanKeepUnsavedTexts(request)
+        && FormOrigin.FromRequest(request) is { } origin
+        && ReadFormNumber(request) is { } number
             ? KeepText(request, origin, number, long.MaxValue, cancellation)
             : Task.CompletedTask;
 
@@ -176,7 +197,10 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         return DeskResponse.Redirect(origin.PagePath);
     }
 
-    /// <summary>Keeps what the browser sends while somebody types. The answer is <c>ulagret</c> if it is kept now, and not finished.</summary>
+    /// <summary>
+    /// Keeps what the browser sends while somebody types. The answer is <c>ulagret</c> if it is kept now, and not
+    /// finished.
+    /// </summary>
     private async Task<DeskResponse> Autosave(DeskRequest request, CancellationToken cancellation)
     {
         var isKept =
@@ -194,7 +218,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         var by = request.By;
         var organisation = request.Context.Organisation;
         TypedForm text = new(request.ReadLine("skjema", 500), request.ReadLine("nummer", 100));
-        var page = FormOrigin.IsOwnDeskPath(request.ReadText("side"), request.Context) ? request.ReadText("side") : request.Context.HomePath;
+        var page = FormOrigin.IsOwnDeskPath(request.ReadText("side"), request.Context)
+            ? request.ReadText("side")
+            : request.Context.HomePath;
         switch (request.PressedButton)
         {
             case UnsavedTextButtons.Restore:
@@ -211,9 +237,15 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     }
 
     /// <summary>
-    /// Forgets the text of a form that was saved, and other texts of its page that the form contains: a form can repeat the fields of the one before it.
+    /// Forgets the text of a form that was saved, and other texts of its page that the form contains: a form can repeat
+    /// the fields of the one before it.
     /// </summary>
-    private async Task ForgetSavedTexts(DeskRequest request, FormOrigin? origin, string number, CancellationToken cancellation)
+    private async Task ForgetSavedTexts(
+        DeskRequest request,
+        FormOrigin? origin,
+        string number,
+        CancellationToken cancellation
+    )
     {
         if (origin is not null)
         {
@@ -236,7 +268,10 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             var text = await grains.UnsavedTexts.Read(request.By, request.Context.Organisation, other.Of, cancellation);
             if (
                 text?.Fields.Where(FormOrigin.IsChanged)
-                    .All(field => Digests.HashInputValues(field.Values) == Digests.HashInputValues(request.SubmittedFields[field.Name])) == true
+                    .All(field =>
+                        Digests.HashInputValues(field.Values)
+                        == Digests.HashInputValues(request.SubmittedFields[field.Name])
+                    ) == true
             )
             {
                 await grains.UnsavedTexts.End(
@@ -278,8 +313,13 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             Bases = SourceTexts.ReadDigests(request, origin),
         };
         text = isChanged ? text with { Fields = [.. typed.Where(FormOrigin.IsToBeStored)] } : text;
-        return await grains.UnsavedTexts.Keep(request.By, request.Context.Organisation, text, origin.ContinuedUnsavedText, cancellation)
-            && isChanged;
+        return await grains.UnsavedTexts.Keep(
+                request.By,
+                request.Context.Organisation,
+                text,
+                origin.ContinuedUnsavedText,
+                cancellation
+            ) && isChanged;
     }
 
     /// <summary>True for signed-in people at the desk. Forms for the public never take part.</summary>

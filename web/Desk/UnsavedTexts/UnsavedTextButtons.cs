@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.UnsavedTexts;
 
 /// <summary>The values of the buttons for a discarded text.</summary>

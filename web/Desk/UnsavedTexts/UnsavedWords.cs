@@ -34,8 +34,9 @@ internal static class UnsavedWords
             "Tekst som ikke er lagret ennå", "Tekst som ikkje er lagra enno", "Text that is not saved yet"];
 
         /// <summary>
-        /// What the browser says while somebody types: that the server has the text; that only the browser has it, for example after the session ended; the
-        /// same without a connection; that a form was not submitted for that reason, or because the server does not answer; and that the server is full.
+        /// What the browser says while somebody types: that the server has the text; that only the browser has it, for
+        /// example after the session ended; the same without a connection; that a form was not submitted for that
+        /// reason, or because the server does not answer; and that the server is full.
         /// </summary>
         public string StatesOfSaving => words[
             $"Tatt vare på|Tatt vare på her i nettleseren|Ikke nett: tatt vare på her i nettleseren|{words.NotSent}|{words.NotAnswered}|{words.Full}",

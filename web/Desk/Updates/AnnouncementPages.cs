@@ -1,24 +1,7 @@
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
@@ -43,7 +26,7 @@ public sealed record AnnouncementModel(UpdateView Update, Announced AnnouncedSou
 /// <summary>Leads from an announcement to its source, because a change of the copy would not reach it.</summary>
 internal static class AnnouncementPages
 {
-    /// <summary>The field of a form that has told staff that it concerns the announcement alone.</summary>
+    /// <summary>The field of a form that has informed staff that it concerns the announcement alone.</summary>
     public const string OnlyAnnouncement = "bare-nyheten";
 
     /// <summary>The announcement in the path; null for other updates.</summary>

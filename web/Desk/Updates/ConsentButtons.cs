@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The values of the buttons for the consents to a joint update.</summary>

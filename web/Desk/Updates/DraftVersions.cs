@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Versions;
 using NetworkBackend.Web.Desk.Layout;
@@ -7,7 +5,9 @@ using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
-/// <summary>The versions of a news item until it is published. Those of a published one are public, and have pages of their own.</summary>
+/// <summary>
+/// The versions of a news item until it is published. Those of a published one are public, and have pages of their own.
+/// </summary>
 internal sealed class DraftVersions(IGrainFactory grains) : IVersionedTextKind
 {
     public const string Name = "sak";

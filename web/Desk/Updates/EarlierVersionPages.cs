@@ -1,8 +1,6 @@
-using NetworkBackend.Versions;
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Updates;
+using NetworkBackend.Versions;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Pictures;
@@ -25,7 +23,9 @@ public sealed record EarlierVersionsModel(
 /// <param name="HasContentRemovedSince">True if it has anything that the update no longer has.</param>
 public sealed record EarlierVersionModel(UpdateView Update, UpdateRevision Version, bool HasContentRemovedSince);
 
-/// <summary>Shows the earlier versions of an organisation's published update, and takes one back or erases it.</summary>
+/// <summary>
+/// Shows the earlier versions of an organisation's published update, and takes one back or erases it.
+/// </summary>
 internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     /// <summary>The most versions on the page: the newest ones.</summary>
@@ -52,7 +52,9 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
                 "GET",
                 UpdateLinks.Route.Version("{versjon}"),
                 Role.Editor,
-                GuardAgainstAnnouncement(renderer.ShowHandler<EarlierVersionPage, EarlierVersionModel>(FindEarlierVersion))
+                GuardAgainstAnnouncement(
+                    renderer.ShowHandler<EarlierVersionPage, EarlierVersionModel>(FindEarlierVersion)
+                )
             ),
             new(
                 "eraseEarlierVersion",
@@ -77,12 +79,31 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             .OrEmpty()
             .Where(one => one.Number < update.Revision)
             .Reverse()
-            .Select(one => (one, AuthorNameLookup.NameOf(new Authorship(one.At, one.Person, one.Organisation), colleagues, request.Context)));
-        return await renderer.RenderDeskPage<EarlierVersionsPage>(request.Context, new EarlierVersionsModel(update, [.. earlier]));
+            .Select(one =>
+                (
+                    one,
+                    AuthorNameLookup.NameOf(
+                        new Authorship(one.At, one.Person, one.Organisation),
+                        colleagues,
+                        request.Context
+                    )
+                )
+            );
+        return await renderer.RenderDeskPage<EarlierVersionsPage>(
+            request.Context,
+            new EarlierVersionsModel(update, [.. earlier])
+        );
     }
 
-    /// <summary>Also erases the drafts, which the list does not show. It is no edit, so a source or a mirror can still correct the update.</summary>
-    private async Task<DeskResponse> EraseAllEarlierVersions(DeskRequest request, UpdateView update, CancellationToken cancellation)
+    /// <summary>
+    /// Also erases the drafts, which the list does not show. It is no edit, so a source or a mirror can still correct
+    /// the update.
+    /// </summary>
+    private async Task<DeskResponse> EraseAllEarlierVersions(
+        DeskRequest request,
+        UpdateView update,
+        CancellationToken cancellation
+    )
     {
         var erased = await grains.Update(update.Id).EraseEarlier(request.CreateCommand(), revision: null, cancellation);
         return erased.Succeeded
@@ -181,7 +202,10 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             ? update
             : null;
 
-    /// <summary>An earlier text of a published item that becomes the current one: it may have been corrected for what it said about somebody.</summary>
+    /// <summary>
+    /// An earlier text of a published item that becomes the current one: it may have been corrected for what it said
+    /// about somebody.
+    /// </summary>
     private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation)
     {
         if (

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Tasks;
@@ -10,7 +7,9 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of another organisation's update.</summary>
-/// <param name="PreviouslyAcceptedContent">The content that the organisation accepted; null if it has not changed since.</param>
+/// <param name="PreviouslyAcceptedContent">
+/// The content that the organisation accepted; null if it has not changed since.
+/// </param>
 /// <param name="ChangesSinceAcceptance">The changes since then.</param>
 /// <param name="Announcement">The same update with its source, if it is an announcement.</param>
 public sealed record InvitationModel(
@@ -20,7 +19,9 @@ public sealed record InvitationModel(
     AnnouncementModel? Announcement
 );
 
-/// <summary>Records what centres say about each other's updates: questions, answers, and words that come with them.</summary>
+/// <summary>
+/// Records what centres say about each other's updates: questions, answers, and words that come with them.
+/// </summary>
 internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
 {
     /// <summary>The query parameter of an item's page after an answer to an older text.</summary>
@@ -31,7 +32,13 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("answerItem", "POST", UpdateLinks.Route.AnswerInvitation, Role.Editor, Resolving<UpdateId>(AnswerInvitation))
+            new(
+                "answerItem",
+                "POST",
+                UpdateLinks.Route.AnswerInvitation,
+                Role.Editor,
+                Resolving<UpdateId>(AnswerInvitation)
+            )
             {
                 ButtonName = "svar",
                 AllowedButtonValues = ConsentButtons.All,
@@ -51,15 +58,27 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
                 return taken.Succeeded ? DeskResponse.Redirect($"{address}?{TakenBack}=ja") : TooLateResponse(address);
             case ConsentButtons.AskAgain:
                 UpdateChange change = new(Texts: null, Topics: null, Tags: null, Networks: null, Invite: null);
-                var asked = await update.Revise(request.CreateCommand(), change with { AskAgain = [about] }, cancellation);
-                return asked.Succeeded ? DeskResponse.Redirect(address, UpdateMessages.AskedAgain) : TooLateResponse(address);
+                var asked = await update.Revise(
+                    request.CreateCommand(),
+                    change with
+                    {
+                        AskAgain = [about],
+                    },
+                    cancellation
+                );
+                return asked.Succeeded
+                    ? DeskResponse.Redirect(address, UpdateMessages.AskedAgain)
+                    : TooLateResponse(address);
             case ConsentButtons.EraseWords:
                 var erased = await update.RedactComments(request.CreateCommand(), about, cancellation);
-                return erased.Succeeded ? DeskResponse.Redirect(address, SharedMessages.Deleted) : TooLateResponse(address);
+                return erased.Succeeded
+                    ? DeskResponse.Redirect(address, SharedMessages.Deleted)
+                    : TooLateResponse(address);
             case ConsentButtons.Acknowledge:
                 await update.Read(request.CreateCommand(), request.Organisation, cancellation);
                 return DeskResponse.Redirect(request.Context.HomePath);
-            case ConsentButtons.Withdraw when await AnnouncementPages.FindAnnouncement(request, cancellation) is not null:
+            case ConsentButtons.Withdraw
+                when await AnnouncementPages.FindAnnouncement(request, cancellation) is not null:
                 // The text would still name them. Its page leads to the source.
                 return DeskResponse.Redirect(address);
             case ConsentButtons.Accept or ConsentButtons.Decline or ConsentButtons.Withdraw:

@@ -37,9 +37,12 @@ internal static class LegacyUpdateForm
                 .SetEquals(request.ReadText($"var-{field.Name}").Split(' ', StringSplitOptions.RemoveEmptyEntries)),
             ["bilde", "id"] => hasOtherPicture,
             // The description of the earlier picture must not end up under one that a colleague has chosen.
-            ["alt"] => hasOtherPicture || !request.HasField(PictureUploads.Id) || picture == form[PictureUploads.Id].DisplayValue,
-            ["slag"] or ["for", "hvem"] or ["lenke", _] when request.HasField("var-slag") => SerialiseMaterial(form.ApplySubmittedChanges(request))
-                != request.ReadText("var-slag"),
+            ["alt"] => hasOtherPicture
+                || !request.HasField(PictureUploads.Id)
+                || picture == form[PictureUploads.Id].DisplayValue,
+            ["slag"] or ["for", "hvem"] or ["lenke", _] when request.HasField("var-slag") => SerialiseMaterial(
+                form.ApplySubmittedChanges(request)
+            ) != request.ReadText("var-slag"),
             ["nar"] => true,
             _ => null,
         };
@@ -60,7 +63,9 @@ internal static class LegacyUpdateForm
     }
 
     private static string DigestOf(string title, string body) =>
-        title.Length + body.Length == 0 ? "" : Digests.ShortHash($"{title}\n{body.ReplaceLineEndings("\n")}", length: 16);
+        title.Length + body.Length == 0
+            ? ""
+            : Digests.ShortHash($"{title}\n{body.ReplaceLineEndings("\n")}", length: 16);
 
     private static string SerialiseMaterial(UpdateContent content)
     {

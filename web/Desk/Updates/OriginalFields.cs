@@ -12,7 +12,11 @@ internal static class OriginalFields
 {
     private const string DateName = "opprinnelig-dato";
 
-    public static Form<UpdateContent> AddOriginalFields(this Form<UpdateContent> form, UpdateView? saved, DeskWords words)
+    public static Form<UpdateContent> AddOriginalFields(
+        this Form<UpdateContent> form,
+        UpdateView? saved,
+        DeskWords words
+    )
     {
         var date = saved?.Published is null
             ? Field.Date(words.OriginalDateLabel, DateName, saved?.Content.OriginalDate)
@@ -22,7 +26,9 @@ internal static class OriginalFields
             .Add(date, (content, request) => content with { OriginalDate = ReadOriginalDate(request) });
     }
 
-    /// <summary>An unreadable date becomes one that the grain refuses, so that an old text is not published as today's.</summary>
+    /// <summary>
+    /// An unreadable date becomes one that the grain refuses, so that an old text is not published as today's.
+    /// </summary>
     private static DateTimeOffset? ReadOriginalDate(DeskRequest request) =>
         request.ReadTextOrNull(DateName) switch
         {

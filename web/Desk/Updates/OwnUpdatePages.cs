@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
@@ -110,7 +107,12 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
     {
         var groups = await Task.WhenAll(
             new[] { UpdateStatus.Planned, UpdateStatus.Draft, UpdateStatus.Published }.Select(status =>
-                LoadGroup(request, new StaffUpdateFilter(request.Organisation, status, Words: null, Update: null), null, cancellation)
+                LoadGroup(
+                    request,
+                    new StaffUpdateFilter(request.Organisation, status, Words: null, Update: null),
+                    null,
+                    cancellation
+                )
             )
         );
         return new("", StatusFilter: null, [.. groups.Where(group => !group.Updates.IsEmpty)], NextPageUrl: null);
@@ -149,7 +151,10 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
             Source = source,
         };
         var group = await LoadGroup(request, filter, before, cancellation);
-        return new(SearchText: "", StatusFilter: null, [group], NextPageUrl(request, group, $"kilde={source}&")) { IsFilteredBySource = true };
+        return new(SearchText: "", StatusFilter: null, [group], NextPageUrl(request, group, $"kilde={source}&"))
+        {
+            IsFilteredBySource = true,
+        };
     }
 
     /// <summary>The updates with the words, or the one with the address.</summary>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Words;
@@ -31,8 +28,14 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             GuardAgainstAnnouncement(CopyToNewDraft)),
     ];
 
-    /// <summary>Withdraws a published update, deletes a draft for some time, or erases one of them permanently.</summary>
-    private async Task<DeskResponse> WithdrawDeleteOrErase(DeskRequest request, UpdateView update, CancellationToken cancellation)
+    /// <summary>
+    /// Withdraws a published update, deletes a draft for some time, or erases one of them permanently.
+    /// </summary>
+    private async Task<DeskResponse> WithdrawDeleteOrErase(
+        DeskRequest request,
+        UpdateView update,
+        CancellationToken cancellation
+    )
     {
         if (await FindAnnouncement(request, cancellation) is { } announcement)
         {
@@ -100,7 +103,8 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         return await grain.Withdraw(request.CreateCommand(":reason"), ReadReason(request), cancellation);
     }
 
-    private static string ReadReason(DeskRequest request) => request.ReadLine("grunn", CommandTextLimits.WithdrawalReason);
+    private static string ReadReason(DeskRequest request) =>
+        request.ReadLine("grunn", CommandTextLimits.WithdrawalReason);
 
     private async Task<DeskResponse> EraseAnnouncement(
         DeskRequest request,
@@ -144,7 +148,9 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         var update = await FindOwnUpdate(request, cancellation);
         return update is { State: UpdateState.Withdrawn or UpdateState.Deleted }
             ? await RenderRemovedUpdate(request, update, cancellation)
-            : DeskResponse.Redirect(update is null ? request.Context.Links.Updates : request.Context.Links.Update(update.Id));
+            : DeskResponse.Redirect(
+                update is null ? request.Context.Links.Updates : request.Context.Links.Update(update.Id)
+            );
     }
 
     private async Task<DeskResponse> Restore(DeskRequest request, UpdateView update, CancellationToken cancellation)
@@ -156,8 +162,8 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     }
 
     /// <summary>
-    /// Creates a draft with the content of a withdrawn update. It has an id of its own, because other programs have deleted their copies of the old one and
-    /// would not accept it again.
+    /// Creates a draft with the content of a withdrawn update. It has an id of its own, because other programs have
+    /// deleted their copies of the old one and would not accept it again.
     /// </summary>
     private async Task<DeskResponse> CopyToNewDraft(DeskRequest request, CancellationToken cancellation)
     {
@@ -166,7 +172,11 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             return DeskResponse.Redirect(request.Context.Links.Updates);
         }
 
-        UpdateDraft copy = new(request.Organisation, new UpdateContent(Texts: [], Topics: [], Tags: [], Networks: []), Invite: [])
+        UpdateDraft copy = new(
+            request.Organisation,
+            new UpdateContent(Texts: [], Topics: [], Tags: [], Networks: []),
+            Invite: []
+        )
         {
             CopyOf = update.Id,
         };
@@ -177,7 +187,11 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             : await RenderRemovedUpdate(request.WithError(drafted.Refusal), update, cancellation);
     }
 
-    private async Task<DeskResponse> RenderRemovedUpdate(DeskRequest request, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> RenderRemovedUpdate(
+        DeskRequest request,
+        UpdateView update,
+        CancellationToken cancellation
+    )
     {
         if (await FindAnnouncement(request, cancellation) is { } announcement)
         {
@@ -188,7 +202,10 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             update.State == UpdateState.Deleted
                 ? (await grains.Update(update.Id).GetDeleted(request.By, cancellation)).Value
                 : null;
-        return await renderer.RenderDeskPage<RemovedUpdatePage>(request.Context, new RemovedUpdateModel(update, deleted?.ErasedAt));
+        return await renderer.RenderDeskPage<RemovedUpdatePage>(
+            request.Context,
+            new RemovedUpdateModel(update, deleted?.ErasedAt)
+        );
     }
 
     /// <summary>The organisation's own update, also if it is deleted; null if it is another one's, or merged.</summary>

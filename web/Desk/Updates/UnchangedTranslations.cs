@@ -1,11 +1,12 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.WebUtilities;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
-/// <summary>Passes to the page after a form which translations stayed as they were, although their original was changed.</summary>
+/// <summary>
+/// Passes to the page after a form which translations stayed as they were, although their original was changed.
+/// </summary>
 internal static class UnchangedTranslations
 {
     private const string Parameter = "uendret";

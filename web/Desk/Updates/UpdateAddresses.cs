@@ -3,7 +3,10 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
-/// <summary>Finds the update of a pasted URL: of its page on this site, of an earlier release's, or of a website that was imported.</summary>
+/// <summary>
+/// Finds the update of a pasted URL: of its page on this site, of an earlier release's, or of a website that was
+/// imported.
+/// </summary>
 internal sealed class UpdateAddresses(IGrainFactory grains)
 {
     private static readonly char[] separators = ['/', '?', '#', '&', '=', '.', ' '];
@@ -16,7 +19,8 @@ internal sealed class UpdateAddresses(IGrainFactory grains)
         ExtractUpdateId(typed)
         ?? (
             ParseUrl(typed) is { } address
-            && await grains.PageQueries.MovedTo(LegacyPathOf(address), address.IdnHost, false, cancellation) is { } there
+            && await grains.PageQueries.MovedTo(LegacyPathOf(address), address.IdnHost, false, cancellation)
+                is { } there
                 ? ExtractUpdateId(there)
                 : null
         );

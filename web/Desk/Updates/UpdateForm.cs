@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
@@ -78,7 +77,8 @@ internal static class UpdateForm
                     {
                         Networks =
                         [
-                            .. ReadTickedValues(request, form["nettverk"], Ids(updateContent)).Select(id => new NetworkId(id)),
+                            .. ReadTickedValues(request, form["nettverk"], Ids(updateContent))
+                                .Select(id => new NetworkId(id)),
                         ],
                     }
             )
@@ -121,9 +121,14 @@ internal static class UpdateForm
 
     /// <summary>True for the buttons that save nothing: the preview, another language, and moving a picture.</summary>
     public static bool IsNonSavingButton(DeskRequest request) =>
-        request.PressedButton == UpdateButtons.Preview || request.HasField("sprak") || request.HasField(PictureOrder.Move);
+        request.PressedButton == UpdateButtons.Preview
+        || request.HasField("sprak")
+        || request.HasField(PictureOrder.Move);
 
-    /// <summary>When the form publishes; null to leave that as it is. A plan stays when something is corrected, unless its time is removed.</summary>
+    /// <summary>
+    /// When the form publishes; null to leave that as it is. A plan stays when something is corrected, unless its time
+    /// is removed.
+    /// </summary>
     public static Publication? ReadPublication(DeskRequest request, UpdateView? saved) =>
         (request.PressedButton, request.ReadTime("nar")) switch
         {
@@ -146,7 +151,8 @@ internal static class UpdateForm
         );
         return [.. typed.Where(it => it.Title.Length + it.Body.Length > 0)];
 
-        string Read(string name) => form[name].IsChangedIn(request) ? form[name].ReadSubmittedText(request) : form[name].DisplayValue;
+        string Read(string name) =>
+            form[name].IsChangedIn(request) ? form[name].ReadSubmittedText(request) : form[name].DisplayValue;
     }
 
     /// <summary>The ticked values, those from before first and in their order.</summary>

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -71,7 +67,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     /// <summary>Redirects to a new id, under which the input is kept until it is saved.</summary>
     private async Task<DeskResponse> RedirectToNewDraft(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Context.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty)
+        if (
+            request.Context.IsMember
+            && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty
+        )
         {
             return await renderer.RenderDeskPage<NoOpenNetworkPage>(request.Context);
         }
@@ -130,7 +129,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     {
         if (await FindAnnouncement(request, cancellation) is not { } announcement)
         {
-            return await editor.SaveHandler<UpdateFormPage, UpdateFormModel>(LoadFormModel, SaveUpdate)(request, cancellation);
+            return await editor.SaveHandler<UpdateFormPage, UpdateFormModel>(LoadFormModel, SaveUpdate)(
+                request,
+                cancellation
+            );
         }
 
         if (!request.HasField(OnlyAnnouncement) || request.PressedButton != UpdateButtons.Publish)
@@ -141,7 +143,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var published = await grains.Update(announcement.Update.Id).Publish(request.CreateCommand(), cancellation);
         return published.Succeeded
             ? DeskResponse.Redirect(request.Path, UpdateMessages.Published)
-            : await renderer.RenderDeskPage<AnnouncementPage>(request.Context.WithError(published.Refusal), announcement);
+            : await renderer.RenderDeskPage<AnnouncementPage>(
+                request.Context.WithError(published.Refusal),
+                announcement
+            );
     }
 
     /// <summary>Adds to the success message which centres are asked now.</summary>
@@ -161,13 +166,19 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
         if (request.Context.SuccessMessage is { } done && request.Query.ContainsKey(Asked) && !asked.IsEmpty)
         {
-            return request.Context with { SuccessMessage = $"{done} {words.AwaitingAnswerFrom(request.Context.Site.JoinNames(asked), asked.Length)}" };
+            return request.Context with
+            {
+                SuccessMessage =
+                    $"{done} {words.AwaitingAnswerFrom(request.Context.Site.JoinNames(asked), asked.Length)}",
+            };
         }
 
         return request.Context;
     }
 
-    /// <summary>Whoever opens an item has read the others' answers or corrections, which then leave the list of tasks.</summary>
+    /// <summary>
+    /// Whoever opens an item has read the others' answers or corrections, which then leave the list of tasks.
+    /// </summary>
     private async Task MarkAnswersAsRead(DeskRequest request, UpdateView? update, CancellationToken cancellation)
     {
         if (update is not null && request.Context.MayEdit && update.Unread.Contains(request.Organisation))
@@ -205,12 +216,19 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         };
     }
 
-    private async Task<Outcome<DeskResponse>> SaveUpdate(SubmittedEdit edit, UpdateFormModel model, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveUpdate(
+        SubmittedEdit edit,
+        UpdateFormModel model,
+        CancellationToken cancellation
+    )
     {
         var request = edit.MergedRequest;
         var update = grains.Update(model.Id);
         var publishes = edit.MergedRequest.PressedButton is UpdateButtons.Publish or UpdateButtons.PublishNow;
-        var content = model.Form.ApplySubmittedChanges(request).WithPictures(model.Gallery.ReadPictures(edit)) with { Files = edit.Files };
+        var content = model.Form.ApplySubmittedChanges(request).WithPictures(model.Gallery.ReadPictures(edit)) with
+        {
+            Files = edit.Files,
+        };
         if (UpdateForm.IsNonSavingButton(request))
         {
             return await renderer.RenderDeskPage<UpdateFormPage>(
@@ -289,7 +307,9 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     private static UpdateChange ChangeFromStored(DeskRequest request, UpdateContent typed, UpdateView? saved)
     {
         var stored = saved?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
-        var asked = request.TickedCentres("spor").Except([request.Organisation, .. saved?.Centres.Select(it => it.Id) ?? []]);
+        var asked = request
+            .TickedCentres("spor")
+            .Except([request.Organisation, .. saved?.Centres.Select(it => it.Id) ?? []]);
         return new(
             Changed(it => it.Texts),
             Changed(it => it.Topics),
@@ -322,7 +342,11 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             part(typed).SequenceEqual(part(stored)) ? null : [.. part(typed)];
     }
 
-    private async Task<DeskResponse> ShowOthersUpdate(DeskRequest request, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowOthersUpdate(
+        DeskRequest request,
+        UpdateView update,
+        CancellationToken cancellation
+    )
     {
         await MarkAnswersAsRead(request, update, cancellation);
         var grain = grains.Update(update.Id);
@@ -333,9 +357,16 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var changes = await Task.WhenAll(
             (await grain.ChangesFor(request.By, request.Organisation, cancellation))
                 .OrEmpty()
-                .Select(async it => it with { Runs = await grains.VersionQueries.ToReadableChanges(it.Runs, cancellation) })
+                .Select(async it =>
+                    it with
+                    {
+                        Runs = await grains.VersionQueries.ToReadableChanges(it.Runs, cancellation),
+                    }
+                )
         );
-        var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken) ? request.Context.Words.HasNewContent : null;
+        var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken)
+            ? request.Context.Words.HasNewContent
+            : null;
         InvitationModel model = new(update, accepted, [.. changes], await FindAnnouncement(request, cancellation));
         return await renderer.RenderDeskPage<InvitationPage>(request.Context.WithError(overtaken), model);
     }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Persons;
 using NetworkBackend.Versions;
 using NetworkBackend.Web.Desk.Layout;
@@ -11,7 +10,10 @@ internal sealed class AuthorNameLookup(IGrainFactory grains)
     private const int MaxStaff = 500;
 
     /// <summary>The names of the caller's colleagues.</summary>
-    public async Task<ImmutableDictionary<PersonId, string>> LoadColleagueNames(DeskRequest request, CancellationToken cancellation)
+    public async Task<ImmutableDictionary<PersonId, string>> LoadColleagueNames(
+        DeskRequest request,
+        CancellationToken cancellation
+    )
     {
         var staff = request.Context.Organisation is { } own
             ? (await grains.PersonQueries.Staff(request.By, own, null, MaxStaff, cancellation)).Value

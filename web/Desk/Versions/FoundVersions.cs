@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Web.Desk.Versions;

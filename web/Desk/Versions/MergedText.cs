@@ -1,11 +1,11 @@
-using System.Collections.Immutable;
 using System.Text;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Web.Desk.Versions;
 
 /// <summary>A text with the changes of two people.</summary>
-/// <param name="WithBoth">The text. Where both changed the same paragraph, it has that of the caller, and then that of the other.</param>
+/// <param name="WithBoth">
+/// The text. Where both changed the same paragraph, it has that of the caller, and then that of the other.
+/// </param>
 /// <param name="WithMine">The same with the caller's paragraphs alone.</param>
 /// <param name="WithTheirs">The same with the other's paragraphs alone.</param>
 /// <param name="ConflictingParagraphs">Those paragraphs.</param>
@@ -16,7 +16,10 @@ internal sealed record MergedText(
     ImmutableArray<(string Mine, string Theirs)> ConflictingParagraphs
 )
 {
-    /// <summary>Merges a comparison. Words of two people in one sentence make no sense, so a conflict has whole paragraphs, as each wrote them.</summary>
+    /// <summary>
+    /// Merges a comparison. Words of two people in one sentence make no sense, so a conflict has whole paragraphs, as
+    /// each wrote them.
+    /// </summary>
     public static MergedText FromDifferences(ImmutableArray<DifferencePart> parts)
     {
         StringBuilder both = new(),

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.Html;
 using NetworkBackend.Html.Reading;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Versions;
 
 namespace NetworkBackend.Web.Desk.Versions;
@@ -16,7 +14,12 @@ internal static partial class ReadableChanges
         public Task<ImmutableArray<DifferenceRun>> ToReadableChanges(
             ImmutableArray<DifferenceRun> changes,
             CancellationToken cancellation
-        ) => queries.CompareAsPlainText(TextWithoutRuns(RunKind.Added, changes), TextWithoutRuns(RunKind.Removed, changes), cancellation);
+        ) =>
+            queries.CompareAsPlainText(
+                TextWithoutRuns(RunKind.Added, changes),
+                TextWithoutRuns(RunKind.Removed, changes),
+                cancellation
+            );
 
         /// <summary>The same for two texts.</summary>
         public Task<ImmutableArray<DifferenceRun>> CompareAsPlainText(
@@ -29,7 +32,9 @@ internal static partial class ReadableChanges
                 : queries.Compare(before, after, cancellation);
     }
 
-    /// <summary>The plain text. A row of a table is one line, because a changed figure means nothing without its row.</summary>
+    /// <summary>
+    /// The plain text. A row of a table is one line, because a changed figure means nothing without its row.
+    /// </summary>
     public static string ToPlainText(string markdown) =>
         PlainTextRenderer.Render(TableCellBoundaryPattern().Replace(HtmlSanitizer.RenderMarkdown(markdown), " | "));
 

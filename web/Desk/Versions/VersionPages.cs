@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Words;
@@ -45,7 +42,9 @@ public sealed record VersionModel(
     bool MayRestore
 );
 
-/// <summary>Shows the earlier versions of what several people write, and takes one back. Only for those who may write it.</summary>
+/// <summary>
+/// Shows the earlier versions of what several people write, and takes one back. Only for those who may write it.
+/// </summary>
 internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrainFactory grains, PageRenderer renderer)
     : IDeskSection
 {
@@ -68,7 +67,11 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
             out var number
         );
         var before = hasCursor ? number : long.MaxValue;
-        var found = await WithAuthorNames(request, [.. await text.ListVersionsBefore(before, AtOnce + 1)], cancellation);
+        var found = await WithAuthorNames(
+            request,
+            [.. await text.ListVersionsBefore(before, AtOnce + 1)],
+            cancellation
+        );
         long? older = found.Length > AtOnce ? found[AtOnce - 1].Version.Number : null;
         VersionListModel list = new(
             text.Title,
@@ -119,7 +122,11 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
         return await renderer.RenderDeskPage<VersionPage>(request.Context, model);
     }
 
-    private async Task<DeskResponse> RestoreVersion(DeskRequest request, VersionedText text, CancellationToken cancellation)
+    private async Task<DeskResponse> RestoreVersion(
+        DeskRequest request,
+        VersionedText text,
+        CancellationToken cancellation
+    )
     {
         if (
             !text.IsEditable
@@ -130,7 +137,8 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
             return await Show(request, text, cancellation);
         }
 
-        // Somebody who has not seen the current text must not replace it. A repeated request gets its first answer all the same.
+        // Somebody who has not seen the current text must not replace it. A repeated request gets its first answer all
+        // the same.
         return await earlier.RestoreAsNewVersion(
             request.CreateCommand(),
             request.ReadNumber("versjon") == text.CurrentVersion ? text.ExpectedVersion : -1
@@ -156,7 +164,13 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
     )
     {
         var colleagues = await new AuthorNameLookup(grains).LoadColleagueNames(request, cancellation);
-        return [.. versions.Select(one => new VersionWithAuthor(one, AuthorNameLookup.NameOf(one.By, colleagues, request.Context)))];
+        return
+        [
+            .. versions.Select(one => new VersionWithAuthor(
+                one,
+                AuthorNameLookup.NameOf(one.By, colleagues, request.Context)
+            )),
+        ];
     }
 
     private static HistoryKey ReadHistoryKey(DeskRequest request) =>

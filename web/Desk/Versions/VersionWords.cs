@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Persons;
 using NetworkBackend.Versions;
 using NetworkBackend.Web.Desk.Layout;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Versions;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -19,7 +16,9 @@ public sealed record HistoryKey(string Kind, string Id, string Part = "alt")
     internal HistoryLinks LinksFor(DeskContext at) => at.Links.History(Kind, Id, Part);
 }
 
-/// <summary>A kind of text that several people write, and whose earlier versions they can read and take back. Found by type.</summary>
+/// <summary>
+/// A kind of text that several people write, and whose earlier versions they can read and take back. Found by type.
+/// </summary>
 internal interface IVersionedTextKind : ISingleton
 {
     /// <summary>Its name in the path.</summary>
@@ -31,8 +30,13 @@ internal interface IVersionedTextKind : ISingleton
 
 /// <summary>What an earlier version says.</summary>
 /// <param name="Fields">Its texts.</param>
-/// <param name="RestoreAsNewVersion">Writes them as a new version, given the command and the version that it expects.</param>
-internal sealed record EarlierText(ImmutableArray<Field> Fields, Func<Command, long, Task<Refusal?>> RestoreAsNewVersion);
+/// <param name="RestoreAsNewVersion">
+/// Writes them as a new version, given the command and the version that it expects.
+/// </param>
+internal sealed record EarlierText(
+    ImmutableArray<Field> Fields,
+    Func<Command, long, Task<Refusal?>> RestoreAsNewVersion
+);
 
 /// <summary>Something that several people write, for a caller who may write it.</summary>
 /// <param name="DeskPageUrl">Its page at the desk.</param>

@@ -1,10 +1,11 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using NetworkBackend.Generators;
 
 namespace NetworkBackend.Web.Desk.Words;
 
-/// <summary>A text that is found by a key. A success message is a static property of its concept, and found by type.</summary>
+/// <summary>
+/// A text that is found by a key. A success message is a static property of its concept, and found by type.
+/// </summary>
 internal sealed record DeskMessage(string Key, string Bokmal, string Nynorsk, string English);
 
 /// <summary>What the desk says about a concept, by key. Found by type.</summary>

@@ -1,12 +1,14 @@
 using System.Collections.Frozen;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Waiting;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Desk.Words;
 
-/// <summary>The desk's texts that several concepts use. Each concept adds its own in its folder. What users write is never translated.</summary>
+/// <summary>
+/// The desk's texts that several concepts use. Each concept adds its own in its folder. What users write is never
+/// translated.
+/// </summary>
 public sealed class DeskWords(string language) : InterfaceWords(language)
 {
     private static readonly DeskWords bokmal = new("nb");
@@ -131,13 +133,18 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
     /// <summary>The texts about tasks, which e-mails use too.</summary>
     internal TaskPhrases ForTasks => new(Language);
 
-    /// <summary>Returns the success message for a key in <see cref="DeskResponse.DoneParameter"/>; null for others.</summary>
+    /// <summary>
+    /// Returns the success message for a key in <see cref="DeskResponse.DoneParameter"/>; null for others.
+    /// </summary>
     public string? SuccessMessageFor(string key) => FindMessage(DeskMessages.Done, key);
 
     /// <summary>Returns the message for a public error code; null if there is none.</summary>
     public string? RefusalMessageFor(string code) => FindMessage(DeskMessages.Refusals, code);
 
-    /// <summary>Returns the message for a refusal: by its code, else by its kind, else the API's English text, without its marks for code.</summary>
+    /// <summary>
+    /// Returns the message for a refusal: by its code, else by its kind, else the API's English text, without its marks
+    /// for code.
+    /// </summary>
     public string RefusalMessageFor(Refusal refusal) => RefusalMessageFor(refusal.Code) ?? refusal.Kind switch
     {
         _ when refusal.Code.Length == 0 => refusal.Detail,

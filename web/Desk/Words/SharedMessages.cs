@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.Words;
 
 /// <summary>What the desk says about what several concepts do.</summary>

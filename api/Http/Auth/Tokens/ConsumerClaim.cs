@@ -4,9 +4,10 @@ using Microsoft.IdentityModel.JsonWebTokens;
 namespace NetworkBackend.Api.Http.Auth.Tokens;
 
 /// <summary>
-/// Reads the organisation of a token (Maskinporten): <c>{ "authority": "iso6523-actorid-upis", "ID": "0192:987654321" }</c>, or the same within
-/// <c>Identifier</c>. The names are case-insensitive. 0192 is the code of the Norwegian register in ISO 6523, and 9908 its former code; Digdir documents
-/// both.
+/// Reads the organisation of a token (Maskinporten):
+/// <c>{ "authority": "iso6523-actorid-upis", "ID": "0192:987654321" }</c>, or the same within <c>Identifier</c>. The
+/// names are case-insensitive. 0192 is the code of the Norwegian register in ISO 6523, and 9908 its former code; Digdir
+/// documents both.
 /// </summary>
 internal static class ConsumerClaim
 {

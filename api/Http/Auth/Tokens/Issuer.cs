@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 
 namespace NetworkBackend.Api.Http.Auth.Tokens;
@@ -28,16 +27,23 @@ internal sealed record Issuer
     [JsonRequired]
     public IssuerKind About { get; init; }
 
-    /// <summary>The required value of <c>aud</c>. Optional for organisations: tokens must then have no audience.</summary>
+    /// <summary>
+    /// The required value of <c>aud</c>. Optional for organisations: tokens must then have no audience.
+    /// </summary>
     public string? Audience { get; init; }
 
     /// <summary>For organisations: the part before the colon in the scopes of this installation.</summary>
     public string? ScopePrefix { get; init; }
 
-    /// <summary>For persons: the accepted levels of assurance, as in <c>acr</c>. Without it, every token is accepted.</summary>
+    /// <summary>
+    /// For persons: the accepted levels of assurance, as in <c>acr</c>. Without it, every token is accepted.
+    /// </summary>
     public ImmutableArray<string>? Acr { get; init; }
 
-    /// <summary>The URL of its metadata. The default follows from its URL: RFC 8414 for organisations, OpenID Connect Discovery for persons.</summary>
+    /// <summary>
+    /// The URL of its metadata. The default follows from its URL: RFC 8414 for organisations, OpenID Connect Discovery
+    /// for persons.
+    /// </summary>
     public Uri? Metadata { get; init; }
 
     /// <summary>The URL of its metadata.</summary>
@@ -53,12 +59,15 @@ internal sealed record Issuer
         {
             _ when !Ids.IdShape.IsSlug(Name) => "needs a name of a-z, 0-9 and hyphens",
             _ when !IsHttpsOrLoopback(Address) => "needs an issuer: an https address, as it stands in iss",
-            { Metadata: { } metadata } when !IsHttpsOrLoopback(metadata.OriginalString) => "has metadata that is no https address",
+            { Metadata: { } metadata } when !IsHttpsOrLoopback(metadata.OriginalString) =>
+                "has metadata that is no https address",
             { About: IssuerKind.Persons, Audience: not { Length: > 0 } } =>
                 "needs an audience, so that tokens for others are not taken",
             { About: IssuerKind.Persons, ScopePrefix: not null } => "has a scopePrefix, which is for organisations",
             { Acr: { } levels }
-                when About == IssuerKind.Organisations || levels.IsDefaultOrEmpty || !levels.All(IsValidAssuranceLevel) =>
+                when About == IssuerKind.Organisations
+                    || levels.IsDefaultOrEmpty
+                    || !levels.All(IsValidAssuranceLevel) =>
                 "has an acr that is no list of levels, or is for organisations",
             { About: IssuerKind.Organisations, ScopePrefix: not { Length: > 0 } } =>
                 "needs a scopePrefix, as in prefix:read",

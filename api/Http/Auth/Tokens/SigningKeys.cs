@@ -1,12 +1,11 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using Microsoft.IdentityModel.Tokens;
 
 namespace NetworkBackend.Api.Http.Auth.Tokens;
 
 /// <summary>
-/// The public keys of an issuer. They are fetched again after ten minutes, and for an unknown key id, but at most every thirty seconds. While the issuer is
-/// unreachable, the last keys are used for up to a day.
+/// The public keys of an issuer. They are fetched again after ten minutes, and for an unknown key id, but at most every
+/// thirty seconds. While the issuer is unreachable, the last keys are used for up to a day.
 /// </summary>
 internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimeProvider clock, ILogger<SigningKeys> log)
     : IDisposable
@@ -23,7 +22,9 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
     /// <summary>Cached keys, and when they were fetched.</summary>
     private sealed record Held(ImmutableArray<SecurityKey> Keys, DateTimeOffset Since);
 
-    /// <summary>The keys with this id, possibly none; null if the issuer is unreachable and the cached keys are too old.</summary>
+    /// <summary>
+    /// The keys with this id, possibly none; null if the issuer is unreachable and the cached keys are too old.
+    /// </summary>
     /// <param name="kid">The key id of the token; null if it has none.</param>
     public async ValueTask<ImmutableArray<SecurityKey>?> GetByKeyId(string? kid, CancellationToken cancellation)
     {
@@ -96,7 +97,9 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
         return [.. set.Keys.Where(IsAsymmetricSigningKey).SelectMany(ToSecurityKeys)];
     }
 
-    /// <summary>Accepts only asymmetric keys. With a symmetric one, an attacker could use a public key as the secret.</summary>
+    /// <summary>
+    /// Accepts only asymmetric keys. With a symmetric one, an attacker could use a public key as the secret.
+    /// </summary>
     private static bool IsAsymmetricSigningKey(JsonWebKey key) =>
         key.Kty is JsonWebAlgorithmsKeyTypes.RSA or JsonWebAlgorithmsKeyTypes.EllipticCurve
         && key.Use is null or "sig"

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-
 namespace NetworkBackend.Api.Http.Auth.Tokens;
 
 /// <summary>Finds the caller for a valid token.</summary>

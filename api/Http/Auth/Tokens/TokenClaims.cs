@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Api.Http.Auth.Tokens;
@@ -12,17 +11,20 @@ namespace NetworkBackend.Api.Http.Auth.Tokens;
 internal sealed record TokenClaims(Issuer Issuer, string Subject, IReadOnlyList<string> Scopes)
 {
     /// <summary>
-    /// A hash of issuer and subject. The subject can be a national identity number, whose hash is easily reversed, so this value is
-    /// neither stored nor logged: <see cref="IPersonQueries.Linked"/> stores a keyed hash of it.
+    /// A hash of issuer and subject. The subject can be a national identity number, whose hash is easily reversed, so
+    /// this value is neither stored nor logged: <see cref="IPersonQueries.Linked"/> stores a keyed hash of it.
     /// </summary>
     public string Identity => HashOf($"{Issuer.Address}\n{Subject}");
 
     /// <summary>
-    /// An id in place of an API key's, for limits, idempotency and the person's own registrations. A person who acts for two organisations has two, and each of
-    /// their identities has its own: a leader can invite somebody else in a colleague's name.
+    /// An id in place of an API key's, for limits, idempotency and the person's own registrations. A person who acts
+    /// for two organisations has two, and each of their identities has its own: a leader can invite somebody else in a
+    /// colleague's name.
     /// </summary>
     /// <param name="organisation">The organisation that the caller acts for.</param>
-    /// <param name="linked">Of a person's identity, so that nothing stored depends on the subject; null for programs of an organisation.</param>
+    /// <param name="linked">
+    /// Of a person's identity, so that nothing stored depends on the subject; null for programs of an organisation.
+    /// </param>
     public KeyId DeriveKeyId(OrganisationId organisation, string? linked = null) =>
         new($"key-{HashOf($"{linked ?? Identity}\n{organisation}")[..40]}");
 

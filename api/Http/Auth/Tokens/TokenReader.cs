@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Auth.Tokens;
 
@@ -90,7 +88,10 @@ internal sealed class TokenReader(
     public static bool HasJwtFormat(string text) => text.Count(it => it == '.') == 2;
 
     /// <summary>Returns the claims, or the problem with the token.</summary>
-    public async ValueTask<(TokenClaims? Presented, Problem? Problem)> Validate(string text, CancellationToken cancellation)
+    public async ValueTask<(TokenClaims? Presented, Problem? Problem)> Validate(
+        string text,
+        CancellationToken cancellation
+    )
     {
         if (!TryParse(text, out var token) || !known.TryGetValue(token.Issuer, out var from))
         {
@@ -120,7 +121,9 @@ internal sealed class TokenReader(
 
         if (from.Issuer.Acr is { } levels && !HasAssuranceLevel(token, levels))
         {
-            var problem = InvalidTokenWithReason($"acr must be {string.Join(" or ", levels)}, so sign in at that level");
+            var problem = InvalidTokenWithReason(
+                $"acr must be {string.Join(" or ", levels)}, so sign in at that level"
+            );
             return (null, problem with { Challenge = AuthenticationChallenges.StepUpChallenge(levels) });
         }
 
@@ -128,7 +131,10 @@ internal sealed class TokenReader(
         var subject = isPerson ? token.Subject : ConsumerClaim.OrganisationNumberIn(token);
         if (subject is not { Length: > 0 and <= 255 })
         {
-            return (null, InvalidTokenWithReason(isPerson ? "sub is missing" : "consumer is not a Norwegian organisation number"));
+            return (
+                null,
+                InvalidTokenWithReason(isPerson ? "sub is missing" : "consumer is not a Norwegian organisation number")
+            );
         }
 
         return (new(from.Issuer, subject, ScopesOf(token)), null);
@@ -152,7 +158,8 @@ internal sealed class TokenReader(
             IssuerSigningKeys = keys,
             ValidAlgorithms = algorithms,
             TypeValidator = (type, _, _) => IsAccessToken(type) ? type : throw new SecurityTokenInvalidTypeException(),
-            AudienceValidator = (audiences, _, _) => HasExpectedAudience(issuer, [.. audiences.Where(it => it != NoAudience)]),
+            AudienceValidator = (audiences, _, _) =>
+                HasExpectedAudience(issuer, [.. audiences.Where(it => it != NoAudience)]),
             RequireExpirationTime = true,
             RequireSignedTokens = true,
             LifetimeValidator = (from, until, _, _) =>
@@ -160,7 +167,8 @@ internal sealed class TokenReader(
         };
 
     /// <summary>
-    /// True for an access token. The type is optional (RFC 7519, 5.1), Digdir's access tokens have none, and its case does not matter (RFC 2045, 5.1).
+    /// True for an access token. The type is optional (RFC 7519, 5.1), Digdir's access tokens have none, and its case
+    /// does not matter (RFC 2045, 5.1).
     /// </summary>
     private static bool IsAccessToken(string? type) =>
         string.IsNullOrEmpty(type) || types.Contains(type, StringComparer.OrdinalIgnoreCase);
@@ -201,5 +209,9 @@ internal sealed class TokenReader(
             _ => "its signature is invalid",
         };
 
-    private static Problem InvalidTokenWithReason(string reason) => InvalidToken with { Detail = $"The token is invalid: {reason}." };
+    private static Problem InvalidTokenWithReason(string reason) =>
+        InvalidToken with
+        {
+            Detail = $"The token is invalid: {reason}.",
+        };
 }

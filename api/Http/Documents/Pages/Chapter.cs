@@ -23,7 +23,9 @@ internal sealed record Entry(string Method, string Path, JsonElement Described, 
     public IReadOnlyList<JsonProperty> Bodies =>
         Described.TryGetProperty("requestBody", out var body) ? MediaTypesOf(body) : [];
 
-    /// <summary>The media types of its successful responses, which all have the same; none if they have no body.</summary>
+    /// <summary>
+    /// The media types of its successful responses, which all have the same; none if they have no body.
+    /// </summary>
     public IReadOnlyList<JsonProperty> SuccessContent =>
         Described
             .GetProperty("responses")

@@ -17,7 +17,12 @@ internal static class CurlCommand
     {
         var method = operation.Method == "GET" ? "" : $"-X {operation.Method} ";
         var escapedPath = new Uri($"http://localhost{call.Path}").PathAndQuery;
-        string[] parts = [$"curl {method}\"$api{escapedPath}\"", .. HeaderArguments(operation, call), .. BodyArguments(operation, call)];
+        string[] parts =
+        [
+            $"curl {method}\"$api{escapedPath}\"",
+            .. HeaderArguments(operation, call),
+            .. BodyArguments(operation, call),
+        ];
         return string.Join(" \\\n  ", parts);
     }
 

@@ -1,5 +1,4 @@
 using NetworkBackend.Api.Http.Browsers;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
@@ -27,7 +26,11 @@ internal static class DocsEndpoints
         }
 
         if (
-            await library.FindPageByPath(http.Request.Path.Value!, http.Request.Query["q"].ToString(), http.RequestAborted)
+            await library.FindPageByPath(
+                http.Request.Path.Value!,
+                http.Request.Query["q"].ToString(),
+                http.RequestAborted
+            )
             is not { } page
         )
         {

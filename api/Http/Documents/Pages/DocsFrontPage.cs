@@ -95,7 +95,10 @@ internal static class DocsFrontPage
             CultureInfo.InvariantCulture,
             $"<h4><a href=\"{chapter.Address}\">{WebUtility.HtmlEncode(chapter.Name)}</a></h4>\n"
         );
-        page.Append(CultureInfo.InvariantCulture, $"<p>{DocsLayout.RenderInlineCode(chapter.Says)}</p>\n<ul class=\"operations\">\n");
+        page.Append(
+            CultureInfo.InvariantCulture,
+            $"<p>{DocsLayout.RenderInlineCode(chapter.Says)}</p>\n<ul class=\"operations\">\n"
+        );
         foreach (var entry in chapter.Entries)
         {
             page.Append(RenderListItem(chapter, entry));

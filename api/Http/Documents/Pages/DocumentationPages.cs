@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.IO.Compression;
 using System.Text;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using MenuGroup = (string Name, System.Collections.Generic.IReadOnlyList<(string Address, string Name)> Pages);
 
@@ -26,8 +25,14 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
 
     private readonly SharedComputation<Rendered> rendering = new();
 
-    /// <summary>The page at a path; null if there is none. The filter applies to the front page's list of operations.</summary>
-    public async ValueTask<Representation?> FindPageByPath(string address, string filter, CancellationToken cancellation)
+    /// <summary>
+    /// The page at a path; null if there is none. The filter applies to the front page's list of operations.
+    /// </summary>
+    public async ValueTask<Representation?> FindPageByPath(
+        string address,
+        string filter,
+        CancellationToken cancellation
+    )
     {
         var rendered = await rendering.GetOrCompute(RenderAllPages, cancellation);
         return address == FrontPage && filter.Length > 0
@@ -47,35 +52,60 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
         OperationLinks links = new(chapters);
         MenuGroup[] manualMenu =
         [
-            .. readers.Select(it => (it, Manual.PagesUnderHeading(it).Select(page => (page.Address, page.Title)).ToArray())),
+            .. readers.Select(it =>
+                (it, Manual.PagesUnderHeading(it).Select(page => (page.Address, page.Title)).ToArray())
+            ),
         ];
         foreach (var (address, title, html) in Manual.PagesByFileName.Values)
         {
-            pages[address] = RenderPage(address, title, $"<div class=\"guide\">{links.LinkRequestsInHtml(html)}</div>", manualMenu);
+            pages[address] = RenderPage(
+                address,
+                title,
+                $"<div class=\"guide\">{links.LinkRequestsInHtml(html)}</div>",
+                manualMenu
+            );
         }
 
         ReferenceObjects objects = new(document, chapters);
         FieldTable fields = new(document, objects);
         SharedHeadersAndErrorsPage common = new(chapters, fields);
-        pages[SharedHeadersAndErrorsPage.Address] = RenderPage(SharedHeadersAndErrorsPage.Address, SharedHeadersAndErrorsPage.Title, common.Render(), MenuOf(chapters));
+        pages[SharedHeadersAndErrorsPage.Address] = RenderPage(
+            SharedHeadersAndErrorsPage.Address,
+            SharedHeadersAndErrorsPage.Title,
+            common.Render(),
+            MenuOf(chapters)
+        );
 
         ReferencePage reference = new(fields, objects, common, examples);
         foreach (var chapter in chapters)
         {
-            pages[chapter.Address] = RenderPage(chapter.Address, chapter.Name, reference.Render(chapter), MenuOf(chapters));
+            pages[chapter.Address] = RenderPage(
+                chapter.Address,
+                chapter.Name,
+                reference.Render(chapter),
+                MenuOf(chapters)
+            );
         }
 
         return new(chapters, pages.ToFrozenDictionary(StringComparer.Ordinal));
     }
 
     private Representation RenderFrontPage(IReadOnlyList<Chapter> chapters, string filter) =>
-        RenderPage(FrontPage, "Recovery network API", DocsFrontPage.Render(chapters, texts.Jobs, filter), MenuOf(chapters));
+        RenderPage(
+            FrontPage,
+            "Recovery network API",
+            DocsFrontPage.Render(chapters, texts.Jobs, filter),
+            MenuOf(chapters)
+        );
 
     private static MenuGroup[] MenuOf(IReadOnlyList<Chapter> chapters) =>
         [.. chapters.GroupBy(it => it.Group, it => (it.Address, it.Name)).Select(it => (it.Key, it.ToArray()))];
 
     private static Representation RenderPage(string address, string title, string main, MenuGroup[] menu) =>
-        ToRepresentation(DocsLayout.RenderPage(title, main, address, [DocsLayout.FirstMenuGroup, .. menu]), "text/html; charset=utf-8");
+        ToRepresentation(
+            DocsLayout.RenderPage(title, main, address, [DocsLayout.FirstMenuGroup, .. menu]),
+            "text/html; charset=utf-8"
+        );
 
     private static Representation ToRepresentation(string text, string mediaType)
     {

@@ -44,7 +44,9 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
         return RenderTable(rows);
     }
 
-    /// <summary>The fields of an object, with links to the objects within it; empty if the schema is not an object.</summary>
+    /// <summary>
+    /// The fields of an object, with links to the objects within it; empty if the schema is not an object.
+    /// </summary>
     public string RenderSchema(JsonElement schema)
     {
         var plain = UnwrapSchema(schema);
@@ -140,5 +142,7 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
 
     /// <summary>The schema without null, and without references.</summary>
     private JsonElement UnwrapSchema(JsonElement schema) =>
-        schema.TryGetProperty("oneOf", out var one) ? ResolveReference(one.EnumerateArray().Last()) : ResolveReference(schema);
+        schema.TryGetProperty("oneOf", out var one)
+            ? ResolveReference(one.EnumerateArray().Last())
+            : ResolveReference(schema);
 }

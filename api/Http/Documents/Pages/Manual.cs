@@ -12,7 +12,10 @@ namespace NetworkBackend.Api.Http.Documents.Pages;
 /// <param name="Html">Its content.</param>
 internal sealed record ManualPage(string Address, string Title, string Html);
 
-/// <summary>Renders the files in the folder <c>docs</c>. Their links lead to each other's pages; a link to any other file becomes plain text.</summary>
+/// <summary>
+/// Renders the files in the folder <c>docs</c>. Their links lead to each other's pages; a link to any other file
+/// becomes plain text.
+/// </summary>
 internal static partial class Manual
 {
     private const string Folder = "docs/";
@@ -41,7 +44,10 @@ internal static partial class Manual
         select page;
 
     /// <summary>Renders those resources that are pages. A build on Windows has backslashes in their names.</summary>
-    public static SortedDictionary<string, ManualPage> RenderPages(IEnumerable<string> resources, Func<string, Stream> open)
+    public static SortedDictionary<string, ManualPage> RenderPages(
+        IEnumerable<string> resources,
+        Func<string, Stream> open
+    )
     {
         var resourceByFile = resources
             .Where(it => it.StartsWith(Folder, StringComparison.Ordinal))
@@ -54,13 +60,20 @@ internal static partial class Manual
             var text = reader.ReadToEnd().ReplaceLineEndings("\n");
             var document = Markdown.Parse(text, pipeline);
             foreach (
-                var link in document.Descendants<LinkInline>().Where(it => RelativeLinkPattern().IsMatch(it.Url ?? "")).ToArray()
+                var link in document
+                    .Descendants<LinkInline>()
+                    .Where(it => RelativeLinkPattern().IsMatch(it.Url ?? ""))
+                    .ToArray()
             )
             {
                 RewriteLink(link, file, files);
             }
 
-            pages[file] = new(PagePathOf(file), TitlePattern().Match(text).Groups["title"].Value, document.ToHtml(pipeline));
+            pages[file] = new(
+                PagePathOf(file),
+                TitlePattern().Match(text).Groups["title"].Value,
+                document.ToHtml(pipeline)
+            );
         }
 
         return pages;

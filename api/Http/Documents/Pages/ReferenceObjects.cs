@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
-/// <summary>The objects in responses and within request bodies. Each is printed once, in the chapter that uses it most.</summary>
+/// <summary>
+/// The objects in responses and within request bodies. Each is printed once, in the chapter that uses it most.
+/// </summary>
 internal sealed class ReferenceObjects
 {
     private readonly JsonElement schemas;
@@ -44,7 +46,9 @@ internal sealed class ReferenceObjects
             return reference.GetString()!.Split('/')[^1];
         }
 
-        return schema.TryGetProperty("oneOf", out var choices) ? ReferencedObjectName(choices.EnumerateArray().Last()) : null;
+        return schema.TryGetProperty("oneOf", out var choices)
+            ? ReferencedObjectName(choices.EnumerateArray().Last())
+            : null;
     }
 
     /// <summary>The request body itself does not count, because its operation prints its fields.</summary>
@@ -90,5 +94,6 @@ internal sealed class ReferenceObjects
         }
     }
 
-    private JsonElement ResolveReference(JsonElement schema) => ReferencedObjectName(schema) is { } name ? schemas.GetProperty(name) : schema;
+    private JsonElement ResolveReference(JsonElement schema) =>
+        ReferencedObjectName(schema) is { } name ? schemas.GetProperty(name) : schema;
 }

@@ -3,12 +3,16 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Markdig;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>The reference page for the operations of one tag.</summary>
-internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects, SharedHeadersAndErrorsPage common, Examples examples)
+internal sealed class ReferencePage(
+    FieldTable members,
+    ReferenceObjects objects,
+    SharedHeadersAndErrorsPage common,
+    Examples examples
+)
 {
     private const string AboutExamples = """
         <p>In the examples, <code>$api</code> is the server's address, <code>$key</code> your API key, and <code>$etag</code> the
@@ -53,7 +57,10 @@ internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects
     {
         var description = operation.Description.Split("\n\n", 2);
         page.Append(CultureInfo.InvariantCulture, $"<section id=\"{operation.Name}\">\n");
-        page.Append(CultureInfo.InvariantCulture, $"<h2><a href=\"#{operation.Name}\">{RenderMethodAndPath(operation)}</a></h2>\n");
+        page.Append(
+            CultureInfo.InvariantCulture,
+            $"<h2><a href=\"#{operation.Name}\">{RenderMethodAndPath(operation)}</a></h2>\n"
+        );
         page.Append(
             CultureInfo.InvariantCulture,
             $"<div>\n<p><b>{DocsLayout.RenderInlineCode(operation.Summary)}</b> {DocsLayout.RenderInlineCode(description[0])}</p>\n"
@@ -106,7 +113,10 @@ internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects
     /// <summary>The body, and each status that is no problem document.</summary>
     private void WriteSuccessResponses(StringBuilder page, Entry operation)
     {
-        if (Entry.SchemaOfFirstMediaType(operation.SuccessContent) is { } schema && objects.RenderLinkToObject(schema) is { } link)
+        if (
+            Entry.SchemaOfFirstMediaType(operation.SuccessContent) is { } schema
+            && objects.RenderLinkToObject(schema) is { } link
+        )
         {
             page.Append(CultureInfo.InvariantCulture, $"<p>Returns {link}.</p>\n");
         }
@@ -116,7 +126,12 @@ internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects
             let response = members.ResolveReference(status.Value)
             where !IsProblemResponse(status.Name, response)
             select $"<p><b>{status.Name}</b> {DocsLayout.RenderInlineCode(FieldTable.DescriptionOf(response)!)}</p>\n";
-        page.Append(DocsLayout.RenderCollapsible("Statuses", string.Concat(statuses) + RenderMediaTypes(operation.SuccessContent)));
+        page.Append(
+            DocsLayout.RenderCollapsible(
+                "Statuses",
+                string.Concat(statuses) + RenderMediaTypes(operation.SuccessContent)
+            )
+        );
     }
 
     /// <summary>The operation's own codes by status, and links to the groups of codes that it shares.</summary>

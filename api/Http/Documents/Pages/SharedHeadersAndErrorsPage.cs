@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
@@ -11,7 +10,9 @@ internal sealed class SharedHeadersAndErrorsPage(IReadOnlyList<Chapter> chapters
     public const string Address = "/docs/common";
     public const string Title = "Common headers and errors";
 
-    /// <summary>The meanings of each header. <c>If-None-Match</c>, for example, has one in reads and another in writes.</summary>
+    /// <summary>
+    /// The meanings of each header. <c>If-None-Match</c>, for example, has one in reads and another in writes.
+    /// </summary>
     private readonly ILookup<string, JsonElement> headers = chapters
         .SelectMany(it => it.Entries)
         .SelectMany(it => it.Parameters.Where(IsOptionalHeader))

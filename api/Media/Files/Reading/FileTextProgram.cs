@@ -4,8 +4,8 @@ using System.Text;
 namespace NetworkBackend.Api.Files.Reading;
 
 /// <summary>
-/// The task of the process that <see cref="FileTextReader"/> starts: reads a file from the standard input, and writes its text to the standard output as it
-/// goes, so that what was read before a failure counts.
+/// The task of the process that <see cref="FileTextReader"/> starts: reads a file from the standard input, and writes
+/// its text to the standard output as it goes, so that what was read before a failure counts.
 /// </summary>
 internal static class FileTextProgram
 {
@@ -34,7 +34,9 @@ internal static class FileTextProgram
         }
     }
 
-    /// <summary>Writes the text of a file as <see cref="FileTextOutput"/>; false if readers can see more than was written.</summary>
+    /// <summary>
+    /// Writes the text of a file as <see cref="FileTextOutput"/>; false if readers can see more than was written.
+    /// </summary>
     internal static bool WriteText(string mediaType, byte[] file, TextWriter text)
     {
         FileTextOutput output = new(text);

@@ -8,7 +8,8 @@ using NetworkBackend.Files;
 namespace NetworkBackend.Api.Files.Reading;
 
 /// <summary>
-/// Reads the text in a file with a process of its own: a damaged or hostile file can take endless time, all memory or the whole process. One at a time.
+/// Reads the text in a file with a process of its own: a damaged or hostile file can take endless time, all memory or
+/// the whole process. One at a time.
 /// </summary>
 internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTextReader> log) : IDisposable, ISingleton
 {

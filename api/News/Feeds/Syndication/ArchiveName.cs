@@ -3,7 +3,10 @@ using NetworkBackend.Feeds.Syndication;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
 
-/// <summary>Parses the names of archives: a number, followed by the feed's version when content was last removed from the archive.</summary>
+/// <summary>
+/// Parses the names of archives: a number, followed by the feed's version when content was last removed from the
+/// archive.
+/// </summary>
 internal static class ArchiveName
 {
     /// <summary>The number, if the name consists of nothing else; otherwise null.</summary>

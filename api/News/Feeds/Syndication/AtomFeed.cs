@@ -101,7 +101,11 @@ internal static class AtomFeed
 
     private static void Write(Tombstone gone, FeedRequest request, FeedXmlWriter xml)
     {
-        xml.StartElement("at:deleted-entry", ("ref", FeedAddresses.IdOf(gone.Update)), ("when", FeedXmlWriter.FormatRfc3339(gone.When)));
+        xml.StartElement(
+            "at:deleted-entry",
+            ("ref", FeedAddresses.IdOf(gone.Update)),
+            ("when", FeedXmlWriter.FormatRfc3339(gone.When))
+        );
         if (gone.Owner is { } owner)
         {
             WriteSource(owner, gone.When, request, xml);
@@ -144,7 +148,8 @@ internal static class AtomFeed
 
     private static void WriteEntryLinks(FeedOutputEntry entry, FeedXmlWriter xml)
     {
-        // Only one link, in the entry's language, because readers use the first or the last of several. The page links to the other languages.
+        // Only one link, in the entry's language, because readers use the first or the last of several. The page links
+        // to the other languages.
         xml.Add(
             "link",
             null,
@@ -212,8 +217,16 @@ internal static class AtomFeed
     private static void WriteDate(string name, DateTimeOffset? time, FeedXmlWriter xml) =>
         xml.AddIfAny(name, time is { } at ? FeedXmlWriter.FormatRfc3339(at) : null);
 
-    /// <summary>Names the feed from which an entry or tombstone originates, if it is another one (RFC 4287, section 4.2.11; RFC 6721, section 3).</summary>
-    private static void WriteSource(SyndicatedParty owner, DateTimeOffset updated, FeedRequest request, FeedXmlWriter xml)
+    /// <summary>
+    /// Names the feed from which an entry or tombstone originates, if it is another one (RFC 4287, section 4.2.11; RFC
+    /// 6721, section 3).
+    /// </summary>
+    private static void WriteSource(
+        SyndicatedParty owner,
+        DateTimeOffset updated,
+        FeedRequest request,
+        FeedXmlWriter xml
+    )
     {
         var origin = owner.Feed;
         if (origin != request.List.Feed)
@@ -225,7 +238,10 @@ internal static class AtomFeed
         }
     }
 
-    /// <summary>Plain text. If it contains characters of HTML, it is written as escaped HTML, because many readers ignore the declared type.</summary>
+    /// <summary>
+    /// Plain text. If it contains characters of HTML, it is written as escaped HTML, because many readers ignore the
+    /// declared type.
+    /// </summary>
     private static FeedXmlWriter WriteText(string name, string text, FeedXmlWriter xml) =>
         text.AsSpan().ContainsAny('<', '&')
             ? xml.Add(name, FeedXmlWriter.EscapeHtml(text), ("type", "html"))

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Updates;
@@ -6,7 +5,9 @@ using NetworkBackend.Web.Materials;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
 
-/// <summary>A file that comes with an entry: the sound of a podcast, or a report. Links to pages with films are none.</summary>
+/// <summary>
+/// A file that comes with an entry: the sound of a podcast, or a report. Links to pages with films are none.
+/// </summary>
 /// <param name="Url">The complete URL.</param>
 /// <param name="MediaType">The media type.</param>
 /// <param name="Length">The size in bytes; null if it is unknown.</param>
@@ -24,6 +25,12 @@ internal sealed record Enclosure(string Url, string MediaType, long? Length, int
                 .Media.Where(it => it.MediaType is not null)
                 .OrderByDescending(it => it.Kind == MediaKind.Sound)
                 .Select(it => new Enclosure(it.Url, it.MediaType!, it.Length, it.Seconds, null)),
-            .. entry.Files.Select(it => new Enclosure(site + FileUrls.LatestVersionPath(it), it.MediaType, it.Length, null, it.Name)),
+            .. entry.Files.Select(it => new Enclosure(
+                site + FileUrls.LatestVersionPath(it),
+                it.MediaType,
+                it.Length,
+                null,
+                it.Name
+            )),
         ];
 }

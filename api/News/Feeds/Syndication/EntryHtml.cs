@@ -6,7 +6,9 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
 
-/// <summary>The byline and pictures of an entry as part of its content, because most feed readers show nothing else.</summary>
+/// <summary>
+/// The byline and pictures of an entry as part of its content, because most feed readers show nothing else.
+/// </summary>
 internal static class EntryHtml
 {
     public static string RenderBylineAndFigures(SyndicatedEntry entry, string language, string site)

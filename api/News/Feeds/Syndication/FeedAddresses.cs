@@ -10,7 +10,10 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 /// <param name="Site">The scheme and host that the client used.</param>
 internal sealed record FeedAddresses(string Site)
 {
-    /// <summary>Ids must be permanent (RFC 4287, section 4.2.6), also if the site moves. They are therefore tag URIs (RFC 4151), not URLs.</summary>
+    /// <summary>
+    /// Ids must be permanent (RFC 4287, section 4.2.6), also if the site moves. They are therefore tag URIs (RFC 4151),
+    /// not URLs.
+    /// </summary>
     private const string Authority = "tag:recoveryknutepunkt.no,2018";
 
     /// <summary>Creates paths without scheme and host.</summary>
@@ -41,7 +44,9 @@ internal sealed record FeedAddresses(string Site)
     public string UrlOf(FeedId feed, ArchiveLink archive, string query = "") =>
         $"{Site}/feeds/{feed}/archives/{archive.Number}-{archive.Cleared}.atom{query}";
 
-    /// <summary>The stable URL of an archive, which redirects to its current version. Valid before the archive exists.</summary>
+    /// <summary>
+    /// The stable URL of an archive, which redirects to its current version. Valid before the archive exists.
+    /// </summary>
     public string StableArchiveUrlOf(FeedId feed, long number, string query = "") =>
         $"{Site}/feeds/{feed}/archives/{number}.atom{query}";
 
@@ -50,7 +55,8 @@ internal sealed record FeedAddresses(string Site)
         $"{Site}{new SiteLinks(Prefix).PathOf(update, null)}{(language is null ? "" : $"?lang={language}")}";
 
     /// <summary>The URL of the page that an announcement is about; null for other updates.</summary>
-    public string? AnnouncedPageUrlOf(Announced? source) => source is null ? null : Site + new SiteLinks(Prefix).PathOf(source);
+    public string? AnnouncedPageUrlOf(Announced? source) =>
+        source is null ? null : Site + new SiteLinks(Prefix).PathOf(source);
 
     /// <summary>The URL of a centre's or member's page on the site.</summary>
     public string UrlOf(SyndicatedParty party) =>

@@ -1,12 +1,12 @@
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Selections;
-using NetworkBackend.Callers;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
 
-/// <summary>Makes the document of any list in any format: it checks the request, runs the list's query, and calls the writer.</summary>
+/// <summary>
+/// Makes the document of any list in any format: it checks the request, runs the list's query, and calls the writer.
+/// </summary>
 internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContexts contexts, IGrainFactory grains)
     : ISingleton
 {
@@ -25,11 +25,18 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
             return problem;
         }
 
-        return RenderResponse(FeedNotices.AddClosedCentresAndPlaceholder(await QueryList(request, at, cancellation), at));
+        return RenderResponse(
+            FeedNotices.AddClosedCentresAndPlaceholder(await QueryList(request, at, cancellation), at)
+        );
     }
 
     /// <summary>An archive of a feed of news, a redirect to it, or a problem.</summary>
-    public async Task<IResult> GetArchive(FeedRequest request, string name, Caller caller, CancellationToken cancellation)
+    public async Task<IResult> GetArchive(
+        FeedRequest request,
+        string name,
+        Caller caller,
+        CancellationToken cancellation
+    )
     {
         if (!await CanRead(request, caller, cancellation))
         {
@@ -83,7 +90,9 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
         return response with { Links = WebSubLinksOf(request), Feed = request.List.Feed?.Value };
     }
 
-    /// <summary>The feed's own URL and its hub (WebSub, section 4), on the first page of a format that has subscriptions.</summary>
+    /// <summary>
+    /// The feed's own URL and its hub (WebSub, section 4), on the first page of a format that has subscriptions.
+    /// </summary>
     private static string? WebSubLinksOf(FeedRequest request)
     {
         if (request.Format == FeedFormat.Html || request.IsLater)

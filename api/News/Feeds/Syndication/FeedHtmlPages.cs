@@ -34,22 +34,43 @@ internal static class FeedHtmlPages
             }
         );
         main.Append(RenderOtherFormatLinks(output.Request.FirstPageUrl));
-        return RenderPage(words.Language, output.Title, RenderAutodiscoveryLinks(output.Title, output.Request.FirstPageUrl), main.ToString());
+        return RenderPage(
+            words.Language,
+            output.Title,
+            RenderAutodiscoveryLinks(output.Title, output.Request.FirstPageUrl),
+            main.ToString()
+        );
     }
 
-    /// <summary>The page that explains how to follow the news: everything in one address first, and the many other lists last.</summary>
+    /// <summary>
+    /// The page that explains how to follow the news: everything in one address first, and the many other lists last.
+    /// </summary>
     public static byte[] Render(IReadOnlyList<NamedFeed> feeds, FeedAddresses addresses, FeedWords words)
     {
         var followingWords = FollowingWords.ForLanguage(words.Language);
-        var alternates = RenderAutodiscoveryLinks(words.All, format => addresses.UrlOf(NetworkBackend.Feeds.FeedId.All, format));
+        var alternates = RenderAutodiscoveryLinks(words.All, format =>
+            addresses.UrlOf(NetworkBackend.Feeds.FeedId.All, format)
+        );
         var site = SiteWords.ForLanguage(words.Language);
         SiteLinks links = new(site.Prefix);
         var calendar = $"/calendars/all.ics{links.LanguageQueryString}";
         var subscription = HtmlEncode($"webcal://{addresses.Site.Split("://")[^1]}{calendar}");
-        var address = HtmlEncode(addresses.UrlOf(NetworkBackend.Feeds.FeedId.All, FeedFormat.Rss) + links.LanguageQueryString);
+        var address = HtmlEncode(
+            addresses.UrlOf(NetworkBackend.Feeds.FeedId.All, FeedFormat.Rss) + links.LanguageQueryString
+        );
         var opml = $"{HtmlEncode(addresses.Site)}/feeds.opml";
-        var centres = RenderFeedList(followingWords.Centres, feeds.Where(it => it.Feed.Centre is not null), addresses, words);
-        var networks = RenderFeedList(followingWords.Networks, feeds.Where(it => it.Feed.Network is not null), addresses, words);
+        var centres = RenderFeedList(
+            followingWords.Centres,
+            feeds.Where(it => it.Feed.Centre is not null),
+            addresses,
+            words
+        );
+        var networks = RenderFeedList(
+            followingWords.Networks,
+            feeds.Where(it => it.Feed.Network is not null),
+            addresses,
+            words
+        );
         var topics = RenderFeedList(
             followingWords.Topics,
             feeds.Where(it => it.Feed.Centre is null && it.Feed.Network is null),
@@ -87,7 +108,12 @@ internal static class FeedHtmlPages
     }
 
     /// <summary>Links to the pages of feeds, below a heading.</summary>
-    private static string RenderFeedList(string title, IEnumerable<NamedFeed> feeds, FeedAddresses addresses, FeedWords words)
+    private static string RenderFeedList(
+        string title,
+        IEnumerable<NamedFeed> feeds,
+        FeedAddresses addresses,
+        FeedWords words
+    )
     {
         var query = new SiteLinks(SiteWords.ForLanguage(words.Language).Prefix).LanguageQueryString;
         var items = string.Concat(

@@ -3,7 +3,10 @@ using NetworkBackend.Web.Selections;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
 
-/// <summary>Adds to the first page of a feed an entry for each closed centre that it names, and a placeholder if it asks for one.</summary>
+/// <summary>
+/// Adds to the first page of a feed an entry for each closed centre that it names, and a placeholder if it asks for
+/// one.
+/// </summary>
 internal static class FeedNotices
 {
     public static FeedOutput AddClosedCentresAndPlaceholder(FeedOutput output, SiteContext at)

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Feeds.Syndication;
 
@@ -41,8 +40,8 @@ internal sealed record FeedOutput(
     public ArchiveLink? Previous { get; init; }
 
     /// <summary>
-    /// News has some elements in another order than the other lists. Both stay as they were released, because a document
-    /// with other bytes is fetched and delivered anew.
+    /// News has some elements in another order than the other lists. Both stay as they were released, because a
+    /// document with other bytes is fetched and delivered anew.
     /// </summary>
     public bool IsNews => Request.List.Feed is not null;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Api.Updates.Html;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
@@ -28,7 +27,9 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
 
     public DateTimeOffset? Published { get; init; }
 
-    /// <summary>When it became news in this list. Some readers skip an item that is dated before one that they have seen.</summary>
+    /// <summary>
+    /// When it became news in this list. Some readers skip an item that is dated before one that they have seen.
+    /// </summary>
     public DateTimeOffset? Appeared { get; init; }
 
     /// <summary>The same as <see cref="Updated"/>; null if nothing has happened since its publication.</summary>
@@ -70,7 +71,9 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
             updated
         )
         {
-            Html = RenderedHtmlCache.GetOrRender(text.Body) + EntryHtml.RenderBylineAndFigures(entry, text.Language, request.Site),
+            Html =
+                RenderedHtmlCache.GetOrRender(text.Body)
+                + EntryHtml.RenderBylineAndFigures(entry, text.Language, request.Site),
             Language = text.Language,
             Published = entry.Published,
             Appeared = appeared,

@@ -8,7 +8,9 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 /// <param name="Site">The scheme and host of its links.</param>
 internal sealed record FeedRequest(PublicList List, Selection Selection, Page Page, FeedFormat Format, string Site)
 {
-    /// <summary>True for subscribers. They keep what earlier deliveries had, so they also get older entries that have changed.</summary>
+    /// <summary>
+    /// True for subscribers. They keep what earlier deliveries had, so they also get older entries that have changed.
+    /// </summary>
     public bool IsForSubscribers { get; init; }
 
     /// <summary>Readers of an English feed get the site's English menu and help.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Selections;

@@ -166,7 +166,12 @@ internal sealed class FeedXmlWriter : IDisposable
         if (value is not null)
         {
             var (prefix, local) = SplitQualifiedName(name);
-            xml.WriteAttributeString(prefix, local, prefix.Length == 0 ? null : spaces[prefix], RemoveInvalidCharacters(value));
+            xml.WriteAttributeString(
+                prefix,
+                local,
+                prefix.Length == 0 ? null : spaces[prefix],
+                RemoveInvalidCharacters(value)
+            );
         }
     }
 }

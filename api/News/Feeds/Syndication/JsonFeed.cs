@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
@@ -6,13 +5,14 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Updates;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds.Syndication;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Pictures;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
 
-/// <summary>Writes a feed as JSON Feed 1.1 (https://jsonfeed.org/version/1.1). Additional fields are under <c>_network</c>.</summary>
+/// <summary>
+/// Writes a feed as JSON Feed 1.1 (https://jsonfeed.org/version/1.1). Additional fields are under <c>_network</c>.
+/// </summary>
 internal static class JsonFeed
 {
     public const string Version = "https://jsonfeed.org/version/1.1";

@@ -38,7 +38,9 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
         return OutputOf(request, page) with { Archive = archive.Link, LastModified = modified };
     }
 
-    /// <summary>The path of the archive with a number. While that is not complete, its entries are in the feed itself.</summary>
+    /// <summary>
+    /// The path of the archive with a number. While that is not complete, its entries are in the feed itself.
+    /// </summary>
     public async Task<string?> PathOfArchive(FeedRequest request, long number, CancellationToken cancellation)
     {
         var feed = request.List.Feed!.Value;

@@ -10,7 +10,11 @@ internal static class OpmlList
     public static byte[] Write(IEnumerable<NamedFeed> feeds, FeedAddresses addresses, FeedWords words)
     {
         using FeedXmlWriter xml = new();
-        xml.StartRootElement("opml", null, [], ("version", "2.0")).StartElement("head").Add("title", words.Feeds).EndElement().StartElement("body");
+        xml.StartRootElement("opml", null, [], ("version", "2.0"))
+            .StartElement("head")
+            .Add("title", words.Feeds)
+            .EndElement()
+            .StartElement("body");
         foreach (var feed in feeds)
         {
             var title = words.TitleOf(feed);

@@ -3,8 +3,8 @@ using NetworkBackend.Feeds.Syndication;
 namespace NetworkBackend.Api.Feeds.Syndication;
 
 /// <summary>
-/// Writes a feed as RSS 2.0. RSS has no tombstones, so updates that left the feed are missing. Marked as withdrawn, they would be the newest story for readers
-/// and on the websites that show the feed.
+/// Writes a feed as RSS 2.0. RSS has no tombstones, so updates that left the feed are missing. Marked as withdrawn,
+/// they would be the newest story for readers and on the websites that show the feed.
 /// </summary>
 internal static class RssFeed
 {
@@ -18,7 +18,12 @@ internal static class RssFeed
     public static byte[] Write(FeedOutput output)
     {
         using FeedXmlWriter xml = new();
-        xml.StartRootElement("rss", null, output.IsNews ? [atom, content, dublinCore] : [atom, dublinCore], ("version", "2.0"));
+        xml.StartRootElement(
+            "rss",
+            null,
+            output.IsNews ? [atom, content, dublinCore] : [atom, dublinCore],
+            ("version", "2.0")
+        );
         xml.StartElement("channel").Add("title", output.Title).Add("link", output.Home);
         xml.Add("description", FeedXmlWriter.EscapeHtml(output.Description)).Add("language", output.Words.Region);
         if (output.IsNews)

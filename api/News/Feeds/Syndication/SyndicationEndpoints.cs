@@ -1,14 +1,11 @@
 using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Consultations;
 using NetworkBackend.Api.Http;
-using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Api.Site;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Networks;
@@ -18,7 +15,9 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
 
-/// <summary>Maps the endpoints of feeds for feed readers and other clients, and of the web pages to which they link.</summary>
+/// <summary>
+/// Maps the endpoints of feeds for feed readers and other clients, and of the web pages to which they link.
+/// </summary>
 internal sealed class SyndicationEndpoints : IEndpoints
 {
     public static ApiChapter Chapter { get; } =
@@ -90,8 +89,12 @@ internal sealed class SyndicationEndpoints : IEndpoints
     private static Task<IResult> GetAgendaAsRss(AgendaFeedFilter filter, FeedFiles files, HttpContext http) =>
         GetAgendaFeed(FeedFormat.Rss.Extension, filter, files, http);
 
-    private static Task<IResult> GetAgendaFeed(string format, AgendaFeedFilter filter, FeedFiles files, HttpContext http) =>
-        GetFeedDocument(PublicList.Agenda, format, filter.Selection, filter.Page, files, http);
+    private static Task<IResult> GetAgendaFeed(
+        string format,
+        AgendaFeedFilter filter,
+        FeedFiles files,
+        HttpContext http
+    ) => GetFeedDocument(PublicList.Agenda, format, filter.Selection, filter.Page, files, http);
 
     private static Task<IResult> GetConsultationsFeed(
         string format,
@@ -271,7 +274,10 @@ internal sealed class SyndicationEndpoints : IEndpoints
     }
 
     /// <summary>The general feeds, followed by those of topics, centres and networks.</summary>
-    private static async Task<IReadOnlyList<NamedFeed>> ListPublicFeeds(IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<IReadOnlyList<NamedFeed>> ListPublicFeeds(
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         List<NamedFeed> all =
         [

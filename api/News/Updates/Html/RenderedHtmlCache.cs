@@ -6,8 +6,8 @@ using NetworkBackend.Html;
 namespace NetworkBackend.Api.Updates.Html;
 
 /// <summary>
-/// Caches the HTML of texts, so that it is rendered once for many readers. Entries are found by the hash of the text and expire after two minutes without a
-/// reader. Redacted texts are no longer requested, so they expire too.
+/// Caches the HTML of texts, so that it is rendered once for many readers. Entries are found by the hash of the text
+/// and expire after two minutes without a reader. Redacted texts are no longer requested, so they expire too.
 /// </summary>
 internal static class RenderedHtmlCache
 {

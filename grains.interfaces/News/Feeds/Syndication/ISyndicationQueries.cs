@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Networks;
 using NetworkBackend.Selections;
@@ -7,8 +6,8 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>
-/// Reads feeds with full entries, to render Atom, RSS and JSON Feed documents. It does not check permissions: call <see cref="IFeedQueries.MayRead"/> first.
-/// Stateless; any key works.
+/// Reads feeds with full entries, to render Atom, RSS and JSON Feed documents. It does not check permissions: call
+/// <see cref="IFeedQueries.MayRead"/> first. Stateless; any key works.
 /// </summary>
 [Alias("syndication-queries"), GrainKey('q', "syndication")]
 public interface ISyndicationQueries : IGrainWithStringKey
@@ -17,15 +16,22 @@ public interface ISyndicationQueries : IGrainWithStringKey
     const int ArchiveSize = 100;
 
     /// <summary>Returns a page of a feed, whole or selected.</summary>
-    /// <remarks>It includes what <c>Page</c>, <c>Select</c>, <c>Changes</c> and <c>Changed</c> return. They stay for existing programs.</remarks>
+    /// <remarks>
+    /// It includes what <c>Page</c>, <c>Select</c>, <c>Changes</c> and <c>Changed</c> return. They stay for existing
+    /// programs.
+    /// </remarks>
     [Alias("read")]
     Task<SyndicatedPage> Read(FeedQuery query, FeedExtras extras, CancellationToken cancellation);
 
-    /// <summary>Returns the time of the last event of a feed or of the last public change, whichever is later.</summary>
+    /// <summary>
+    /// Returns the time of the last event of a feed or of the last public change, whichever is later.
+    /// </summary>
     [Alias("last-modified")]
     Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation);
 
-    /// <summary>Returns the subscription document: the newest entries, and all changes since the newest archive page.</summary>
+    /// <summary>
+    /// Returns the subscription document: the newest entries, and all changes since the newest archive page.
+    /// </summary>
     [Alias("document")]
     Task<FeedDocument> Document(FeedId feed, int newest, CancellationToken cancellation);
 
@@ -33,7 +39,9 @@ public interface ISyndicationQueries : IGrainWithStringKey
     [Alias("archive")]
     Task<FeedArchive?> Archive(FeedId feed, long number, CancellationToken cancellation);
 
-    /// <summary>Returns a public update; null if there is none, or if it has not reached the feed of all updates yet.</summary>
+    /// <summary>
+    /// Returns a public update; null if there is none, or if it has not reached the feed of all updates yet.
+    /// </summary>
     [Alias("entry")]
     Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation);
 
@@ -67,7 +75,10 @@ public interface ISyndicationQueries : IGrainWithStringKey
     [Alias("named")]
     Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation);
 
-    /// <summary>Returns when a centre or network was last added or changed, as an upper bound for <see cref="Named"/>; null if there are none.</summary>
+    /// <summary>
+    /// Returns when a centre or network was last added or changed, as an upper bound for <see cref="Named"/>; null if
+    /// there are none.
+    /// </summary>
     [Alias("named-changed")]
     Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation);
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 
@@ -28,7 +26,9 @@ public sealed partial record SyndicatedParty(OrganisationId Id, string Name)
 public sealed partial record SyndicatedText(string Language, string Title, string Summary, string Body);
 
 /// <summary>An update with everything that a feed reader shows.</summary>
-/// <param name="Place">The version of the requested feed when the entry was added. 0 in an archive page, which is sorted by change.</param>
+/// <param name="Place">
+/// The version of the requested feed when the entry was added. 0 in an archive page, which is sorted by change.
+/// </param>
 /// <param name="Revision">The revision shown.</param>
 /// <param name="Texts">Its language variants, the original first. Never empty.</param>
 /// <param name="Published">When it was first published.</param>
@@ -39,7 +39,9 @@ public sealed partial record SyndicatedText(string Language, string Title, strin
 /// <param name="Via">The URL of the imported original; null if it has none, or for an update written here.</param>
 /// <param name="Stands">The sort key in the requested feed, as in <see cref="FeedEntry"/>.</param>
 /// <param name="Picture">The lead picture.</param>
-/// <param name="Returned">When it rejoined the requested feed after it had been removed from there; null if it never was.</param>
+/// <param name="Returned">
+/// When it rejoined the requested feed after it had been removed from there; null if it never was.
+/// </param>
 [GenerateSerializer, Immutable, Alias("syndicated-entry")]
 public sealed partial record SyndicatedEntry(
     long Place,
@@ -77,7 +79,9 @@ public sealed partial record SyndicatedEntry(
     [Id(1)]
     public ImmutableArray<MediaLink> Media { get; init; } = [];
 
-    /// <summary>When it joined the requested feed or selection; null for old imported news, which keeps its dates.</summary>
+    /// <summary>
+    /// When it joined the requested feed or selection; null for old imported news, which keeps its dates.
+    /// </summary>
     [Id(2)]
     public DateTimeOffset? Joined { get; init; }
 
@@ -100,12 +104,15 @@ public sealed partial record Tombstone(
 
 /// <summary>The address of an archive page.</summary>
 /// <param name="Number">Counts from 1, oldest first.</param>
-/// <param name="Cleared">The feed's version when content was last removed from this page; 0 for never. Part of the URL, because the page behind a URL never
-/// changes.</param>
+/// <param name="Cleared">The feed's version when content was last removed from this page; 0 for never. Part of the URL,
+/// because the page behind a URL never changes.</param>
 [GenerateSerializer, Immutable, Alias("feed-archive-link")]
 public sealed partial record ArchiveLink(long Number, long Cleared);
 
-/// <summary>The subscription document of a feed: the newest entries and all changes since the newest archive page (RFC 5005, section 4).</summary>
+/// <summary>
+/// The subscription document of a feed: the newest entries and all changes since the newest archive page (RFC 5005,
+/// section 4).
+/// </summary>
 /// <param name="Version">The feed's version that it reflects.</param>
 /// <param name="Changed">When the feed last changed; null if it never did.</param>
 /// <param name="Entries">Newest first.</param>
@@ -122,7 +129,9 @@ public sealed partial record FeedDocument(
     ArchiveLink? Previous
 );
 
-/// <summary>An archive page: a completed part of a feed's history, with the last state in it of each update that changed.</summary>
+/// <summary>
+/// An archive page: a completed part of a feed's history, with the last state in it of each update that changed.
+/// </summary>
 /// <param name="Link">Its address.</param>
 /// <param name="Changed">When the last change in it happened.</param>
 /// <param name="Entries">The entries, last change first.</param>

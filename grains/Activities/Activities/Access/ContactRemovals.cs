@@ -1,10 +1,12 @@
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Activities.Access;
 
-/// <summary>Corrected contact details and replaced private links. The old ones may belong to a stranger, and the new ones are lost.</summary>
+/// <summary>
+/// Corrected contact details and replaced private links. The old ones may belong to a stranger, and the new ones are
+/// lost.
+/// </summary>
 internal static class ContactRemovals
 {
     private const string EmailCorrected = "email-corrected";

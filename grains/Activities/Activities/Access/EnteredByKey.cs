@@ -1,12 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Access;
 
-/// <summary>The people whom one key registered for an activity. A key that may not read registrations knows of no others.</summary>
+/// <summary>
+/// The people whom one key registered for an activity. A key that may not read registrations knows of no others.
+/// </summary>
 internal static class EnteredByKey
 {
     /// <summary>Those of the registrations that the caller's key made, or one that it replaced by rotation.</summary>
@@ -35,7 +34,8 @@ internal static class EnteredByKey
         );
 
         // Releases before 0.5.0 recorded no key. This reads the whole activity, so only if it matters.
-        // The nearest that the event log knows: the same organisation and person, since the key exists. A token has no row, and no beginning.
+        // The nearest that the event log knows: the same organisation and person, since the key exists. A token has no
+        // row, and no beginning.
         var since = rotated.IsEmpty ? DateTimeOffset.UnixEpoch : rotated.Min(it => it.Issued);
         var organisation = by.Organisation?.Value ?? "";
         var person = by.Person?.Value ?? "";

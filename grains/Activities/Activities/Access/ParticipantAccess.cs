@@ -1,8 +1,4 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities.Access;
@@ -21,10 +17,19 @@ internal enum ParticipantDetailVisibility
 /// <summary>What a caller has to do with one registration, as looked up outside the event log.</summary>
 /// <param name="IsWithinScopes">The caller's key may read registrations, or has made this one.</param>
 /// <param name="IsSentByCaller">The caller's organisation registered the person with an external id.</param>
-/// <param name="RegisteredBeforeCallerJoined">The person registered before the caller's centre became an organiser.</param>
-internal readonly record struct CallerRelationToRegistration(bool IsWithinScopes, bool IsSentByCaller, bool RegisteredBeforeCallerJoined);
+/// <param name="RegisteredBeforeCallerJoined">
+/// The person registered before the caller's centre became an organiser.
+/// </param>
+internal readonly record struct CallerRelationToRegistration(
+    bool IsWithinScopes,
+    bool IsSentByCaller,
+    bool RegisteredBeforeCallerJoined
+);
 
-/// <summary>Who sees what of an activity's participants (docs/privacy/access.md). Pure. A property named …Refusal or a method named Check… returns why the caller is refused, or null.</summary>
+/// <summary>
+/// Who sees what of an activity's participants (docs/privacy/access.md). Pure. A property named …Refusal or a method
+/// named Check… returns why the caller is refused, or null.
+/// </summary>
 internal readonly struct ParticipantAccess(Activity activity, Caller by)
 {
     public bool IsOrganiser => activity.CheckIsOrganiser(by) is null;
@@ -35,19 +40,23 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
     public bool ListsOnlyOwnEntries => !IsOrganiser && activity.IsCoOrganiser(by) && NamesRefusal is null;
 
     /// <summary>The caller's centre, if people can have registered before it became an organiser.</summary>
-    public OrganisationId? CallerCentreIfJoinedLater => by.IsOperator || by.Organisation == activity.Owner ? null : by.Organisation;
+    public OrganisationId? CallerCentreIfJoinedLater =>
+        by.IsOperator || by.Organisation == activity.Owner ? null : by.Organisation;
 
     /// <summary>Whatever shows who comes needs a recent sign-in, because telephones get lost.</summary>
-    public Refusal? NamesRefusal => activity.CheckVisible(by) ?? (by.IsOldSession ? ActivityRefusals.SignInAgain : null);
+    public Refusal? NamesRefusal =>
+        activity.CheckVisible(by) ?? (by.IsOldSession ? ActivityRefusals.SignInAgain : null);
 
     public Refusal? ListRefusal => NamesRefusal ?? CheckIsOrganiser(ActivityRefusals.ListOfOthers);
 
-    public Refusal? WaitlistHistoryRefusal => activity.CheckVisible(by) ?? CheckIsOrganiser(ActivityRefusals.ListOfOthers);
+    public Refusal? WaitlistHistoryRefusal =>
+        activity.CheckVisible(by) ?? CheckIsOrganiser(ActivityRefusals.ListOfOthers);
 
     /// <summary>For what organisers do without seeing a name, such as counting where people come from.</summary>
     public Refusal? OrganiserActionRefusal => activity.CheckVisible(by) ?? CheckIsOrganiser(ActivityRefusals.ForOthers);
 
-    public Refusal? OwnRegistrationRefusal => activity.CheckVisible(by) ?? (by.Person is null ? ActivityRefusals.NeedsAPerson : null);
+    public Refusal? OwnRegistrationRefusal =>
+        activity.CheckVisible(by) ?? (by.Person is null ? ActivityRefusals.NeedsAPerson : null);
 
     /// <summary>For registering people by name. Partners that co-organise register their own.</summary>
     public Refusal? EnteringRefusal => NamesRefusal ?? (activity.IsCoOrganiser(by) ? null : OrganiserActionRefusal);
@@ -57,7 +66,8 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
         by.MayReadRegistrations() && organisers.Any(by.MayEditFor);
 
     /// <summary>True if the caller may read and cancel somebody else's registration.</summary>
-    public bool CanManageSeat(CallerRelationToRegistration relation) => relation.IsWithinScopes && (IsOrganiser || IsCoOrganiserThatSentParticipant(relation));
+    public bool CanManageSeat(CallerRelationToRegistration relation) =>
+        relation.IsWithinScopes && (IsOrganiser || IsCoOrganiserThatSentParticipant(relation));
 
     /// <summary>For correcting and erasing somebody else's details.</summary>
     public Refusal? CheckCanEditDetails(RegistrationId id, CallerRelationToRegistration relation)
@@ -88,7 +98,9 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
             return VisibleDetailsInList(relation.RegisteredBeforeCallerJoined, now);
         }
 
-        return IsCoOrganiserThatSentParticipant(relation) ? ParticipantDetailVisibility.AsSent : ParticipantDetailVisibility.None;
+        return IsCoOrganiserThatSentParticipant(relation)
+            ? ParticipantDetailVisibility.AsSent
+            : ParticipantDetailVisibility.None;
     }
 
     /// <summary>
@@ -103,11 +115,14 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
         }
 
         var hasDayCome = Oslo.DayOf(now) >= Oslo.DayOf(ActivityRows.SortDate(activity.Times));
-        return hasDayCome && activity.Halt == ActivityHaltState.None ? ParticipantDetailVisibility.Name : ParticipantDetailVisibility.None;
+        return hasDayCome && activity.Halt == ActivityHaltState.None
+            ? ParticipantDetailVisibility.Name
+            : ParticipantDetailVisibility.None;
     }
 
     /// <summary>False for partners, keys that only write and seat links. They know only what was sent.</summary>
-    public bool SeesCorrectedDetails(Registrant who) => CanReadParticipants || who.LinkKindHeldBy(by) == PrivateLinkKind.Own;
+    public bool SeesCorrectedDetails(Registrant who) =>
+        CanReadParticipants || who.LinkKindHeldBy(by) == PrivateLinkKind.Own;
 
     /// <summary>A registration with nothing about the person but <paramref name="sent"/>.</summary>
     public RegistrationView WithOnlySentDetails(RegistrantDetails? sent, RegistrationView view) =>
@@ -117,9 +132,13 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
             Organisation = by.MayReadRegistrations() ? view.Organisation : null,
         };
 
-    private bool IsCoOrganiserThatSentParticipant(CallerRelationToRegistration relation) => relation.IsSentByCaller && activity.IsCoOrganiser(by);
+    private bool IsCoOrganiserThatSentParticipant(CallerRelationToRegistration relation) =>
+        relation.IsSentByCaller && activity.IsCoOrganiser(by);
 
-    /// <summary>Refuses callers who are not editors of an organiser. Staff of an organiser are told instead that their key only reads.</summary>
+    /// <summary>
+    /// Refuses callers who are not editors of an organiser. Staff of an organiser are informed instead that their key
+    /// only reads.
+    /// </summary>
     private Refusal? CheckIsOrganiser(Refusal forOutsiders)
     {
         var refusal = activity.CheckIsOrganiser(by);

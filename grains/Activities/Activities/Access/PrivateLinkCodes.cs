@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Access;
 
@@ -15,17 +13,23 @@ internal enum PrivateLinkKind
 }
 
 /// <summary>One private link, as it is stored.</summary>
-/// <param name="LinkPersonId">The person id that its code stands for; null until the link is given to somebody, in registrations of earlier releases.</param>
+/// <param name="LinkPersonId">
+/// The person id that its code stands for; null until the link is given to somebody, in registrations of earlier
+/// releases.
+/// </param>
 /// <param name="Salt">What makes its code differ from those before it; empty for the first one.</param>
 internal sealed record StoredLink(PersonId? LinkPersonId, string Salt);
 
 /// <summary>The private links of a registration.</summary>
 /// <param name="OwnLink">The participant's own link.</param>
 /// <param name="SeatLink">The seat link.</param>
-/// <param name="MailedKind">The one that e-mails have: the seat link if the address was changed by somebody who may not read the details.</param>
+/// <param name="MailedKind">
+/// The one that e-mails have: the seat link if the address was changed by somebody who may not read the details.
+/// </param>
 internal sealed record StoredLinks(StoredLink OwnLink, StoredLink SeatLink, PrivateLinkKind MailedKind)
 {
-    public static StoredLinks None { get; } = new(new StoredLink(null, ""), new StoredLink(null, ""), PrivateLinkKind.Own);
+    public static StoredLinks None { get; } =
+        new(new StoredLink(null, ""), new StoredLink(null, ""), PrivateLinkKind.Own);
 
     public StoredLink this[PrivateLinkKind kind] => kind == PrivateLinkKind.Own ? OwnLink : SeatLink;
 }
@@ -46,22 +50,35 @@ internal sealed class PrivateLinkCodes(Func<string, string> digest)
     public string InitialCode(RegistrationId id, PrivateLinkKind kind) => DeriveCode(id, kind, "");
 
     /// <summary>The code that works now.</summary>
-    public string CurrentCode(Registrant who, PrivateLinkKind kind) => DeriveCode(who.Registration, kind, who.Links[kind].Salt);
+    public string CurrentCode(Registrant who, PrivateLinkKind kind) =>
+        DeriveCode(who.Registration, kind, who.Links[kind].Salt);
 
     /// <summary>The code of the link that a command makes.</summary>
-    public string CodeCreatedByCommand(RegistrationId id, PrivateLinkKind kind, Command command) => DeriveCode(id, kind, SaltOf(command));
+    public string CodeCreatedByCommand(RegistrationId id, PrivateLinkKind kind, Command command) =>
+        DeriveCode(id, kind, SaltOf(command));
 
     /// <summary>The links of a new registration.</summary>
     public StoredLinks CreateFirstLinks(RegistrationId id) =>
-        new(CreateStoredLink(id, PrivateLinkKind.Own, ""), CreateStoredLink(id, PrivateLinkKind.Seat, ""), PrivateLinkKind.Own);
+        new(
+            CreateStoredLink(id, PrivateLinkKind.Own, ""),
+            CreateStoredLink(id, PrivateLinkKind.Seat, ""),
+            PrivateLinkKind.Own
+        );
 
     /// <summary>The link that a command makes.</summary>
-    public StoredLink CreateLink(RegistrationId id, PrivateLinkKind kind, Command command) => CreateStoredLink(id, kind, SaltOf(command));
+    public StoredLink CreateLink(RegistrationId id, PrivateLinkKind kind, Command command) =>
+        CreateStoredLink(id, kind, SaltOf(command));
 
-    /// <summary>Derived from the command, so that a repeated request gets the same link. A counter would give an ended link again after a restore.</summary>
+    /// <summary>
+    /// Derived from the command, so that a repeated request gets the same link. A counter would give an ended link
+    /// again after a restore.
+    /// </summary>
     public string SaltOf(Command command) => digest($"link salt\n{command.By.Person}\n{command.Id}")[..32];
 
-    /// <summary>Makes the current code of a link work, if an earlier release stored none or had another secret; nothing if it works.</summary>
+    /// <summary>
+    /// Makes the current code of a link work, if an earlier release stored none or had another secret; nothing if it
+    /// works.
+    /// </summary>
     public Statement[] StatementsToActivateCode(Registrant who, PrivateLinkKind kind)
     {
         var id = who.Registration.Value;
@@ -89,7 +106,10 @@ internal sealed class PrivateLinkCodes(Func<string, string> digest)
         ];
     }
 
-    /// <summary>Stores other links. Fails if they were replaced since <paramref name="who"/> was read: the caller may have lost its access.</summary>
+    /// <summary>
+    /// Stores other links. Fails if they were replaced since <paramref name="who"/> was read: the caller may have lost
+    /// its access.
+    /// </summary>
     public static Statement ReplaceLinksStatement(Registrant who, StoredLinks to) =>
         Statement.Of(
             $"""

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Exports;
@@ -41,15 +40,26 @@ internal sealed record AttendanceCertificate(
                 (CertificatePhrases.AttendanceLabel, DaysAttendedText),
                 (
                     CertificatePhrases.PlaceLabel,
-                    Registration.Mode == AttendanceMode.Digital ? CertificatePhrases.OnlinePlaceText : Facts.Profile.Place ?? ""
+                    Registration.Mode == AttendanceMode.Digital
+                        ? CertificatePhrases.OnlinePlaceText
+                        : Facts.Profile.Place ?? ""
                 ),
-                (CertificatePhrases.DurationLabel, Length is { } length ? CertificatePhrases.Length((int)length.TotalHours, length.Minutes) : ""),
+                (
+                    CertificatePhrases.DurationLabel,
+                    Length is { } length ? CertificatePhrases.Length((int)length.TotalHours, length.Minutes) : ""
+                ),
                 (
                     OrganiserNames.Length == 1 ? CertificatePhrases.OrganiserLabel : CertificatePhrases.OrganisersLabel,
                     DateWording.JoinNames([.. OrganiserNames.Select(PlainText.CleanName)])
                 ),
             ],
-            [new Paragraph([new TextInline(CertificatePhrases.AttendanceSentence(NameWithGuests, PlainText.CleanName(Facts.Profile.Title)))])]
+            [
+                new Paragraph([
+                    new TextInline(
+                        CertificatePhrases.AttendanceSentence(NameWithGuests, PlainText.CleanName(Facts.Profile.Title))
+                    ),
+                ]),
+            ]
         );
 
     private string NameWithGuests =>
@@ -68,11 +78,16 @@ internal sealed record AttendanceCertificate(
 
             var first = Oslo.DayOf(starts);
             var last = Oslo.DayOf(ends);
-            return first == last ? DateWording.FormatDate(first) : $"{DateWording.FormatDate(first)} – {DateWording.FormatDate(last)}";
+            return first == last
+                ? DateWording.FormatDate(first)
+                : $"{DateWording.FormatDate(first)} – {DateWording.FormatDate(last)}";
         }
     }
 
-    /// <summary>On how many days the person was there, of an activity over several. Attendance without days, from earlier releases, says nothing.</summary>
+    /// <summary>
+    /// On how many days the person was there, of an activity over several. Attendance without days, from earlier
+    /// releases, says nothing.
+    /// </summary>
     private string DaysAttendedText =>
         Registration.Days is not { IsEmpty: false } days
         || PlannedDays.Of(Facts.Times, Facts.Programme) is not { IsEmpty: false } all

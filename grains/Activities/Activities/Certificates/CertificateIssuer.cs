@@ -1,7 +1,5 @@
 using NetworkBackend.Activities.Participants;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Activities.Certificates;
 
@@ -63,7 +61,10 @@ internal sealed class CertificateIssuer(
         }
 
         var organisers = await grains.NamesOf(state.PubliclyShownOrganisers, cancellation);
-        AttendanceCertificate certificate = new(state.Facts!, registration, name, organisers) { Language = who.SignUpLanguage };
+        AttendanceCertificate certificate = new(state.Facts!, registration, name, organisers)
+        {
+            Language = who.SignUpLanguage,
+        };
         return await ActivityFiles.Render(certificate.Document, format, cancellation);
     }
 }

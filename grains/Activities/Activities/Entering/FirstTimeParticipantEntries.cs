@@ -1,7 +1,5 @@
 using NetworkBackend.Activities.Participants;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Activities.Entering;
@@ -40,7 +38,11 @@ internal sealed class FirstTimeParticipantEntries(
         async Task<Outcome<RegistrationView>> EnterOnce()
         {
             var same = sent.IsNamesake ? [] : await FindSamePerson(command.By, sent, cancellation);
-            var visibleIds = await lookup.FilterByKeyScopes(command.By, same.Select(it => it.Registration), cancellation);
+            var visibleIds = await lookup.FilterByKeyScopes(
+                command.By,
+                same.Select(it => it.Registration),
+                cancellation
+            );
             Registrant[] visible = [.. same.Where(it => visibleIds.Contains(it.Registration))];
             var known = FindSentUnderOtherId(command.By, sent, visible)
                 ?? await FindKnownToOrganiser(command, person, sent, visible, cancellation);
@@ -49,9 +51,17 @@ internal sealed class FirstTimeParticipantEntries(
                 return known;
             }
 
-            var first = await lookup.FindFirstRegistration(same.Select(it => it.Registration), command.By, cancellation);
+            var first = await lookup.FindFirstRegistration(
+                same.Select(it => it.Registration),
+                command.By,
+                cancellation
+            );
             var getsMail = sent.Details!.Email is not null && first is not { IsKnownToCaller: true };
-            return await registrar.Add(command, new NewParticipant(person, sent, IsRegisteredByOther: true, first, getsMail), cancellation);
+            return await registrar.Add(
+                command,
+                new NewParticipant(person, sent, IsRegisteredByOther: true, first, getsMail),
+                cancellation
+            );
         }
     }
 
@@ -64,11 +74,15 @@ internal sealed class FirstTimeParticipantEntries(
         if (sent.Details!.ExternalId is null)
         {
             var active = own.FirstOrDefault(it => IsNotCancelled(seats, it));
-            return active is null ? null : durable.AlreadyRegistered(seats.FindRegistration(active.Registration)!, active);
+            return active is null
+                ? null
+                : durable.AlreadyRegistered(seats.FindRegistration(active.Registration)!, active);
         }
 
         var found = FindRegistrationToKeep(seats, own, sent);
-        return found is null ? null : durable.RefusedEntry(ActivityRefusals.OtherId, seats.FindRegistration(found.Registration)!, found);
+        return found is null
+            ? null
+            : durable.RefusedEntry(ActivityRefusals.OtherId, seats.FindRegistration(found.Registration)!, found);
     }
 
     /// <summary>The same person's registration that an organiser sees; null if there is none.</summary>
@@ -104,7 +118,9 @@ internal sealed class FirstTimeParticipantEntries(
         }
 
         var found = FindRegistrationToKeep(seats, seen, sent);
-        return found is null ? null : activity.DurableVersionedState.AlreadyRegistered(seats.FindRegistration(found.Registration)!, found);
+        return found is null
+            ? null
+            : activity.DurableVersionedState.AlreadyRegistered(seats.FindRegistration(found.Registration)!, found);
     }
 
     /// <summary>The registration that stays instead of a new one. A list brings back nobody who cancelled.</summary>
@@ -143,9 +159,22 @@ internal sealed class FirstTimeParticipantEntries(
             ExternalId = added.ExternalId,
         };
         var corrected = who with { Details = details, Organisation = who.Organisation ?? sent.Organisation };
-        var remember = Registrants.UpdateLastSent(who.Registration, corrected.Organisation, registrants.DigestSentFields(sent));
-        var identify = registrants.AssignExternalId(who, person, added.ExternalId!, isMerged: registration.EnteredWith is null);
-        var outcome = await links.StoreCorrection(command, new RegistrantCorrection(who, corrected, [remember, .. identify]), cancellation);
+        var remember = Registrants.UpdateLastSent(
+            who.Registration,
+            corrected.Organisation,
+            registrants.DigestSentFields(sent)
+        );
+        var identify = registrants.AssignExternalId(
+            who,
+            person,
+            added.ExternalId!,
+            isMerged: registration.EnteredWith is null
+        );
+        var outcome = await links.StoreCorrection(
+            command,
+            new RegistrantCorrection(who, corrected, [remember, .. identify]),
+            cancellation
+        );
         return outcome.Select(it => it with { WasThere = true });
     }
 
@@ -169,7 +198,10 @@ internal sealed class FirstTimeParticipantEntries(
                 return true;
             }
 
-            return sent.IdsMoved && email is null && phone is null && (matchesAnybody || registrants.IsSentByCaller(by, who));
+            return sent.IdsMoved
+                && email is null
+                && phone is null
+                && (matchesAnybody || registrants.IsSentByCaller(by, who));
         }
     }
 

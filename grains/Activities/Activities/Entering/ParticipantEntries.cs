@@ -1,8 +1,4 @@
 using NetworkBackend.Activities.Participants;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Entering;
 
@@ -60,7 +56,11 @@ internal sealed class ParticipantEntries(
         CancellationToken cancellation
     )
     {
-        var entered = await RegisterByName(command, activity.State.NewRegistrationByCentre(centre, details, party), cancellation);
+        var entered = await RegisterByName(
+            command,
+            activity.State.NewRegistrationByCentre(centre, details, party),
+            cancellation
+        );
         if (!entered.Succeeded || activity.State.Schedule.IsBetweenDays(activity.Now))
         {
             return entered;

@@ -1,10 +1,7 @@
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Participants;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Entering;
 
@@ -36,7 +33,10 @@ internal sealed class ResentParticipantEntries(
 
         // An earlier release can have carried it out, without a seat link.
         var who = await registrants.Find(made.Id, cancellation);
-        if (who is not null && registrants.LinkCodes.StatementsToActivateCode(who, PrivateLinkKind.Seat) is { Length: > 0 } activation)
+        if (
+            who is not null
+            && registrants.LinkCodes.StatementsToActivateCode(who, PrivateLinkKind.Seat) is { Length: > 0 } activation
+        )
         {
             await store.Write([.. activation], activity.Now, cancellation);
         }
@@ -61,8 +61,15 @@ internal sealed class ResentParticipantEntries(
 
         var seats = activity.State.Seats;
         var ofPerson = await registrants.Find(activity.Id, person, cancellation);
-        var known = await registrants.Find(await lookup.FilterByKeyScopes(command.By, ofPerson, cancellation), cancellation);
-        var earlier = known.Keys.Select(seats.FindRegistration).OfType<Registration>().OrderByDescending(it => it.Order).ToArray();
+        var known = await registrants.Find(
+            await lookup.FilterByKeyScopes(command.By, ofPerson, cancellation),
+            cancellation
+        );
+        var earlier = known
+            .Keys.Select(seats.FindRegistration)
+            .OfType<Registration>()
+            .OrderByDescending(it => it.Order)
+            .ToArray();
 
         // A key that only writes can have used the same id again, because it must not learn of the first use.
         var active = earlier
@@ -103,7 +110,8 @@ internal sealed class ResentParticipantEntries(
     {
         var all = await registrants.FindErased(activity.Id, person, cancellation);
         var visible = await lookup.FilterByKeyScopes(by, all.Select(it => it.Registration), cancellation);
-        var last = all.Where(it => visible.Contains(it.Registration)).MaxBy(it => seats.FindRegistration(it.Registration)?.Order);
+        var last = all.Where(it => visible.Contains(it.Registration))
+            .MaxBy(it => seats.FindRegistration(it.Registration)?.Order);
         if (last is null || seats.FindRegistration(last.Registration) is not { } erased)
         {
             return null;
@@ -126,7 +134,8 @@ internal sealed class ResentParticipantEntries(
     private Outcome<RegistrationView> RefuseOtherName(Registration registration, Registrant who, NewRegistration sent)
     {
         var refused = activity.DurableVersionedState.RefusedEntry(ActivityRefusals.OtherName, registration, who);
-        var isRenamed = HasSameContact(who, sent) && ContactComparison.HasSameFirstName(who.Details!.Name!, sent.Details!.Name!);
+        var isRenamed =
+            HasSameContact(who, sent) && ContactComparison.HasSameFirstName(who.Details!.Name!, sent.Details!.Name!);
         return refused with { Value = refused.Value! with { HasOtherId = !isRenamed } };
     }
 
@@ -154,17 +163,28 @@ internal sealed class ResentParticipantEntries(
         // The seats first: if they are refused, the same row is corrected next time.
         if (await CorrectModeAndPartySize(command, registration, before, after, sent, cancellation) is { } refusal)
         {
-            return activity.DurableVersionedState.RefusedEntry(refusal, activity.State.Seats.FindRegistration(registration.Id)!, who);
+            return activity.DurableVersionedState.RefusedEntry(
+                refusal,
+                activity.State.Seats.FindRegistration(registration.Id)!,
+                who
+            );
         }
 
         var newOrganisation = before?.Organisation == after.Organisation ? null : sent.Organisation;
         var corrected = who with
         {
-            Details = RegistrantDetailsEdits.MergeSentIntoStored(who.Details!, RegistrantDetailsEdits.FieldsChangedSince(before, after, sent.Details!)),
+            Details = RegistrantDetailsEdits.MergeSentIntoStored(
+                who.Details!,
+                RegistrantDetailsEdits.FieldsChangedSince(before, after, sent.Details!)
+            ),
             Organisation = newOrganisation ?? who.Organisation,
         };
         var remember = Registrants.UpdateLastSent(registration.Id, corrected.Organisation, after);
-        var outcome = await links.StoreCorrection(command, new RegistrantCorrection(who, corrected, [remember]), cancellation);
+        var outcome = await links.StoreCorrection(
+            command,
+            new RegistrantCorrection(who, corrected, [remember]),
+            cancellation
+        );
         return outcome.Select(it => it with { WasThere = true });
     }
 

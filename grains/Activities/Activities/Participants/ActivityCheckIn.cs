@@ -1,14 +1,10 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Participants;
 
-/// <summary>The link for volunteers at the door. Its code is checked each time, and opens nothing else.</summary>
+/// <summary>The door link for volunteers. Its code is checked each time, and opens nothing else.</summary>
 internal sealed class ActivityCheckIn(
     ActivityRecorder activity,
     Registrants registrants,
@@ -45,7 +41,10 @@ internal sealed class ActivityCheckIn(
 
     public async Task<DoorLink?> FindCurrentLink(Caller by, CancellationToken cancellation)
     {
-        if (activity.ParticipantAccessFor(by) is not { IsOrganiser: true, NamesRefusal: null } || activity.State.Door is not { } door)
+        if (
+            activity.ParticipantAccessFor(by) is not { IsOrganiser: true, NamesRefusal: null }
+            || activity.State.Door is not { } door
+        )
         {
             return null;
         }
@@ -88,7 +87,8 @@ internal sealed class ActivityCheckIn(
         return outcome.Refusal;
     }
 
-    private DoorLink ToDoorLink(DoorLinkKey door) => new(registrants.DoorLinkCode(activity.Id, door), activity.State.DoorLinkExpiresAt);
+    private DoorLink ToDoorLink(DoorLinkKey door) =>
+        new(registrants.DoorLinkCode(activity.Id, door), activity.State.DoorLinkExpiresAt);
 
     /// <summary>The link with this code; null if it does not work.</summary>
     private async Task<DoorLinkKey?> FindKeyByCode(string code, CancellationToken cancellation)
@@ -103,10 +103,16 @@ internal sealed class ActivityCheckIn(
         return matches && await IsLinkValid(door, cancellation) ? door : null;
     }
 
-    /// <summary>False after the day that follows the activity, and when its maker is no longer an organiser or was signed out everywhere.</summary>
+    /// <summary>
+    /// False after the day that follows the activity, and when its maker is no longer an organiser or was signed out
+    /// everywhere.
+    /// </summary>
     private async Task<bool> IsLinkValid(DoorLinkKey door, CancellationToken cancellation)
     {
-        if (activity.State.DoorLinkExpiresAt <= activity.Now || !activity.ParticipantAccessFor(door.MakerAsCaller).IsOrganiser)
+        if (
+            activity.State.DoorLinkExpiresAt <= activity.Now
+            || !activity.ParticipantAccessFor(door.MakerAsCaller).IsOrganiser
+        )
         {
             return false;
         }

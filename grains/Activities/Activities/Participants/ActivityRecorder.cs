@@ -1,7 +1,4 @@
 using NetworkBackend.Activities.Access;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Participants;
 
@@ -28,9 +25,9 @@ internal sealed class ActivityRecorder(
 
     public string StreamName => journal.Stream;
 
-    public Versioned<Activity> DurableVersionedState => journal.DurableState;
+    public Versioned<Activity> DurableVersionedState => journal.LastCommit;
 
-    public Activity State => journal.DurableState.State;
+    public Activity State => journal.LastCommit.State;
 
     public DateTimeOffset Now => clock.Now();
 

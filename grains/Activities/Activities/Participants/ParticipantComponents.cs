@@ -1,6 +1,5 @@
 using NetworkBackend.Activities.Certificates;
 using NetworkBackend.Activities.Entering;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Participants;
 

@@ -1,7 +1,4 @@
 using NetworkBackend.Activities.Access;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Participants;
 
@@ -44,7 +41,11 @@ internal sealed class ParticipantCorrections(
             return invalid;
         }
 
-        var outcome = await links.StoreCorrection(command, new RegistrantCorrection(who, corrected, ExtraStatements: [], party), cancellation);
+        var outcome = await links.StoreCorrection(
+            command,
+            new RegistrantCorrection(who, corrected, ExtraStatements: [], party),
+            cancellation
+        );
         var access = activity.ParticipantAccessFor(command.By);
         return access.CanReadParticipants ? outcome : outcome.Select(it => access.WithOnlySentDetails(sent, it));
     }

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Activities.Participants;
 
 /// <summary>The participants whom organisers have to contact themselves.</summary>

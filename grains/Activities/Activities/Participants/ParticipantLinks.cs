@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Access;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Activities.Participants;
@@ -29,7 +25,11 @@ internal sealed class ParticipantLinks(
 {
     private PrivateLinkCodes LinkCodes => registrants.LinkCodes;
 
-    public async Task<Outcome<string>> RevealSeatLinkCode(Command command, RegistrationId id, CancellationToken cancellation)
+    public async Task<Outcome<string>> RevealSeatLinkCode(
+        Command command,
+        RegistrationId id,
+        CancellationToken cancellation
+    )
     {
         var (who, _, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
         if (who is not { IsEnteredByName: true })
@@ -38,7 +38,12 @@ internal sealed class ParticipantLinks(
         }
 
         AppendExtras extras = new([], [.. LinkCodes.StatementsToActivateCode(who, PrivateLinkKind.Seat)]);
-        var shown = await activity.RecordDecision(command, it => it.ShowPrivateLink(command.By, id), extras, cancellation);
+        var shown = await activity.RecordDecision(
+            command,
+            it => it.ShowPrivateLink(command.By, id),
+            extras,
+            cancellation
+        );
         return shown.Select(_ => LinkCodes.CurrentCode(who, PrivateLinkKind.Seat));
     }
 
@@ -62,33 +67,59 @@ internal sealed class ParticipantLinks(
             links = links with { OwnLink = who.Links.OwnLink };
         }
 
-        var mail = links[links.MailedKind] == who.Links[links.MailedKind] ? [] : QueueMail(id, who.Details, ParticipantMail.NewLink);
+        var mail =
+            links[links.MailedKind] == who.Links[links.MailedKind]
+                ? []
+                : QueueMail(id, who.Details, ParticipantMail.NewLink);
         ImmutableArray<Statement> statements =
         [
             PrivateLinkCodes.ReplaceLinksStatement(who, links),
             RemovalLogStatement(ContactRemovals.ForEndedLinks(id, isSeatOnly)),
             .. mail,
         ];
-        var replaced = await RecordAnonymously(command, isOwn, _ => new PrivateLinkReplaced(id), statements, cancellation);
-        var code = LinkCodes.CodeCreatedByCommand(id, isOwn && !isSeatOnly ? PrivateLinkKind.Own : PrivateLinkKind.Seat, command);
+        var replaced = await RecordAnonymously(
+            command,
+            isOwn,
+            _ => new PrivateLinkReplaced(id),
+            statements,
+            cancellation
+        );
+        var code = LinkCodes.CodeCreatedByCommand(
+            id,
+            isOwn && !isSeatOnly ? PrivateLinkKind.Own : PrivateLinkKind.Seat,
+            command
+        );
         return replaced.Select(it => it.View(id) with { PrivateCode = code });
     }
 
     /// <inheritdoc cref="IActivityGrain.PrivateLinkMadeBy"/>
     public async Task<string?> FindCodeMadeBy(Command command, CancellationToken cancellation)
     {
-        if (command.By.Key is not null || await registrants.FindByLinkCommand(activity.Id, command, cancellation) is not { } who)
+        if (
+            command.By.Key is not null
+            || await registrants.FindByLinkCommand(activity.Id, command, cancellation) is not { } who
+        )
         {
             return null;
         }
 
-        return LinkCodes.CurrentCode(who, who.Links.OwnLink.Salt == who.Links.SeatLink.Salt ? PrivateLinkKind.Own : PrivateLinkKind.Seat);
+        return LinkCodes.CurrentCode(
+            who,
+            who.Links.OwnLink.Salt == who.Links.SeatLink.Salt ? PrivateLinkKind.Own : PrivateLinkKind.Seat
+        );
     }
 
     /// <summary>Queues one e-mail with the links of a mailbox, if it has any.</summary>
     public async Task QueueMailWithLinks(string email, CancellationToken cancellation)
     {
-        var found = await registrants.FindByContact(activity.Id, RegistrantDetailsEdits.Empty with { Email = email }, cancellation);
+        var found = await registrants.FindByContact(
+            activity.Id,
+            RegistrantDetailsEdits.Empty with
+            {
+                Email = email,
+            },
+            cancellation
+        );
         RegistrationId[] signUps =
         [
             .. from who in found
@@ -143,7 +174,10 @@ internal sealed class ParticipantLinks(
         }
 
         var isRepeatedRequest = who.Links.SeatLink.Salt == LinkCodes.SaltOf(command);
-        return activity.DurableVersionedState.View(id, corrected) with { PrivateCode = isRepeatedRequest ? code : null };
+        return activity.DurableVersionedState.View(id, corrected) with
+        {
+            PrivateCode = isRepeatedRequest ? code : null,
+        };
 
         Decision<ActivityEvent> Resize(Activity state) =>
             party is { } people ? state.ResizeParty(id, people, activity.Now) : Decision.AlreadySo;
@@ -153,18 +187,30 @@ internal sealed class ParticipantLinks(
     /// New links, and the e-mail with one. Nothing has reached a new address yet, so it gets the confirmation. A
     /// partner or a key that only writes can give its own address, which therefore gets the seat link.
     /// </summary>
-    private ImmutableArray<Statement> StatementsForNewContact(Command command, Registrant who, RegistrantDetails corrected)
+    private ImmutableArray<Statement> StatementsForNewContact(
+        Command command,
+        Registrant who,
+        RegistrantDetails corrected
+    )
     {
         var id = who.Registration;
         var links = CreateReplacementLinks(command, who);
         if (!ContactComparison.HasOtherEmail(who.Details!, corrected))
         {
-            return [PrivateLinkCodes.ReplaceLinksStatement(who, links), .. QueueMail(id, corrected, ParticipantMail.NewLink)];
+            return
+            [
+                PrivateLinkCodes.ReplaceLinksStatement(who, links),
+                .. QueueMail(id, corrected, ParticipantMail.NewLink),
+            ];
         }
 
-        var mailed = activity.ParticipantAccessFor(command.By).SeesCorrectedDetails(who) ? PrivateLinkKind.Own : PrivateLinkKind.Seat;
+        var mailed = activity.ParticipantAccessFor(command.By).SeesCorrectedDetails(who)
+            ? PrivateLinkKind.Own
+            : PrivateLinkKind.Seat;
         var state = activity.State;
-        var isToCome = state.Seats.FindRegistration(id)!.IsNeitherCancelledNorAttended && state.Schedule.NextDayStart(activity.Now) is not null;
+        var isToCome =
+            state.Seats.FindRegistration(id)!.IsNeitherCancelledNorAttended
+            && state.Schedule.NextDayStart(activity.Now) is not null;
         return
         [
             PrivateLinkCodes.ReplaceLinksStatement(who, links with { MailedKind = mailed }),
@@ -176,7 +222,8 @@ internal sealed class ParticipantLinks(
     private Statement[] QueueMail(RegistrationId id, RegistrantDetails? to, string type) =>
         to?.Email is null ? [] : [ParticipantMail.Add(id, type, activity.Now)];
 
-    private Statement RemovalLogStatement(Removal removal) => RemovalRows.LogRemoval(activity.StreamName, removal, activity.Now);
+    private Statement RemovalLogStatement(Removal removal) =>
+        RemovalRows.LogRemoval(activity.StreamName, removal, activity.Now);
 
     private StoredLinks CreateReplacementLinks(Command command, Registrant who) =>
         who.Links with
@@ -196,7 +243,12 @@ internal sealed class ParticipantLinks(
     {
         var step = registrants.WithDigestedFingerprint(command) with { Id = $"{command.Id}/link", Expected = null };
         AppendExtras extras = new([], statements) { NeedsNoHistory = true };
-        var outcome = await activity.RecordDecision(isOwn ? registrants.AnonymiseCommand(step) : step, decide, extras, cancellation);
+        var outcome = await activity.RecordDecision(
+            isOwn ? registrants.AnonymiseCommand(step) : step,
+            decide,
+            extras,
+            cancellation
+        );
         var isContended = outcome.Refusal?.Code == ActivityRefusals.ComingMeanwhile.Code;
         return isContended ? ActivityRefusals.ComingMeanwhile : outcome;
     }

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities.Participants;
@@ -71,7 +67,9 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
     )
     {
         var visible = await FilterByKeyScopes(by, [id], cancellation);
-        var earlier = activity.ParticipantAccessFor(by).IsOrganiser ? await RegistrationsBeforeJoining(by, cancellation) : [];
+        var earlier = activity.ParticipantAccessFor(by).IsOrganiser
+            ? await RegistrationsBeforeJoining(by, cancellation)
+            : [];
         return new(
             IsWithinScopes: !visible.IsEmpty,
             IsSentByCaller: who is not null && registrants.IsSentByCaller(by, who),
@@ -96,7 +94,10 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
     }
 
     /// <summary>The registrations from before the caller's centre joined as organiser.</summary>
-    public async ValueTask<ImmutableHashSet<RegistrationId>> RegistrationsBeforeJoining(Caller by, CancellationToken cancellation)
+    public async ValueTask<ImmutableHashSet<RegistrationId>> RegistrationsBeforeJoining(
+        Caller by,
+        CancellationToken cancellation
+    )
     {
         if (activity.ParticipantAccessFor(by).CallerCentreIfJoinedLater is not { } centre)
         {
@@ -106,7 +107,10 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
         var organisers = activity.State.Others;
         if (!_beforeJoining.TryGetValue(centre, out var earlier) || earlier.OrganisersWhenRead != organisers)
         {
-            earlier = new(organisers, await registrants.RegistrationsBeforeJoining(centre, activity.StreamName, cancellation));
+            earlier = new(
+                organisers,
+                await registrants.RegistrationsBeforeJoining(centre, activity.StreamName, cancellation)
+            );
             _beforeJoining[centre] = earlier;
         }
 
@@ -129,13 +133,14 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
         }
 
         var isKnown =
-            activity.ParticipantAccessFor(by).CanReadParticipants && !(await RegistrationsBeforeJoining(by, cancellation)).Contains(first.Id);
+            activity.ParticipantAccessFor(by).CanReadParticipants
+            && !(await RegistrationsBeforeJoining(by, cancellation)).Contains(first.Id);
         return new(first.Id, isKnown);
     }
 
     /// <summary>
-    /// Adds the names of people with an account, as <see cref="Registrants.WithNamesOfSelfRegistered"/> does, and of those whom the
-    /// leaders of the caller's organisation may read anyway.
+    /// Adds the names of people with an account, as <see cref="Registrants.WithNamesOfSelfRegistered"/> does, and of
+    /// those whom the leaders of the caller's organisation may read anyway.
     /// </summary>
     public async Task<ImmutableDictionary<RegistrationId, Registrant>> WithAccountNames(
         Caller by,

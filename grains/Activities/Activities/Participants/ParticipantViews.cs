@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities.Participants;
@@ -34,7 +30,10 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         }
 
         var named = await lookup.WithAccountName(by, who, cancellation);
-        var view = ViewWithVisibleDetails(durable, registration, named, visible) with { IsFromBefore = relation.RegisteredBeforeCallerJoined };
+        var view = ViewWithVisibleDetails(durable, registration, named, visible) with
+        {
+            IsFromBefore = relation.RegisteredBeforeCallerJoined,
+        };
         return WithRepeatedSignUps(view, await LoadRepeatedSignUps(by, [id], cancellation));
     }
 
@@ -69,7 +68,12 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         {
             var who = known.GetValueOrDefault(registration.Id);
             var isFromBefore = who is not null && earlier.Contains(registration.Id);
-            var view = ViewWithVisibleDetails(durable, registration, who, access.VisibleDetailsInList(isFromBefore, activity.Now));
+            var view = ViewWithVisibleDetails(
+                durable,
+                registration,
+                who,
+                access.VisibleDetailsInList(isFromBefore, activity.Now)
+            );
             return WithRepeatedSignUps(view with { IsFromBefore = isFromBefore }, repeats);
         }
     }
@@ -111,7 +115,9 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
 
         var own = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
         var durable = activity.DurableVersionedState;
-        var found = own.Select(durable.State.Seats.FindRegistration).OfType<Registration>().OrderByDescending(it => it.Order);
+        var found = own.Select(durable.State.Seats.FindRegistration)
+            .OfType<Registration>()
+            .OrderByDescending(it => it.Order);
         if (by.Key is not null)
         {
             // Programs with a key get the names as organisers only.
@@ -132,7 +138,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
                 return durable.View(registration) with { IsSeatOnly = true, MailsNewLink = mailsSeatLink };
             }
 
-            // An address from an organiser's list stays hidden: it would tell a stranger that the person comes.
+            // An address from an organiser's list stays hidden: it would reveal to a stranger that the person comes.
             var visible = registrants.VisibleThroughOwnLink(who);
             var knowsAddress = hasAddress && visible.Details?.Email is not null;
             return durable.View(registration, visible) with { MailsNewLink = knowsAddress };
@@ -238,7 +244,8 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         return by.MayReadRegistrations() ? DetailsAsSent(await registrants.Find(entered.Id, cancellation)) : null;
     }
 
-    private long ArrivalOrderOf(RegistrationId? cursor) => cursor is { } id ? activity.State.Seats.FindRegistration(id)?.Order ?? 0 : 0;
+    private long ArrivalOrderOf(RegistrationId? cursor) =>
+        cursor is { } id ? activity.State.Seats.FindRegistration(id)?.Order ?? 0 : 0;
 
     private RegistrationView ViewWithVisibleDetails(
         Versioned<Activity> durable,

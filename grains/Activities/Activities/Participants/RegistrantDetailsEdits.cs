@@ -1,6 +1,5 @@
 using NetworkBackend.Attention;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Activities.Participants;
 

@@ -1,8 +1,5 @@
 using NetworkBackend.Activities.Access;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Participants;
 
@@ -72,7 +69,11 @@ internal sealed class Registrar(
         {
             var earlier = isForOther ? await registrants.Find(activity.Id, person, cancellation) : [];
             var first = await lookup.FindFirstRegistration(earlier, by, cancellation);
-            return await Add(command, new NewParticipant(person, registration, isForOther, first, GetsLinkByMail: false), cancellation);
+            return await Add(
+                command,
+                new NewParticipant(person, registration, isForOther, first, GetsLinkByMail: false),
+                cancellation
+            );
         });
     }
 
@@ -87,12 +88,21 @@ internal sealed class Registrar(
     )
     {
         var details = registration.Details;
-        if (details is null || string.IsNullOrWhiteSpace(details.Name) || !RegistrantDetailsEdits.HasUsableEmailOrPhone(details))
+        if (
+            details is null
+            || string.IsNullOrWhiteSpace(details.Name)
+            || !RegistrantDetailsEdits.HasUsableEmailOrPhone(details)
+        )
         {
             return activity.State.CheckVisible(Caller.Public) ?? ActivityRefusals.NoContact;
         }
 
-        var sent = registration with { Person = null, ShareOf = null, Details = RegistrantDetailsEdits.WithoutEmptyFields(details) };
+        var sent = registration with
+        {
+            Person = null,
+            ShareOf = null,
+            Details = RegistrantDetailsEdits.WithoutEmptyFields(details),
+        };
         var id = registrants.DeriveRegistrationId(command);
         var code = registrants.LinkCodes.InitialCode(id, PrivateLinkKind.Own);
 
@@ -100,8 +110,14 @@ internal sealed class Registrar(
         var outcome = await RunOneAtATime(registrants.DeriveContactId(details), async () =>
         {
             var reached = await registrants.FindByContact(activity.Id, details, cancellation);
-            var same = reached.Where(it => it.Registration != id && ContactComparison.IsSamePerson(it.Details!, details));
-            var first = await lookup.FindFirstRegistration(same.Select(it => it.Registration), Caller.Public, cancellation);
+            var same = reached.Where(it =>
+                it.Registration != id && ContactComparison.IsSamePerson(it.Details!, details)
+            );
+            var first = await lookup.FindFirstRegistration(
+                same.Select(it => it.Registration),
+                Caller.Public,
+                cancellation
+            );
             NewParticipant participant = new(
                 PrivateLink.PersonOf(code),
                 sent,
@@ -114,26 +130,52 @@ internal sealed class Registrar(
         return outcome.Select(it => it with { Details = null });
     }
 
-    public Task<Outcome<RegistrationView>> CancelAndEraseNotes(Command command, RegistrationId id, CancellationToken cancellation)
+    public Task<Outcome<RegistrationView>> CancelAndEraseNotes(
+        Command command,
+        RegistrationId id,
+        CancellationToken cancellation
+    )
     {
         AppendExtras forgetNotes = new([], [Registrants.EraseNotes([id])]);
-        return AuthoriseAndRecordSeatChange(command, id, (it, isOwn) => it.CancelRegistration(id, isOwn, activity.Now), forgetNotes, cancellation);
+        return AuthoriseAndRecordSeatChange(
+            command,
+            id,
+            (it, isOwn) => it.CancelRegistration(id, isOwn, activity.Now),
+            forgetNotes,
+            cancellation
+        );
     }
 
     public Task<Outcome<RegistrationView>> AcceptSeatOffer(
         Command command,
         RegistrationId id,
         CancellationToken cancellation
-    ) => AuthoriseAndRecordSeatChange(command, id, (it, _) => it.AcceptSeatOffer(id, activity.Now), AppendExtras.None, cancellation);
+    ) =>
+        AuthoriseAndRecordSeatChange(
+            command,
+            id,
+            (it, _) => it.AcceptSeatOffer(id, activity.Now),
+            AppendExtras.None,
+            cancellation
+        );
 
     public Task<Outcome<RegistrationView>> ChooseAttendanceMode(
         Command command,
         RegistrationId id,
         AttendanceMode mode,
         CancellationToken cancellation
-    ) => AuthoriseAndRecordSeatChange(command, id, (it, _) => it.ChooseAttendanceMode(id, mode, activity.Now), AppendExtras.None, cancellation);
+    ) =>
+        AuthoriseAndRecordSeatChange(
+            command,
+            id,
+            (it, _) => it.ChooseAttendanceMode(id, mode, activity.Now),
+            AppendExtras.None,
+            cancellation
+        );
 
-    /// <summary>Records a registration together with its registrant. Call it within <see cref="RunOneAtATime"/>.</summary>
+    /// <summary>
+    /// Records a registration together with its registrant. Call it within <see cref="RunOneAtATime"/>.
+    /// </summary>
     public async Task<Outcome<RegistrationView>> Add(
         Command command,
         NewParticipant participant,
@@ -149,7 +191,7 @@ internal sealed class Registrar(
         {
             var all = (await registrants.Find(activity.Id, person, cancellation)).Remove(id);
 
-            // A credential that somebody else made for the person must not tell that they are registered, so only its
+            // A credential that somebody else made for the person must not reveal that they are registered, so only its
             // own registrations count.
             var earlier = isForOther
                 ? await lookup.FilterByKeyScopes(command.By, all, cancellation)
@@ -158,7 +200,10 @@ internal sealed class Registrar(
             var outcome = await activity.RecordDecision(
                 AnonymiseCommand(command, participant),
                 it => it.Register(command.By, id, requested, earlier, activity.Now, first),
-                new AppendExtras([], [Registrants.Insert(activity.Id, who, all.Length), .. mail]) { NeedsNoHistory = true },
+                new AppendExtras([], [Registrants.Insert(activity.Id, who, all.Length), .. mail])
+                {
+                    NeedsNoHistory = true,
+                },
                 cancellation
             );
 

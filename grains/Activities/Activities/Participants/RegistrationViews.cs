@@ -1,6 +1,4 @@
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Participants;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Activities.Seating;
 
 /// <summary>The numbers of an activity's seats.</summary>

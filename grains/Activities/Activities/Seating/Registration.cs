@@ -1,15 +1,16 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Activities.Seating;
 
 /// <summary>
-/// A registration, without the person's name or id. <see cref="Registrants"/> links it to a person, outside the journal, where it can be erased.
+/// A registration, without the person's name or id. <see cref="Registrants"/> links it to a person, outside the
+/// journal, where it can be erased.
 /// </summary>
 /// <param name="Id">The registration's id.</param>
-/// <param name="Order">The position in the order of arrival. It stays the same until the registration switches modes.</param>
+/// <param name="Order">
+/// The position in the order of arrival. It stays the same until the registration switches modes.
+/// </param>
 /// <param name="Mode">The mode of attendance.</param>
 /// <param name="Party">The number of people.</param>
 /// <param name="ShareOf">The centre whose share of seats it uses.</param>
@@ -33,13 +34,15 @@ internal sealed record Registration(
     /// <summary>When it was cancelled; null if it was not, or before release 0.4.0.</summary>
     public DateTimeOffset? Left { get; init; }
 
-    /// <summary>The registration that the same person has already; null for everybody else. A repeated one takes no seats.</summary>
+    /// <summary>
+    /// The registration that the same person has already; null for everybody else. A repeated one takes no seats.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RegistrationId? RepeatOf { get; init; }
 
     /// <summary>
-    /// True for a repeat from before release 0.6.0 whose maker was not told that it is one. Such repeats remain only
-    /// where they or their activity had ended by then.
+    /// True for a repeat from before release 0.6.0 whose maker was not informed that it is one. Such repeats remain
+    /// only where they or their activity had ended by then.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsConcealed { get; init; }
@@ -48,16 +51,20 @@ internal sealed record Registration(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public KeyId? EnteredWith { get; init; }
 
-    /// <summary>The days on which they were there, in order, of an activity over several; null if none was recorded.</summary>
+    /// <summary>
+    /// The days on which they were there, in order, of an activity over several; null if none was recorded.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<DateOnly>? Days { get; init; }
 
-    /// <summary>How long the registrant's details are kept after a cancellation, for people who change their mind or call.</summary>
+    /// <summary>
+    /// How long the registrant's details are kept after a cancellation, for people who change their mind or call.
+    /// </summary>
     public static TimeSpan KeptAfterLeaving { get; } = TimeSpan.FromDays(7);
 
     /// <summary>
-    /// When the details of somebody who signed off are erased; null if nobody signed off, or after the erasure. Those who signed off before release 0.4.0 are
-    /// erased with everybody else, as they were told.
+    /// When the details of somebody who signed off are erased; null if nobody signed off, or after the erasure. Those
+    /// who signed off before release 0.4.0 are erased with everybody else, as they were informed.
     /// </summary>
     [JsonIgnore]
     public DateTimeOffset? ErasedAt => Cause == SeatCause.Erased ? null : Left + KeptAfterLeaving;
@@ -77,9 +84,12 @@ internal sealed record Registration(
 
     /// <summary>True until the registration is cancelled or the registrant has attended.</summary>
     [JsonIgnore]
-    public bool IsNeitherCancelledNorAttended => State is not (RegistrationState.Cancelled or RegistrationState.Attended);
+    public bool IsNeitherCancelledNorAttended =>
+        State is not (RegistrationState.Cancelled or RegistrationState.Attended);
 
-    /// <summary>False for a repeated sign-up whose person is notified of changes through the first registration.</summary>
+    /// <summary>
+    /// False for a repeated sign-up whose person is notified of changes through the first registration.
+    /// </summary>
     [JsonIgnore]
     public bool GetsChangeNotices => RepeatOf is null || IsConcealed;
 
@@ -91,7 +101,9 @@ internal sealed record Registration(
     public bool LeftAfterAttending =>
         RepeatOf is null && State == RegistrationState.Cancelled && Days is { IsEmpty: false };
 
-    /// <summary>The first registration that seems to be the same person's. Only organisers learn of it, and it decides nothing.</summary>
+    /// <summary>
+    /// The first registration that seems to be the same person's. Only organisers learn of it, and it decides nothing.
+    /// </summary>
     public RegistrationId? DuplicateOf { get; init; }
 
     public ParticipantChanges? Changed { get; init; }

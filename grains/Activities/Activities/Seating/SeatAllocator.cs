@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Activities.Seating;
 
 /// <summary>The result of changes to seats: the new state, and the registrations that changed.</summary>
@@ -9,12 +7,14 @@ internal sealed record SeatAllocation(Seats ResultingSeats, ImmutableArray<Regis
 {
     public static SeatAllocation Unchanged(Seats seats) => new(seats, []);
 
-    public SeatAllocation WithChangedRegistration(Registration updated) => new(ResultingSeats.WithRegistration(updated), ChangedRegistrations.Add(updated));
+    public SeatAllocation WithChangedRegistration(Registration updated) =>
+        new(ResultingSeats.WithRegistration(updated), ChangedRegistrations.Add(updated));
 }
 
 /// <summary>
-/// Gives free seats to the waiting list, by the same rule whatever freed them: to the first party that fits. A party that is too large keeps its position and
-/// can be skipped a limited number of times; after that, free seats are reserved for it. A party that could never fit blocks nobody.
+/// Gives free seats to the waiting list, by the same rule whatever freed them: to the first party that fits. A party
+/// that is too large keeps its position and can be skipped a limited number of times; after that, free seats are
+/// reserved for it. A party that could never fit blocks nobody.
 /// </summary>
 /// <param name="MaxSkips">How often a registration may be skipped.</param>
 /// <param name="OfferExpiresAt">When an offer of seats expires; null if seats are given without an offer.</param>
@@ -24,7 +24,10 @@ internal sealed record SeatAllocator(int MaxSkips, DateTimeOffset? OfferExpiresA
     public SeatAllocation FillFreeSeats(SeatAllocation given, SeatCause cause) =>
         FillFreeSeats(FillFreeSeats(given, AttendanceMode.Physical, cause), AttendanceMode.Digital, cause);
 
-    /// <summary>Moves a registration in from the other mode at its position in the order of arrival: earlier ones that wait here are seated first.</summary>
+    /// <summary>
+    /// Moves a registration in from the other mode at its position in the order of arrival: earlier ones that wait here
+    /// are seated first.
+    /// </summary>
     public SeatAllocation MoveInFromOtherMode(SeatAllocation given, Registration who)
     {
         given = FillFreeSeats(given, who.Mode, who.Cause, who.Order);
@@ -38,7 +41,10 @@ internal sealed record SeatAllocator(int MaxSkips, DateTimeOffset? OfferExpiresA
         );
     }
 
-    /// <summary>Takes back seats while the pool is overbooked, from the last to arrive. They keep their position on the waiting list.</summary>
+    /// <summary>
+    /// Takes back seats while the pool is overbooked, from the last to arrive. They keep their position on the waiting
+    /// list.
+    /// </summary>
     public static SeatAllocation TakeBackOverbookedSeats(SeatAllocation given, AttendanceMode mode, SeatCause cause)
     {
         if (given.ResultingSeats.Of(mode) is not { IsOverfull: true })
@@ -49,7 +55,9 @@ internal sealed record SeatAllocator(int MaxSkips, DateTimeOffset? OfferExpiresA
         foreach (
             var who in given
                 .ResultingSeats.All.Values.Reverse()
-                .Where(it => it.Mode == mode && it is { BlocksSeatsForOthers: true, IsNeitherCancelledNorAttended: true })
+                .Where(it =>
+                    it.Mode == mode && it is { BlocksSeatsForOthers: true, IsNeitherCancelledNorAttended: true }
+                )
         )
         {
             var pool = given.ResultingSeats.Of(mode)!;
@@ -60,7 +68,14 @@ internal sealed record SeatAllocator(int MaxSkips, DateTimeOffset? OfferExpiresA
 
             if (pool.HoldsCommonSeats(who))
             {
-                given = given.WithChangedRegistration(who with { State = RegistrationState.Waitlisted, OfferUntil = null, Cause = cause });
+                given = given.WithChangedRegistration(
+                    who with
+                    {
+                        State = RegistrationState.Waitlisted,
+                        OfferUntil = null,
+                        Cause = cause,
+                    }
+                );
             }
         }
 
@@ -77,7 +92,14 @@ internal sealed record SeatAllocator(int MaxSkips, DateTimeOffset? OfferExpiresA
         while (given.ResultingSeats.Of(mode)?.NextToSeat(MaxSkips) is { } order && order < before)
         {
             var state = OfferExpiresAt is null ? RegistrationState.Registered : RegistrationState.Offered;
-            given = given.WithChangedRegistration(given.ResultingSeats.All[order] with { State = state, OfferUntil = OfferExpiresAt, Cause = cause });
+            given = given.WithChangedRegistration(
+                given.ResultingSeats.All[order] with
+                {
+                    State = state,
+                    OfferUntil = OfferExpiresAt,
+                    Cause = cause,
+                }
+            );
         }
 
         return given;

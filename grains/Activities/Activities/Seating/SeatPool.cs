@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Activities.Seating;
 
 /// <summary>
-/// The seats of one mode, and its waiting list. Members of a share use its seats first, then the common ones; everybody else uses only the common ones. The
-/// number of free seats therefore differs between shares, and the waiting list consists of one queue for each share and party size. The cost of each operation
-/// depends on the number of queues, not of people.
+/// The seats of one mode, and its waiting list. Members of a share use its seats first, then the common ones; everybody
+/// else uses only the common ones. The number of free seats therefore differs between shares, and the waiting list
+/// consists of one queue for each share and party size. The cost of each operation depends on the number of queues, not
+/// of people.
 /// </summary>
 internal sealed record SeatPool
 {
@@ -15,7 +14,11 @@ internal sealed record SeatPool
     private SeatPool(PoolPlan plan)
     {
         Plan = plan;
-        ReservedByShare = plan.Shares.ToImmutableSortedDictionary(it => it.Centre.Value, it => it.Seats, StringComparer.Ordinal);
+        ReservedByShare = plan.Shares.ToImmutableSortedDictionary(
+            it => it.Centre.Value,
+            it => it.Seats,
+            StringComparer.Ordinal
+        );
     }
 
     public PoolPlan Plan { get; }
@@ -42,12 +45,19 @@ internal sealed record SeatPool
         ImmutableSortedDictionary<WaitlistQueueKey, ImmutableSortedSet<long>>.Empty;
     private ImmutableSortedSet<long> WaitingOrders { get; init; } = [];
 
-    /// <summary>By share: the registrations that were seated before an earlier one whose party did not fit. Kept only while the skipped one waits.</summary>
+    /// <summary>
+    /// By share: the registrations that were seated before an earlier one whose party did not fit. Kept only while the
+    /// skipped one waits.
+    /// </summary>
     private ImmutableSortedDictionary<string, ImmutableSortedSet<long>> SkipsByShare { get; init; } =
         ImmutableSortedDictionary.Create<string, ImmutableSortedSet<long>>(StringComparer.Ordinal);
 
     /// <summary>Creates a pool from existing registrations, and from the skips recorded so far.</summary>
-    public static SeatPool Of(PoolPlan plan, IEnumerable<Registration> registrations, IEnumerable<WaitlistSkipsOfShare> passes)
+    public static SeatPool Of(
+        PoolPlan plan,
+        IEnumerable<Registration> registrations,
+        IEnumerable<WaitlistSkipsOfShare> passes
+    )
     {
         var filled = registrations.Aggregate(new SeatPool(plan), (pool, it) => pool.Add(it));
         return (
@@ -65,9 +75,13 @@ internal sealed record SeatPool
     }
 
     /// <summary>The recorded skips, by share.</summary>
-    public ImmutableArray<WaitlistSkipsOfShare> AllPasses => [.. SkipsByShare.Select(it => new WaitlistSkipsOfShare(it.Key, [.. it.Value]))];
+    public ImmutableArray<WaitlistSkipsOfShare> AllPasses =>
+        [.. SkipsByShare.Select(it => new WaitlistSkipsOfShare(it.Key, [.. it.Value]))];
 
-    /// <summary>The position on the waiting list, starting at 1. For a registration that is not in it, the position that it would have.</summary>
+    /// <summary>
+    /// The position on the waiting list, starting at 1. For a registration that is not in it, the position that it
+    /// would have.
+    /// </summary>
     public int WaitlistPosition(long order) =>
         (WaitingOrders.IndexOf(order) is >= 0 and var index ? index : WaitingOrders.Count(it => it < order)) + 1;
 
@@ -102,7 +116,10 @@ internal sealed record SeatPool
         {
             Waiting = Waiting + who.Party,
             WaitingOrders = WaitingOrders.Add(who.Order),
-            WaitingOrdersByQueue = WaitingOrdersByQueue.SetItem(queue, (WaitingOrdersByQueue.GetValueOrDefault(queue) ?? []).Add(who.Order)),
+            WaitingOrdersByQueue = WaitingOrdersByQueue.SetItem(
+                queue,
+                (WaitingOrdersByQueue.GetValueOrDefault(queue) ?? []).Add(who.Order)
+            ),
         };
     }
 
@@ -132,7 +149,10 @@ internal sealed record SeatPool
         ).DropObsoleteSkips();
     }
 
-    /// <summary>Records which waiting registrations were skipped when this one was given seats. <paramref name="before"/> is the pool before that.</summary>
+    /// <summary>
+    /// Records which waiting registrations were skipped when this one was given seats. <paramref name="before"/> is the
+    /// pool before that.
+    /// </summary>
     public SeatPool RecordSkips(Registration who, SeatPool before) =>
         this with
         {
@@ -144,7 +164,10 @@ internal sealed record SeatPool
                 ),
         };
 
-    /// <summary>The first registration on the waiting list that fits and may skip the larger parties before it; null if there is none.</summary>
+    /// <summary>
+    /// The first registration on the waiting list that fits and may skip the larger parties before it; null if there is
+    /// none.
+    /// </summary>
     public long? NextToSeat(int mostPasses)
     {
         foreach (
@@ -174,9 +197,13 @@ internal sealed record SeatPool
         SharesReducedByParty(share, party)
             .All(it => FirstWaiting(it) is not { } first || first >= order || TimesSkipped(it, first) < mostPasses);
 
-    private int TimesSkipped(string share, long first) => SkipsByShare.GetValueOrDefault(share)?.Count(it => it > first) ?? 0;
+    private int TimesSkipped(string share, long first) =>
+        SkipsByShare.GetValueOrDefault(share)?.Count(it => it > first) ?? 0;
 
-    /// <summary>The first registration of a share on the waiting list that could ever fit. Those that never can do not block others.</summary>
+    /// <summary>
+    /// The first registration of a share on the waiting list that could ever fit. Those that never can do not block
+    /// others.
+    /// </summary>
     private long? FirstWaiting(string share) =>
         WaitingOrdersByQueue
             .Where(it => it.Key.ShareKey == share && it.Key.PartySize <= MaxSeatsForShare(share))
@@ -185,12 +212,17 @@ internal sealed record SeatPool
 
     private IEnumerable<string> SharesReducedBy(Registration who) => SharesReducedByParty(ShareKeyOf(who), who.Party);
 
-    /// <summary>The shares that have fewer free seats once this party is seated: its own, or all of them if it uses common seats.</summary>
+    /// <summary>
+    /// The shares that have fewer free seats once this party is seated: its own, or all of them if it uses common
+    /// seats.
+    /// </summary>
     private IEnumerable<string> SharesReducedByParty(string share, int party)
     {
         var held = HeldByShare.GetValueOrDefault(share);
         var kept = ReservedByShare.GetValueOrDefault(share);
-        return Math.Max(0, held + party - kept) > Math.Max(0, held - kept) ? ReservedByShare.Keys.Prepend(Everybody) : [share];
+        return Math.Max(0, held + party - kept) > Math.Max(0, held - kept)
+            ? ReservedByShare.Keys.Prepend(Everybody)
+            : [share];
     }
 
     private int FreeSeatsInShare(string share)
@@ -208,7 +240,9 @@ internal sealed record SeatPool
     }
 
     private int MaxSeatsForShare(string share) =>
-        Plan.Capacity is { } capacity ? capacity - ReservedByShare.Values.Sum() + ReservedByShare.GetValueOrDefault(share) : int.MaxValue;
+        Plan.Capacity is { } capacity
+            ? capacity - ReservedByShare.Values.Sum() + ReservedByShare.GetValueOrDefault(share)
+            : int.MaxValue;
 
     private SeatPool AddHeldSeats(Registration who, int seats) =>
         this with
@@ -219,7 +253,9 @@ internal sealed record SeatPool
             Attended = who.State == RegistrationState.Attended ? Attended + seats : Attended,
         };
 
-    /// <summary>Drops the skips that no longer matter: those by registrations that arrived before the first one waiting.</summary>
+    /// <summary>
+    /// Drops the skips that no longer matter: those by registrations that arrived before the first one waiting.
+    /// </summary>
     private SeatPool DropObsoleteSkips()
     {
         if (SkipsByShare.IsEmpty)
@@ -246,7 +282,9 @@ internal sealed record SeatPool
     private readonly record struct WaitlistQueueKey(string ShareKey, int PartySize) : IComparable<WaitlistQueueKey>
     {
         public int CompareTo(WaitlistQueueKey other) =>
-            string.CompareOrdinal(ShareKey, other.ShareKey) is not 0 and var order ? order : PartySize.CompareTo(other.PartySize);
+            string.CompareOrdinal(ShareKey, other.ShareKey) is not 0 and var order
+                ? order
+                : PartySize.CompareTo(other.PartySize);
     }
 }
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 
 namespace NetworkBackend.Activities.Seating;
@@ -40,9 +39,13 @@ internal sealed record Seats
     /// <summary>When the next registrant who signed off is erased; null if there is none.</summary>
     public DateTimeOffset? NextForgotten => PendingErasures.IsEmpty ? null : PendingErasures.Min.At;
 
-    public Registration? FindRegistration(RegistrationId id) => OrderById.TryGetValue(id, out var order) ? All[order] : null;
+    public Registration? FindRegistration(RegistrationId id) =>
+        OrderById.TryGetValue(id, out var order) ? All[order] : null;
 
-    /// <summary>The registrations after a position in the order of arrival. The cost of a page depends on its size, because few positions are unused.</summary>
+    /// <summary>
+    /// The registrations after a position in the order of arrival. The cost of a page depends on its size, because few
+    /// positions are unused.
+    /// </summary>
     public IEnumerable<Registration> RegistrationsAfter(long order)
     {
         while (++order < NextOrder)
@@ -73,17 +76,23 @@ internal sealed record Seats
         FindFirstOfPerson(id) is { } first ? RepeatedSignUpsOf(first.Id).Prepend(first) : [];
 
     /// <summary>The registration of a person who has several: the first one, with the seat.</summary>
-    public Registration? FindFirstOfPerson(RegistrationId id) => FindRegistration(id) is { RepeatOf: { } first } ? FindRegistration(first) : FindRegistration(id);
+    public Registration? FindFirstOfPerson(RegistrationId id) =>
+        FindRegistration(id) is { RepeatOf: { } first } ? FindRegistration(first) : FindRegistration(id);
 
     /// <summary>The registrations whose offer or choice expired by the given time, earliest first.</summary>
     public IEnumerable<Registration> ExpiredBy(DateTimeOffset time) =>
         Expiries.TakeWhile(it => it.At <= time).Select(it => All[it.Order]);
 
-    /// <summary>The cancelled registrations whose registrants are to be erased by the given time, earliest first.</summary>
+    /// <summary>
+    /// The cancelled registrations whose registrants are to be erased by the given time, earliest first.
+    /// </summary>
     public IEnumerable<Registration> DueForErasureBy(DateTimeOffset time) =>
         PendingErasures.TakeWhile(it => it.At <= time).Select(it => All[it.Order]);
 
-    /// <summary>Replaces the pools and keeps the registrations. A registration in a mode that no longer exists keeps its mode and has no seat.</summary>
+    /// <summary>
+    /// Replaces the pools and keeps the registrations. A registration in a mode that no longer exists keeps its mode
+    /// and has no seat.
+    /// </summary>
     public Seats WithPoolPlans(PoolPlan? physical, PoolPlan? digital) =>
         this with
         {
@@ -95,7 +104,13 @@ internal sealed record Seats
     public Seats WithRegistration(Registration updated)
     {
         var before = FindRegistration(updated.Id);
-        var without = before is null ? this : this with { Expiries = ExpiriesWithout(before), PendingErasures = PendingErasuresWithout(before) };
+        var without = before is null
+            ? this
+            : this with
+            {
+                Expiries = ExpiriesWithout(before),
+                PendingErasures = PendingErasuresWithout(before),
+            };
         return (LeavesPoolsUnchanged(before, updated) ? without : without.UpdatePools(before, updated)) with
         {
             All = (before is null || before.Order == updated.Order ? All : All.Remove(before.Order)).SetItem(
@@ -107,7 +122,9 @@ internal sealed record Seats
             RepeatedSignUpOrders =
                 updated.RepeatOf is null && updated.DuplicateOf is null
                     ? RepeatedSignUpOrders
-                    : (before is null ? RepeatedSignUpOrders : RepeatedSignUpOrders.Remove(before.Order)).Add(updated.Order),
+                    : (before is null ? RepeatedSignUpOrders : RepeatedSignUpOrders.Remove(before.Order)).Add(
+                        updated.Order
+                    ),
             Expiries = ExpiryOf(updated) is { } at ? without.Expiries.Add((at, updated.Order)) : without.Expiries,
             PendingErasures = updated.ErasedAt is { } last
                 ? without.PendingErasures.Add((last, updated.Order))
@@ -128,7 +145,10 @@ internal sealed record Seats
             [
                 .. all.Values.Where(it => it.RepeatOf is not null || it.DuplicateOf is not null).Select(it => it.Order),
             ],
-            Expiries = [.. all.Values.Where(it => ExpiryOf(it) is not null).Select(it => (ExpiryOf(it)!.Value, it.Order))],
+            Expiries =
+            [
+                .. all.Values.Where(it => ExpiryOf(it) is not null).Select(it => (ExpiryOf(it)!.Value, it.Order)),
+            ],
             PendingErasures =
             [
                 .. all.Values.Where(it => it.ErasedAt is not null).Select(it => (it.ErasedAt!.Value, it.Order)),
@@ -145,7 +165,10 @@ internal sealed record Seats
         };
     }
 
-    /// <summary>True if no pool changes. Such a registration keeps its position on the waiting list, and the number of times that it was skipped.</summary>
+    /// <summary>
+    /// True if no pool changes. Such a registration keeps its position on the waiting list, and the number of times
+    /// that it was skipped.
+    /// </summary>
     private static bool LeavesPoolsUnchanged(Registration? before, Registration updated) =>
         before is not null
         && (before.Mode, before.Order, before.State, before.Party, before.ShareOf, before.RepeatOf)

@@ -1,10 +1,11 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace NetworkBackend.Activities.Seating;
 
-/// <summary>Stores the registrations, the plan and the recorded skips. Everything else is derived when reading.</summary>
+/// <summary>
+/// Stores the registrations, the plan and the recorded skips. Everything else is derived when reading.
+/// </summary>
 internal sealed class SeatsJson : JsonConverter<Seats>
 {
     public override Seats Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
@@ -17,7 +18,10 @@ internal sealed class SeatsJson : JsonConverter<Seats>
     public override void Write(Utf8JsonWriter writer, Seats value, JsonSerializerOptions options) =>
         JsonSerializer.Serialize(
             writer,
-            new StoredSeats(new SeatPlanSnapshot(ToSnapshot(value.Physical), ToSnapshot(value.Digital)), [.. value.All.Values]),
+            new StoredSeats(
+                new SeatPlanSnapshot(ToSnapshot(value.Physical), ToSnapshot(value.Digital)),
+                [.. value.All.Values]
+            ),
             options
         );
 

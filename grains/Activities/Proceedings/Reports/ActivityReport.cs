@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Exports;
 using NetworkBackend.Shared.Exports.Passages;
@@ -14,7 +12,9 @@ namespace NetworkBackend.Proceedings.Reports;
 /// <param name="Body">The body.</param>
 internal sealed record PartWithBody(ProceedingsPart Part, string Body);
 
-/// <summary>The report of an activity: description, organisers, changes, attendance and results. Names no participants.</summary>
+/// <summary>
+/// The report of an activity: description, organisers, changes, attendance and results. Names no participants.
+/// </summary>
 /// <param name="Activity">The current state.</param>
 /// <param name="FormatChanges">The changes of format and schedule, oldest first.</param>
 /// <param name="Parts">The texts of the group work and the minutes, in order.</param>
@@ -54,12 +54,22 @@ internal sealed record ActivityReport(
                 (
                     ReportPhrases.PartnersLabel,
                     DateWording.JoinNames([
-                        .. Activity.ShownPartners().Select(it => $"{OrganisationNameOf(it.Id)} ({ReportPhrases.PartnerRoleName(it.Role)})"),
+                        .. Activity
+                            .ShownPartners()
+                            .Select(it => $"{OrganisationNameOf(it.Id)} ({ReportPhrases.PartnerRoleName(it.Role)})"),
                     ])
                 ),
                 (ReportPhrases.FundingLabel, ReportPhrases.FundingStatusName(Activity.Profile.Funding)),
             ],
-            [.. AboutSection(), .. ProgrammeSection(), .. AttendanceSection(), .. ChangesSection(), .. GroupWorkSection(), .. MinutesSection(), .. EvaluationSection()]
+            [
+                .. AboutSection(),
+                .. ProgrammeSection(),
+                .. AttendanceSection(),
+                .. ChangesSection(),
+                .. GroupWorkSection(),
+                .. MinutesSection(),
+                .. EvaluationSection(),
+            ]
         );
 
     private string DatesText
@@ -107,7 +117,9 @@ internal sealed record ActivityReport(
             ];
 
         string Describe(ProgrammeSpeaker speaker) =>
-            speaker.Organisation is { } organisation ? $"{speaker.Role} ({OrganisationNameOf(organisation)})" : speaker.Role;
+            speaker.Organisation is { } organisation
+                ? $"{speaker.Role} ({OrganisationNameOf(organisation)})"
+                : speaker.Role;
     }
 
     /// <summary>Has only the figures that are known: a zero would say that nobody came.</summary>
@@ -123,7 +135,9 @@ internal sealed record ActivityReport(
         List<(string Heading, Func<PoolView, string> Cell)> columns =
         [
             (ReportPhrases.AttendanceModeLabel, it => ReportPhrases.ModeName(it.Mode)),
-            (ReportPhrases.SeatsLabel, it => it.Capacity is { } capacity ? FormatNumber(capacity) : ReportPhrases.AsManyAsCame),
+            (ReportPhrases.SeatsLabel, it =>
+                it.Capacity is { } capacity ? FormatNumber(capacity) : ReportPhrases.AsManyAsCame
+            ),
         ];
         if (hasRegistrations)
         {
@@ -132,7 +146,11 @@ internal sealed record ActivityReport(
 
         if (hasCount)
         {
-            columns.Add((ReportPhrases.AttendedLabel, it => IsAttendanceCounted(it) ? FormatNumber(it.Attended) : ReportPhrases.NotCountedText));
+            columns.Add(
+                (ReportPhrases.AttendedLabel, it =>
+                    IsAttendanceCounted(it) ? FormatNumber(it.Attended) : ReportPhrases.NotCountedText
+                )
+            );
         }
 
         var rows = Activity.Pools.Select(pool => columns.Select(it => it.Cell(pool)).ToArray());
@@ -160,7 +178,8 @@ internal sealed record ActivityReport(
 
         ImmutableArray<Block> ListItem(PastShape shape)
         {
-            var text = $"{DateWording.FormatDate(Oslo.DayOf(shape.At))}: {ReportPhrases.ShapeName(shape.To)}. {shape.Reason}";
+            var text =
+                $"{DateWording.FormatDate(Oslo.DayOf(shape.At))}: {ReportPhrases.ShapeName(shape.To)}. {shape.Reason}";
             return [new Paragraph([new TextInline(PlainText.CleanName(text))])];
         }
     }
@@ -199,8 +218,14 @@ internal sealed record ActivityReport(
             return [];
         }
 
-        Block[] agreement = AgreedCount > 0 ? [new Paragraph([new TextInline(ReportPhrases.AgreedCountSentence(AgreedCount))])] : [];
-        return [CreateHeading(2, "minutes", minutes.Part.Title), .. PassageParser.Parse(minutes.Body, 2, "minutes"), .. agreement];
+        Block[] agreement =
+            AgreedCount > 0 ? [new Paragraph([new TextInline(ReportPhrases.AgreedCountSentence(AgreedCount))])] : [];
+        return
+        [
+            CreateHeading(2, "minutes", minutes.Part.Title),
+            .. PassageParser.Parse(minutes.Body, 2, "minutes"),
+            .. agreement,
+        ];
     }
 
     private IEnumerable<Block> EvaluationSection()
@@ -220,13 +245,20 @@ internal sealed record ActivityReport(
             var rows = Results.Questions.Select(ResultRow);
             yield return CreateTable(
                 ReportPhrases.EvaluationHeading,
-                [ReportPhrases.QuestionLabel, ReportPhrases.AnswersLabel, ReportPhrases.MeanScoreLabel, ReportPhrases.AnswerDistributionLabel],
+                [
+                    ReportPhrases.QuestionLabel,
+                    ReportPhrases.AnswersLabel,
+                    ReportPhrases.MeanScoreLabel,
+                    ReportPhrases.AnswerDistributionLabel,
+                ],
                 rows
             );
         }
     }
 
-    /// <summary>Free-text answers are left out, because they could identify their authors. Only organisers see them.</summary>
+    /// <summary>
+    /// Free-text answers are left out, because they could identify their authors. Only organisers see them.
+    /// </summary>
     private string[] ResultRow(QuestionResult result)
     {
         var question = result.Question;
@@ -239,12 +271,14 @@ internal sealed record ActivityReport(
         var counts = result.Counts.Select((count, index) => $"{LabelOf(index)}: {FormatNumber(count)}");
         return [question.Text, FormatNumber(answered), mean, string.Join(", ", counts)];
 
-        string LabelOf(int index) => question.Kind == QuestionKind.Choice ? question.Options[index] : FormatNumber(index + 1);
+        string LabelOf(int index) =>
+            question.Kind == QuestionKind.Choice ? question.Options[index] : FormatNumber(index + 1);
     }
 
     private string OrganisationNameOf(OrganisationId id) => PlainText.CleanName(OrganisationNames[id]);
 
-    private string FormatDayAndTime(DateTimeOffset at) => DateWording.FormatDateAndTime(Oslo.DayOf(at), Oslo.TimeOf(at));
+    private string FormatDayAndTime(DateTimeOffset at) =>
+        DateWording.FormatDateAndTime(Oslo.DayOf(at), Oslo.TimeOf(at));
 
     private string FormatTimeOfDay(DateTimeOffset at) => DateWording.FormatTime(Oslo.TimeOf(at));
 

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Consents;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Proceedings.Reports;
 
@@ -55,5 +50,6 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
         return await ActivityFiles.Render(report.Document, format, cancellation);
     }
 
-    private static PartWithBody ToWrittenPart(ProceedingsPart part, StoredText? text) => new(part.WithTitleIfMissing(text?.Title), text?.Body ?? "");
+    private static PartWithBody ToWrittenPart(ProceedingsPart part, StoredText? text) =>
+        new(part.WithTitleIfMissing(text?.Title), text?.Body ?? "");
 }

@@ -49,7 +49,8 @@ internal sealed class ReportWording(string language)
             ];
 
     /// <summary>The number of people who answered.</summary>
-    public string AnsweredCountSentence(int number) => _say[$"{number} svarte.", $"{number} svara.", $"{number} answered."];
+    public string AnsweredCountSentence(int number) =>
+        _say[$"{number} svarte.", $"{number} svara.", $"{number} answered."];
 
     /// <summary>The notice that fewer people answered than the given number.</summary>
     public string TooFewAnswers(int number) =>

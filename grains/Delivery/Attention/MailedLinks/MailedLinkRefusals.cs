@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Attention.MailedLinks;
 
 /// <summary>The refusals for mailed links. Their codes are public and never change.</summary>

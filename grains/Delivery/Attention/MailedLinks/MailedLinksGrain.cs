@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Outcomes;
 using Orleans.Concurrency;
 
 #pragma warning disable NETWORK0001 // A released interface keeps its grain.

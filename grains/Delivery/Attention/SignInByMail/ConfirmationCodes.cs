@@ -4,7 +4,9 @@ using NetworkBackend.Keys;
 
 namespace NetworkBackend.Attention.SignInByMail;
 
-/// <summary>The link that confirms a sign-in address. Its code is derived from a secret that is not in the database.</summary>
+/// <summary>
+/// The link that confirms a sign-in address. Its code is derived from a secret that is not in the database.
+/// </summary>
 internal static class ConfirmationCodes
 {
     public static string CodeFor(this IKeySecrets secrets, SignInMailbox mailbox) =>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Attention.SignInByMail;
@@ -16,7 +14,10 @@ internal sealed partial class MailSignInPolicy(
     public bool IsEnabled => post.IsConfigured && option.IsOn;
 
     /// <summary>The addresses on an organisation's public page. A member has them in a free text.</summary>
-    public async Task<ImmutableArray<string>> AddressesPublishedBy(OrganisationId organisation, CancellationToken cancellation)
+    public async Task<ImmutableArray<string>> AddressesPublishedBy(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         var centre = await grains.Centre(organisation).Get(cancellation);
         if (centre.Succeeded)
@@ -45,8 +46,13 @@ internal sealed partial class MailSignInPolicy(
         return new([.. own, .. ofCentres], ofColleagues);
     }
 
-    /// <summary>The confirmed mailboxes with an address, except where the organisation has published it since.</summary>
-    public async Task<ImmutableArray<SignInMailbox>> MailboxesToReceiveLinks(string address, CancellationToken cancellation)
+    /// <summary>
+    /// The confirmed mailboxes with an address, except where the organisation has published it since.
+    /// </summary>
+    public async Task<ImmutableArray<SignInMailbox>> MailboxesToReceiveLinks(
+        string address,
+        CancellationToken cancellation
+    )
     {
         List<SignInMailbox> recipients = [];
         foreach (var mailbox in IsEnabled ? await mailboxes.ListConfirmedByAddress(address, cancellation) : [])

@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using NetworkBackend.Attention.MailedLinks;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Attention.SignInByMail;
@@ -43,7 +38,9 @@ internal sealed class SignInAddressesGrain(
         }
 
         var earlier = await OwnMailboxes(by, cancellation);
-        if (!earlier.Any(pending.IsRepeatedProposalOf) && !await mailboxes.TryStorePendingAddress(pending, cancellation))
+        if (
+            !earlier.Any(pending.IsRepeatedProposalOf) && !await mailboxes.TryStorePendingAddress(pending, cancellation)
+        )
         {
             return MailedLinkRefusals.Unavailable;
         }
@@ -152,11 +149,17 @@ internal sealed class SignInAddressesGrain(
 
     private async Task<ImmutableArray<SignInMailbox>> OwnMailboxes(Caller by, CancellationToken cancellation)
     {
-        var all = by.Organisation is { } organisation ? await mailboxes.ListByOrganisation(organisation, cancellation) : [];
+        var all = by.Organisation is { } organisation
+            ? await mailboxes.ListByOrganisation(organisation, cancellation)
+            : [];
         return all.RemoveAll(it => it.Person != by.Person);
     }
 
-    private async Task<Outcome<SignInMailbox>> FindByConfirmationCode(Caller by, string code, CancellationToken cancellation)
+    private async Task<Outcome<SignInMailbox>> FindByConfirmationCode(
+        Caller by,
+        string code,
+        CancellationToken cancellation
+    )
     {
         if (by.Organisation is null)
         {

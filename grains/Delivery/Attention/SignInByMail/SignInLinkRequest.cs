@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Attention.MailedLinks;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Attention.SignInByMail;
 
@@ -17,7 +14,9 @@ internal sealed record SignInLinkRequest(string? ReturnPath, bool IsFromSession,
 
     private static readonly TimeSpan day = TimeSpan.FromHours(24);
 
-    /// <summary>Returns the mailboxes in the same order. Each has a working link: its earlier one, or one with its new key.</summary>
+    /// <summary>
+    /// Returns the mailboxes in the same order. Each has a working link: its earlier one, or one with its new key.
+    /// </summary>
     /// <remarks>An e-mail is due if the result counts another one.</remarks>
     public Outcome<ImmutableArray<SignInMailbox>> Decide(
         ImmutableArray<SignInMailbox> mailboxes,
@@ -56,7 +55,9 @@ internal sealed record SignInLinkRequest(string? ReturnPath, bool IsFromSession,
         return mailbox with { LastRequestedLink = link with { ReturnPath = page } };
     }
 
-    /// <summary>Anybody can send a page, so only a plain path counts: no query, and no dots that lead upwards.</summary>
+    /// <summary>
+    /// Anybody can send a page, so only a plain path counts: no query, and no dots that lead upwards.
+    /// </summary>
     private bool IsValidReturnPathFor(OrganisationId organisation) =>
         ReturnPath is { Length: <= LongestPage }
         && $"{ReturnPath}/".StartsWith($"/desk/{organisation}/", StringComparison.Ordinal)

@@ -1,10 +1,7 @@
 using System.Security.Cryptography;
 using NetworkBackend.Attention.MailedLinks;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Keys;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Attention.SignInByMail;
@@ -37,7 +34,8 @@ namespace NetworkBackend.Attention.SignInByMail;
 /// <para>Removing a sign-in address does not revoke the passkeys, links and API keys that somebody created after
 /// signing in through it. Otherwise, a person who creates a passkey and then removes the address would be locked
 /// out.</para>
-/// <para><c>/v1/keys</c> does not show a session as revoked if it ended because its sign-in address or its person's role was removed.</para>
+/// <para><c>/v1/keys</c> does not show a session as revoked if it ended because its sign-in address or its person's
+/// role was removed.</para>
 /// <para>A stranger who knows the address can request links on the sign-in page until the address's daily limit of
 /// e-mails is reached. The stranger can also choose which page of the desk the person sees after following such a
 /// link.</para>

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Attention.SignInByMail;
 
 /// <summary>The refusals for signing in by e-mail. Their codes are public and never change.</summary>

@@ -3,7 +3,10 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Attention.SignInByMail;
 
-/// <summary>The wording of the e-mails to sign-in addresses. Links begin with the configured address, never with a request's host.</summary>
+/// <summary>
+/// The wording of the e-mails to sign-in addresses. Links begin with the configured address, never with a request's
+/// host.
+/// </summary>
 internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : ISingleton
 {
     public static string SignInLinkKeyLabel(SignInMailbox mailbox) =>

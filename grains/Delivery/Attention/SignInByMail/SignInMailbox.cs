@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Attention.MailedLinks;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Attention.SignInByMail;
@@ -13,7 +9,7 @@ internal enum SignInAddressState
     Pending,
     Confirmed,
 
-    /// <summary>It signs nobody in, and is kept only until it has been told so.</summary>
+    /// <summary>It signs nobody in, and is kept only until it has been notified of that.</summary>
     Replaced,
 }
 
@@ -22,9 +18,15 @@ internal enum SignInAddressState
 /// <param name="RequestedAt">When its 15 minutes began.</param>
 /// <param name="ReturnPath">The path to open after the sign-in.</param>
 /// <param name="IsUsedOrRevoked">True if the key was used or revoked.</param>
-internal sealed record RequestedLink(KeyId SignInKeyId, DateTimeOffset RequestedAt, string? ReturnPath = null, bool IsUsedOrRevoked = false)
+internal sealed record RequestedLink(
+    KeyId SignInKeyId,
+    DateTimeOffset RequestedAt,
+    string? ReturnPath = null,
+    bool IsUsedOrRevoked = false
+)
 {
-    public bool IsUsableAt(DateTimeOffset now) => !IsUsedOrRevoked && MailedLinkLimits.IsWithinLifetime(RequestedAt, now);
+    public bool IsUsableAt(DateTimeOffset now) =>
+        !IsUsedOrRevoked && MailedLinkLimits.IsWithinLifetime(RequestedAt, now);
 }
 
 /// <summary>An e-mail with sign-in links, which counts towards a daily limit.</summary>
@@ -36,7 +38,10 @@ internal sealed record CountedMail(KeyId Link, DateTimeOffset At, bool IsFromSes
 /// <summary>The addresses whose mail other people are known to read.</summary>
 /// <param name="PublishedAddresses">The public addresses of the person's organisation, and of all centres.</param>
 /// <param name="ColleagueAddresses">The colleagues' addresses for notifications.</param>
-internal sealed record SharedAddresses(ImmutableArray<string> PublishedAddresses, ImmutableArray<string> ColleagueAddresses);
+internal sealed record SharedAddresses(
+    ImmutableArray<string> PublishedAddresses,
+    ImmutableArray<string> ColleagueAddresses
+);
 
 /// <summary>A person's sign-in address at one organisation, and what was mailed to it.</summary>
 internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, OrganisationId Organisation, string Address)
@@ -68,11 +73,15 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
         && earlier.Address == Address
         && (ProposedOrConfirmedAt - earlier.ProposedOrConfirmedAt).Duration() < MailedLinkLimits.ResendInterval;
 
-    /// <summary>True if one of the addresses leads to the same mailbox, as <c>post+kari@</c> and <c>post@</c> do.</summary>
+    /// <summary>
+    /// True if one of the addresses leads to the same mailbox, as <c>post+kari@</c> and <c>post@</c> do.
+    /// </summary>
     public bool SharesMailboxWith(IEnumerable<string> addresses) =>
         addresses.Any(it => WithoutPlusTag(it) == WithoutPlusTag(Address));
 
-    /// <summary>Why the caller cannot have this pending address. Checked when it is proposed, and again when it is confirmed.</summary>
+    /// <summary>
+    /// Why the caller cannot have this pending address. Checked when it is proposed, and again when it is confirmed.
+    /// </summary>
     public Refusal? CheckPendingAddress(
         Caller by,
         IEnumerable<SignInMailbox> ofOrganisation,

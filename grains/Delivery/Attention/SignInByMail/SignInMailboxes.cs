@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Attention.MailedLinks;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention.SignInByMail;
 
@@ -29,8 +26,10 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
     public async Task<SignInMailbox?> Find(SignInAddressId id, CancellationToken cancellation) =>
         (await ReadWhere("s.id = @p0", [id.Value], cancellation)).SingleOrDefault();
 
-    public Task<ImmutableArray<SignInMailbox>> ListByOrganisation(OrganisationId organisation, CancellationToken cancellation) =>
-        ReadWhere("s.organisation = @p0", [organisation.Value], cancellation);
+    public Task<ImmutableArray<SignInMailbox>> ListByOrganisation(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) => ReadWhere("s.organisation = @p0", [organisation.Value], cancellation);
 
     public Task<ImmutableArray<SignInMailbox>> ListConfirmedByAddress(string address, CancellationToken cancellation) =>
         ReadWhere("s.address = @p0 AND s.state = 'confirmed'", [SignInMailbox.NormaliseAddress(address)], cancellation);
@@ -48,7 +47,9 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
             cancellation
         );
 
-    /// <summary>Replaces the person's pending address, and queues its e-mail. False if their role has just ended.</summary>
+    /// <summary>
+    /// Replaces the person's pending address, and queues its e-mail. False if their role has just ended.
+    /// </summary>
     public Task<bool> TryStorePendingAddress(SignInMailbox pending, CancellationToken cancellation)
     {
         var person = pending.Person.Value;
@@ -65,10 +66,16 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
             Changed
         );
         var mail = MailQueue.Add(pending.Id.Value, SignInMailer.Confirmation, pending.ProposedOrConfirmedAt);
-        return store.TryWrite([withdraw with { IsErasure = true }, insert, mail], pending.ProposedOrConfirmedAt, cancellation);
+        return store.TryWrite(
+            [withdraw with { IsErasure = true }, insert, mail],
+            pending.ProposedOrConfirmedAt,
+            cancellation
+        );
     }
 
-    /// <summary>Stores the links of one address, and queues the e-mail that was counted. False if another request came first.</summary>
+    /// <summary>
+    /// Stores the links of one address, and queues the e-mail that was counted. False if another request came first.
+    /// </summary>
     public async Task<bool> TryStoreLinks(
         ImmutableArray<SignInMailbox> before,
         ImmutableArray<SignInMailbox> after,
@@ -76,7 +83,9 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
     )
     {
         var isMailDue = !before[0].CountedMails.SequenceEqual(after[0].CountedMails);
-        var hasSameLinks = before.Select(it => it.LastRequestedLink).SequenceEqual(after.Select(it => it.LastRequestedLink));
+        var hasSameLinks = before
+            .Select(it => it.LastRequestedLink)
+            .SequenceEqual(after.Select(it => it.LastRequestedLink));
         if (hasSameLinks && !isMailDue)
         {
             return true;
@@ -91,7 +100,9 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         return await store.TryWrite(rows, clock.Now(), cancellation);
     }
 
-    /// <summary>Queues the warning for each replaced address, and erases the addresses that were not confirmed in time.</summary>
+    /// <summary>
+    /// Queues the warning for each replaced address, and erases the addresses that were not confirmed in time.
+    /// </summary>
     public async Task QueueWarningsAndEraseExpired(CancellationToken cancellation)
     {
         const string Due = """
@@ -99,7 +110,13 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
               OR (s.state = 'replaced' AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = s.id AND m.type = @p1))
             """;
         var now = clock.Now();
-        foreach (var mailbox in await ReadWhere(Due, [now - MailedLinkLimits.Lifetime, SignInMailer.Replacement], cancellation))
+        foreach (
+            var mailbox in await ReadWhere(
+                Due,
+                [now - MailedLinkLimits.Lifetime, SignInMailer.Replacement],
+                cancellation
+            )
+        )
         {
             var delete = Statement.Of(
                 $"DELETE FROM sign_in_address WHERE id = {mailbox.Id.Value} AND state = 'pending'"
@@ -119,21 +136,32 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         string condition,
         ImmutableArray<object?> values,
         CancellationToken cancellation
-    ) => readModel.Query(new Statement($"{Select} WHERE {condition} ORDER BY s.at, s.id", values), ReadMailbox, cancellation);
+    ) =>
+        readModel.Query(
+            new Statement($"{Select} WHERE {condition} ORDER BY s.at, s.id", values),
+            ReadMailbox,
+            cancellation
+        );
 
     private static Statement UpdateLinkStatement(SignInMailbox before, SignInMailbox after) =>
         Statement.Of(
             $"""
             UPDATE sign_in_address SET link = {after.LastRequestedLink!.SignInKeyId.Value}, link_requested = {after.LastRequestedLink.RequestedAt},
               link_page = {after.LastRequestedLink.ReturnPath}, mails = {JournalJson.Write(after.CountedMails)}
-            WHERE id = {before.Id.Value} AND state = 'confirmed' AND COALESCE(link, '') = {before.LastRequestedLink?.SignInKeyId.Value ?? ""}
+            WHERE id = {before.Id.Value} AND state = 'confirmed' AND COALESCE(link, '') = {before.LastRequestedLink?.SignInKeyId.Value
+                ?? ""}
               AND mails = {JournalJson.Write(before.CountedMails)}
             """,
             Changed
         );
 
     private static SignInMailbox ReadMailbox(IRow row) =>
-        new(new SignInAddressId(row.Text("id")), new PersonId(row.Text("person")), new OrganisationId(row.Text("organisation")), row.Text("address"))
+        new(
+            new SignInAddressId(row.Text("id")),
+            new PersonId(row.Text("person")),
+            new OrganisationId(row.Text("organisation")),
+            row.Text("address")
+        )
         {
             State = Enum.Parse<SignInAddressState>(row.Text("state"), ignoreCase: true),
             Language = row.Text("language"),

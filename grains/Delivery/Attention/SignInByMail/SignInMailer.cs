@@ -1,9 +1,7 @@
 using NetworkBackend.Attention.MailedLinks;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Keys;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention.SignInByMail;
 
@@ -79,7 +77,9 @@ internal sealed class SignInMailer(
         return links is [] ? WrittenMail.Unneeded : new(texts.SignInLinksMail(addressee, links, requested), []);
     }
 
-    /// <summary>Each attempt to send repeats the same command, and so gets the same secret. Null if the link has ended.</summary>
+    /// <summary>
+    /// Each attempt to send repeats the same command, and so gets the same secret. Null if the link has ended.
+    /// </summary>
     private async Task<KeyView?> IssueLinkKey(SignInMailbox mailbox, CancellationToken cancellation)
     {
         if (mailbox.LastRequestedLink is not { } link || !link.IsUsableAt(clock.Now()))

@@ -1,13 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>
-/// Shows updates as they were when they changed in a feed, so that an archive document never changes. Their earlier texts are computed from their own events.
-/// Entries that have left the feed since, redacted texts, and revisions that are no longer public are not shown.
+/// Shows updates as they were when they changed in a feed, so that an archive document never changes. Their earlier
+/// texts are computed from their own events. Entries that have left the feed since, redacted texts, and revisions that
+/// are no longer public are not shown.
 /// </summary>
 /// <remarks>
 /// <para>A feed reader that has been offline needs the entries that it missed. RFC 5005 defines archive documents for
@@ -34,11 +32,10 @@ internal sealed class ArchivedEntries(
 {
     private const int Page = 200;
 
-    public async Task<(ImmutableArray<SyndicatedEntry> Entries, ImmutableArray<Tombstone> Gone)> ReadEntriesAndTombstones(
-        FeedId feed,
-        ImmutableArray<EntryChange> changes,
-        CancellationToken cancellation
-    )
+    public async Task<(
+        ImmutableArray<SyndicatedEntry> Entries,
+        ImmutableArray<Tombstone> Gone
+    )> ReadEntriesAndTombstones(FeedId feed, ImmutableArray<EntryChange> changes, CancellationToken cancellation)
     {
         var currentRows = await ReadCurrentEntries(feed, changes, cancellation);
         var shown = ImmutableArray.CreateBuilder<SyndicatedEntry>();
@@ -48,7 +45,9 @@ internal sealed class ArchivedEntries(
             var row = currentRows.GetValueOrDefault(change.Update);
             if (change.HasLeftFeed || !row.IsPublishedInFeed)
             {
-                gone.Add((change.Update, !change.HasLeftFeed && row.HasLeftFeed ? row.LeftOrJoinedAt!.Value : change.At));
+                gone.Add(
+                    (change.Update, !change.HasLeftFeed && row.HasLeftFeed ? row.LeftOrJoinedAt!.Value : change.At)
+                );
             }
             else if (await EntryAsOfChange(change, row, cancellation) is { } entry)
             {
@@ -92,11 +91,16 @@ internal sealed class ArchivedEntries(
     }
 
     /// <summary>The update at the time of the change; null if none of its texts of that time is public.</summary>
-    private async Task<SyndicatedEntry?> EntryAsOfChange(EntryChange change, CurrentEntry current, CancellationToken cancellation)
+    private async Task<SyndicatedEntry?> EntryAsOfChange(
+        EntryChange change,
+        CurrentEntry current,
+        CancellationToken cancellation
+    )
     {
         var stream = $"update/{GrainAccess.Key(concept.KeyPrefix, change.Update.Value)}";
         var state = await UpdateStateAt(stream, change.UpdateVersion, cancellation);
-        var latest = state.Revision == current.Revision ? state : await UpdateStateAt(stream, current.Version, cancellation);
+        var latest =
+            state.Revision == current.Revision ? state : await UpdateStateAt(stream, current.Version, cancellation);
         if (state.Revision < latest.OldestRevisionFor(Caller.Public))
         {
             return null; // a newer document has the correction

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds.Syndication;
@@ -10,7 +8,10 @@ namespace NetworkBackend.Feeds.Syndication;
 /// <param name="At">The time of the change.</param>
 internal sealed record EntryChange(UpdateId Update, long UpdateVersion, bool HasLeftFeed, DateTimeOffset At);
 
-/// <summary>Reads the event log of a feed in parts of <see cref="ISyndicationQueries.ArchiveSize"/> changes. A complete part never changes.</summary>
+/// <summary>
+/// Reads the event log of a feed in parts of <see cref="ISyndicationQueries.ArchiveSize"/> changes. A complete part
+/// never changes.
+/// </summary>
 internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISingleton
 {
     private const long ConcurrentChanges = 64;
@@ -19,8 +20,8 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     public static long CountCompleteParts(long version) => version / ISyndicationQueries.ArchiveSize;
 
     /// <summary>
-    /// The part after the given number of parts: the last change of each update in it, newest first, the number of its events, and the time of the last one.
-    /// Null if it has no events.
+    /// The part after the given number of parts: the last change of each update in it, newest first, the number of its
+    /// events, and the time of the last one. Null if it has no events.
     /// </summary>
     public async Task<(ImmutableArray<EntryChange> Changes, int Events, DateTimeOffset At)?> ReadPartAfter(
         FeedId feed,
@@ -49,8 +50,8 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     }
 
     /// <summary>
-    /// The version at which an entry of the first parts left the feed after these were complete; 0 for never. These parts no longer show that entry, so
-    /// their URLs contain this version.
+    /// The version at which an entry of the first parts left the feed after these were complete; 0 for never. These
+    /// parts no longer show that entry, so their URLs contain this version.
     /// </summary>
     public async Task<long> LastRemovalVersion(FeedId feed, long parts, CancellationToken cancellation)
     {

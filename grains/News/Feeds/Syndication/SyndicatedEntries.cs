@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Proceedings;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds.Syndication;
@@ -49,7 +46,10 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     }
 
     /// <summary>Entries that were read with bodies, without those whose texts are all redacted.</summary>
-    public async Task<ImmutableArray<SyndicatedEntry>> AddNames(ImmutableArray<EntryRow> rows, CancellationToken cancellation)
+    public async Task<ImmutableArray<SyndicatedEntry>> AddNames(
+        ImmutableArray<EntryRow> rows,
+        CancellationToken cancellation
+    )
     {
         var names = await ReadOrganisationNames(rows.SelectMany(it => it.Entry.Centres), cancellation);
         return [.. rows.Where(it => !it.Entry.Texts.IsEmpty).Select(it => AddNames(it, names))];
@@ -123,10 +123,16 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     /// <summary>Centres, followed by networks, with the ids of their feeds. Continues after a feed.</summary>
     public async Task<ImmutableArray<NamedFeed>> ReadFeedNames(FeedId? after, int limit, CancellationToken cancellation)
     {
-        var centres = after?.Network is null ? await ListCentreFeeds(after?.Centre?.Value ?? "", limit, cancellation) : [];
+        var centres = after?.Network is null
+            ? await ListCentreFeeds(after?.Centre?.Value ?? "", limit, cancellation)
+            : [];
         return centres.Length == limit
             ? centres
-            : [.. centres, .. await ListNetworkFeeds(after?.Network?.Value ?? "", limit - centres.Length, cancellation)];
+            :
+            [
+                .. centres,
+                .. await ListNetworkFeeds(after?.Network?.Value ?? "", limit - centres.Length, cancellation),
+            ];
     }
 
     /// <summary>When a centre or network was last created or changed. Uses the last change of each type.</summary>
@@ -172,14 +178,23 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     private Task<ImmutableArray<NamedFeed>> ListCentreFeeds(string after, long limit, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT id, profile FROM centre_row WHERE id > {after} ORDER BY id LIMIT {limit}",
-            row => AddNames(FeedId.OfCentre(new OrganisationId(row.Text("id"))), JournalJson.Read<CentreProfile>(row.Text("profile"))),
+            row =>
+                AddNames(
+                    FeedId.OfCentre(new OrganisationId(row.Text("id"))),
+                    JournalJson.Read<CentreProfile>(row.Text("profile"))
+                ),
             cancellation
         );
 
-    private Task<ImmutableArray<NamedFeed>> ListNetworkFeeds(string after, long limit, CancellationToken cancellation) =>
+    private Task<ImmutableArray<NamedFeed>> ListNetworkFeeds(
+        string after,
+        long limit,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"SELECT id, profile FROM network_row WHERE id > {after} ORDER BY id LIMIT {limit}",
-            row => AddNames(FeedId.OfNetwork(new(row.Text("id"))), JournalJson.Read<NetworkProfile>(row.Text("profile"))),
+            row =>
+                AddNames(FeedId.OfNetwork(new(row.Text("id"))), JournalJson.Read<NetworkProfile>(row.Text("profile"))),
             cancellation
         );
 
@@ -217,7 +232,8 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             Returned: body.HasRejoinedFeed ? body.JoinedAt : null
         )
         {
-            Joined = row.ArrivedAt ?? (FeedSortKey.IsSortedByPublicationDate(entry.Stands, entry.Place) ? null : body.JoinedAt),
+            Joined = row.ArrivedAt
+                ?? (FeedSortKey.IsSortedByPublicationDate(entry.Stands, entry.Place) ? null : body.JoinedAt),
             Announces = entry.Announces,
             Gallery = entry.Gallery,
             Byline = body.Attached.Byline,

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Selections;
 using NetworkBackend.Selections.News;
 using NetworkBackend.Updates;
@@ -30,7 +29,14 @@ internal sealed class SyndicationQueries(
         };
         var (rows, next) = await pager.ReadPage(query, withBodies: true, cancellation);
         var shown = await entries.AddNames([.. rows.UnionBy(recent.Rows, it => it.Entry.Update)], cancellation);
-        return new(await entries.ReadFeedNames(query.Feed, cancellation), shown, recent.Tombstones, next, recent.ChangedAt, recent.LatestArchiveLink);
+        return new(
+            await entries.ReadFeedNames(query.Feed, cancellation),
+            shown,
+            recent.Tombstones,
+            next,
+            recent.ChangedAt,
+            recent.LatestArchiveLink
+        );
     }
 
     public Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation) =>
@@ -54,7 +60,13 @@ internal sealed class SyndicationQueries(
 
         var cleared = await history.LastRemovalVersion(feed, number, cancellation);
         var (shown, gone) = await archived.ReadEntriesAndTombstones(feed, part.Changes, cancellation);
-        return new(new ArchiveLink(number, cleared), part.At, shown, gone, await ArchiveLinkTo(feed, number - 1, cancellation));
+        return new(
+            new ArchiveLink(number, cleared),
+            part.At,
+            shown,
+            gone,
+            await ArchiveLinkTo(feed, number - 1, cancellation)
+        );
     }
 
     public async Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation) =>
@@ -70,7 +82,11 @@ internal sealed class SyndicationQueries(
         CancellationToken cancellation
     ) =>
         await entries.AddNames(
-            await stored.ListOlderEntries(new FeedQuery(feed, Selection.All, new FeedCursor(before), limit), withBodies: true, cancellation),
+            await stored.ListOlderEntries(
+                new FeedQuery(feed, Selection.All, new FeedCursor(before), limit),
+                withBodies: true,
+                cancellation
+            ),
             cancellation
         );
 
@@ -105,11 +121,17 @@ internal sealed class SyndicationQueries(
     public Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation) =>
         entries.ReadFeedNames(after, limit, cancellation);
 
-    public Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation) => entries.FeedNamesChangedAt(cancellation);
+    public Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation) =>
+        entries.FeedNamesChangedAt(cancellation);
 
-    public Task<NamedFeed> NameOf(FeedId feed, CancellationToken cancellation) => entries.ReadFeedNames(feed, cancellation);
+    public Task<NamedFeed> NameOf(FeedId feed, CancellationToken cancellation) =>
+        entries.ReadFeedNames(feed, cancellation);
 
-    private async Task<RecentChanges> ChangesSinceLastArchive(FeedId feed, FeedExtras extras, CancellationToken cancellation)
+    private async Task<RecentChanges> ChangesSinceLastArchive(
+        FeedId feed,
+        FeedExtras extras,
+        CancellationToken cancellation
+    )
     {
         var recent = RecentChanges.None with { ChangedAt = await history.LastEventTime(feed, cancellation) };
         if (extras == FeedExtras.None)
@@ -120,7 +142,12 @@ internal sealed class SyndicationQueries(
         var parts = FeedHistory.CountCompleteParts(await history.ReadVersion(feed, cancellation));
         var changes = (await history.ReadPartAfter(feed, parts, cancellation))?.Changes ?? [];
         var changed = extras.HasFlag(FeedExtras.ChangedSinceArchive) ? changes.Where(it => !it.HasLeftFeed) : [];
-        var rows = await stored.ListByUpdates(feed, [.. changed.Select(it => it.Update)], withBodies: true, cancellation);
+        var rows = await stored.ListByUpdates(
+            feed,
+            [.. changed.Select(it => it.Update)],
+            withBodies: true,
+            cancellation
+        );
         return recent with
         {
             Rows = [.. rows.OrderByDescending(it => (it.Entry.Stands, it.Entry.Place))],
@@ -146,10 +173,15 @@ internal sealed class SyndicationQueries(
 
         var query = await news.PrepareQuery(feed, selection, cancellation);
         var (inside, left) = await query.SplitRecentlyChanged(cancellation);
-        var changed = extras.HasFlag(FeedExtras.ChangedInSelection) ? inside.Where(it => it.Item.ChangedAt > it.At) : [];
+        var changed = extras.HasFlag(FeedExtras.ChangedInSelection)
+            ? inside.Where(it => it.Item.ChangedAt > it.At)
+            : [];
         return new(
             await pager.RowsOf(feed, [.. changed.Take(MostChanges)], withBodies: true, cancellation),
-            await entries.BuildTombstones([.. left.Take(MostChanges).Select(it => (it.Id, it.ChangedAt!.Value))], cancellation)
+            await entries.BuildTombstones(
+                [.. left.Take(MostChanges).Select(it => (it.Id, it.ChangedAt!.Value))],
+                cancellation
+            )
         );
     }
 

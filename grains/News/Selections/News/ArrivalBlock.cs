@@ -1,10 +1,12 @@
-using System.Collections.Immutable;
 using System.Numerics;
 using System.Runtime.InteropServices;
 
 namespace NetworkBackend.Selections.News;
 
-/// <summary>Consecutive arrivals, with a bitmap for each label. A few machine words say which of them meet some criteria. Immutable.</summary>
+/// <summary>
+/// Consecutive arrivals, with a bitmap for each label. A few machine words say which of them meet some criteria.
+/// Immutable.
+/// </summary>
 internal sealed class ArrivalBlock
 {
     public const int Capacity = 1024;
@@ -40,7 +42,8 @@ internal sealed class ArrivalBlock
     public ImmutableArray<SelectionArrival> Arrivals { get; }
 
     /// <summary>False if all its updates were published outside the period of a selection.</summary>
-    public bool OverlapsPeriodOf(Selection selection) => !(lastPublished < selection.From || firstPublished >= selection.To);
+    public bool OverlapsPeriodOf(Selection selection) =>
+        !(lastPublished < selection.From || firstPublished >= selection.To);
 
     /// <summary>The arrivals whose updates met all criteria at that moment, latest first.</summary>
     public IEnumerable<SelectionArrival> ArrivalsMatching(ImmutableArray<Criterion> criteria)

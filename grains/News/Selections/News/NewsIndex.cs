@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds;
 using NetworkBackend.Updates;
 
@@ -48,7 +47,9 @@ internal sealed record NewsIndex
     /// <summary>Latest first.</summary>
     private ImmutableArray<ArrivalBlock> Blocks { get; init; } = [];
 
-    /// <summary>The updates that meet the criteria and were published in the period, each where it entered, latest first.</summary>
+    /// <summary>
+    /// The updates that meet the criteria and were published in the period, each where it entered, latest first.
+    /// </summary>
     public IEnumerable<SelectionArrival> FindArrivals(
         ImmutableArray<Criterion> criteria,
         Selection period,
@@ -106,7 +107,9 @@ internal sealed record NewsIndex
     private ArrivalBlock BlockOf(SelectionArrival arrival) =>
         Blocks.FirstOrDefault(it => it.Arrivals[0].SortKey.CompareTo(arrival.SortKey) <= 0) ?? Blocks[^1];
 
-    /// <summary>Makes blocks of equal size, so that news imported into a full one does not split off a tiny block each time.</summary>
+    /// <summary>
+    /// Makes blocks of equal size, so that news imported into a full one does not split off a tiny block each time.
+    /// </summary>
     private static IEnumerable<ArrivalBlock> SplitIntoBlocks(SelectionArrival[] arrivals)
     {
         var size = (arrivals.Length / ((arrivals.Length / ArrivalBlock.Capacity) + 1)) + 1;

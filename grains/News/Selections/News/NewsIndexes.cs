@@ -1,14 +1,14 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Selections.News;
 
 /// <summary>
-/// Keeps an index in this silo's memory for the feed of all public news, and one for each feed for members that is selected from.
-/// Each use first reads what has changed in the feed, so it includes everything that was acknowledged. Thread-safe.
+/// Keeps an index in this silo's memory for the feed of all public news, and one for each feed for members that is
+/// selected from. Each use first reads what has changed in the feed, so it includes everything that was acknowledged.
+/// Thread-safe.
 /// </summary>
 internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposable
 {
@@ -34,7 +34,10 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
     private readonly ConcurrentDictionary<FeedId, NewsIndex> indexes = new();
     private readonly SemaphoreSlim renewing = new(1);
 
-    /// <summary>The index with the updates of a feed. A caller that gives up while it is first read leaves its progress to the next.</summary>
+    /// <summary>
+    /// The index with the updates of a feed. A caller that gives up while it is first read leaves its progress to the
+    /// next.
+    /// </summary>
     public async Task<NewsIndex> GetCurrentIndex(FeedId feed, CancellationToken cancellation)
     {
         var indexed = feed.MembersOf is null ? FeedId.All : feed;
@@ -63,7 +66,9 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
             {
                 var known = CachedIndexOf(indexed);
                 indexes[indexed] =
-                    IndexedVersionOf(known, source) < needed ? await ReadNextChanges(known, source, needed, cancellation) : known;
+                    IndexedVersionOf(known, source) < needed
+                        ? await ReadNextChanges(known, source, needed, cancellation)
+                        : known;
             }
             finally
             {
@@ -77,7 +82,12 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
 
     private NewsIndex CachedIndexOf(FeedId feed) => indexes.GetValueOrDefault(feed, NewsIndex.Empty);
 
-    private async Task<NewsIndex> ReadNextChanges(NewsIndex known, FeedId feed, long needed, CancellationToken cancellation)
+    private async Task<NewsIndex> ReadNextChanges(
+        NewsIndex known,
+        FeedId feed,
+        long needed,
+        CancellationToken cancellation
+    )
     {
         Dictionary<NewsLabel, NewsLabel> shared = [];
         var rows = await readModel.Query(
@@ -96,7 +106,13 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         var version = rows.IsEmpty ? needed : rows[^1].Version;
         if (feed == FeedId.OwnedByMembers)
         {
-            var items = rows.Select(it => it.Item with { FeedVersionAtJoining = PlacesOfMembers + it.Item.FeedVersionAtJoining, IsOwnedByMember = true });
+            var items = rows.Select(it =>
+                it.Item with
+                {
+                    FeedVersionAtJoining = PlacesOfMembers + it.Item.FeedVersionAtJoining,
+                    IsOwnedByMember = true,
+                }
+            );
             return known.With([.. items], known.FeedVersion) with { MembersFeedVersion = version };
         }
 
@@ -124,7 +140,10 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
                 select new HeldLabel(Shared(new NewsLabel(parts[0], parts[1])), Math.Max(joined, since)),
                 .. ofNews,
             ],
-            FormerLabels = [.. labels[true].Select(it => Shared(new NewsLabel(it[0][UpdateLabels.Former.Length..], it[1])))],
+            FormerLabels =
+            [
+                .. labels[true].Select(it => Shared(new NewsLabel(it[0][UpdateLabels.Former.Length..], it[1]))),
+            ],
             ChangedAt = row.TimeOrNull("changed"),
             HasLeftFeed = row.Bool("gone"),
             HasHadOtherTexts = row.Long("revision") > 1 || row.Text("redactions") != "[]",

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Selections.News;
@@ -25,8 +24,15 @@ internal readonly record struct HeldLabel(NewsLabel Label, long SinceTicks);
 /// <param name="Id">The update.</param>
 /// <param name="FeedVersionAtJoining">The feed's version when it joined.</param>
 /// <param name="FirstPublishedAt">When it was first published.</param>
-/// <param name="JoinedTicks">When it joined the feed, in ticks. Never before its publication, which it is for old imported news.</param>
-internal sealed record NewsItem(UpdateId Id, long FeedVersionAtJoining, DateTimeOffset FirstPublishedAt, long JoinedTicks)
+/// <param name="JoinedTicks">
+/// When it joined the feed, in ticks. Never before its publication, which it is for old imported news.
+/// </param>
+internal sealed record NewsItem(
+    UpdateId Id,
+    long FeedVersionAtJoining,
+    DateTimeOffset FirstPublishedAt,
+    long JoinedTicks
+)
 {
     public ImmutableArray<HeldLabel> Labels { get; init; } = [];
 
@@ -45,11 +51,20 @@ internal sealed record NewsItem(UpdateId Id, long FeedVersionAtJoining, DateTime
     public bool HasHadOtherTexts { get; init; }
 
     /// <summary>True if it had a free tag that the public can no longer read.</summary>
-    public bool HasHiddenTag => FormerLabels.Any(it => it.IsFreeTag) || (HasLeftFeed && Labels.Any(it => it.Label.IsFreeTag));
+    public bool HasHiddenTag =>
+        FormerLabels.Any(it => it.IsFreeTag) || (HasLeftFeed && Labels.Any(it => it.Label.IsFreeTag));
 
-    /// <summary>The moments at which it can have entered a selection: when it joined, and whenever it got more labels.</summary>
+    /// <summary>
+    /// The moments at which it can have entered a selection: when it joined, and whenever it got more labels.
+    /// </summary>
     public IEnumerable<SelectionArrival> Arrivals =>
-        HasLeftFeed ? [] : Labels.Select(it => it.SinceTicks).Append(JoinedTicks).Distinct().Select(it => new SelectionArrival(it, this));
+        HasLeftFeed
+            ? []
+            : Labels
+                .Select(it => it.SinceTicks)
+                .Append(JoinedTicks)
+                .Distinct()
+                .Select(it => new SelectionArrival(it, this));
 
     /// <summary>The moment since which it has met all criteria; null if it does not meet them.</summary>
     public SelectionArrival? ArrivalMatching(ImmutableArray<Criterion> criteria)
@@ -71,7 +86,9 @@ internal sealed record NewsItem(UpdateId Id, long FeedVersionAtJoining, DateTime
 
     /// <summary>True if it has met each of the criteria at some time.</summary>
     public bool HasEverMatched(ImmutableArray<Criterion> criteria) =>
-        criteria.All(criterion => Labels.Any(it => it.Label.Matches(criterion)) || FormerLabels.Any(it => it.Matches(criterion)));
+        criteria.All(criterion =>
+            Labels.Any(it => it.Label.Matches(criterion)) || FormerLabels.Any(it => it.Matches(criterion))
+        );
 
     /// <summary>Adds <see cref="NewsLabel.PublishedByAnyCentre"/>, which follows from the labels of centres.</summary>
     public NewsItem WithAnyCentre()

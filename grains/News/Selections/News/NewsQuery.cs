@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Search;
@@ -16,12 +15,16 @@ internal sealed class NewsSelector(NewsIndexes indexes, Selector selector, ISear
         ImmutableArray<Criterion> criteria = [.. selected.Select(UpdateLabels.ToLabelCriterion), .. CriteriaOf(feed)];
         if (feed.MembersOf is null && !criteria.Any(it => it.AdmitsMemberOnlyItems))
         {
-            criteria = criteria.Add(new Criterion(NewsLabel.PublishedByAnyCentre.Kind, NewsLabel.PublishedByAnyCentre.Value));
+            criteria = criteria.Add(
+                new Criterion(NewsLabel.PublishedByAnyCentre.Kind, NewsLabel.PublishedByAnyCentre.Value)
+            );
         }
 
         if (selection.WithoutActivities)
         {
-            criteria = criteria.Add(new Criterion(NewsLabel.NotActivityAnnouncement.Kind, NewsLabel.NotActivityAnnouncement.Value));
+            criteria = criteria.Add(
+                new Criterion(NewsLabel.NotActivityAnnouncement.Kind, NewsLabel.NotActivityAnnouncement.Value)
+            );
         }
 
         return new(
@@ -53,7 +56,9 @@ internal sealed class NewsQuery(
     WordFilter? words
 )
 {
-    /// <summary>How many candidates for each wanted item are checked for the words, before the index of words is asked.</summary>
+    /// <summary>
+    /// How many candidates for each wanted item are checked for the words, before the index of words is asked.
+    /// </summary>
     private const int CandidatesPerItem = 10;
 
     private static readonly TimeSpan precisionOfSearch = TimeSpan.FromMilliseconds(1);
@@ -122,28 +127,45 @@ internal sealed class NewsQuery(
         bool HasWords(NewsItem item) => found?.Contains(item.Id.Value) ?? true;
         return (
             [.. items.Where(HasWords).Select(it => it.ArrivalMatching(criteria)).OfType<SelectionArrival>()],
-            [.. items.Where(it => HasWords(it) ? it.ArrivalMatching(criteria) is null : it.HasLeftFeed || it.HasHadOtherTexts)]
+            [
+                .. items.Where(it =>
+                    HasWords(it) ? it.ArrivalMatching(criteria) is null : it.HasLeftFeed || it.HasHadOtherTexts
+                ),
+            ]
         );
     }
 
-    /// <summary>Common words are among the first candidates, and rare ones are cheap to find in the index of words.</summary>
+    /// <summary>
+    /// Common words are among the first candidates, and rare ones are cheap to find in the index of words.
+    /// </summary>
     private async Task<IEnumerable<SelectionArrival>> FindArrivalsWithSearchWords(
         (long Ticks, long Place) before,
         int wanted,
         CancellationToken cancellation
     )
     {
-        SelectionArrival[] first = [.. index.FindArrivals(criteria, selection, before).Take(wanted * CandidatesPerItem)];
+        SelectionArrival[] first =
+        [
+            .. index.FindArrivals(criteria, selection, before).Take(wanted * CandidatesPerItem),
+        ];
         var found = await FilterBySearchWords(first, cancellation);
         return found.Count >= wanted || first.Length < wanted * CandidatesPerItem
             ? found
             : found.Concat(
-                (await SearchWordIndex(first[^1], wanted - found.Count, cancellation)).OrderByDescending(it => it.SortKey)
+                (await SearchWordIndex(first[^1], wanted - found.Count, cancellation)).OrderByDescending(it =>
+                    it.SortKey
+                )
             );
     }
 
-    /// <summary>At least the wanted number of matches that follow an arrival, if there are so many, in no order.</summary>
-    private async Task<List<SelectionArrival>> SearchWordIndex(SelectionArrival last, int wanted, CancellationToken cancellation)
+    /// <summary>
+    /// At least the wanted number of matches that follow an arrival, if there are so many, in no order.
+    /// </summary>
+    private async Task<List<SelectionArrival>> SearchWordIndex(
+        SelectionArrival last,
+        int wanted,
+        CancellationToken cancellation
+    )
     {
         List<SelectionArrival> found = [];
         var until = (selection.To < last.At ? selection.To.Value : last.At) + precisionOfSearch;
@@ -173,7 +195,10 @@ internal sealed class NewsQuery(
         return found;
     }
 
-    private async Task<List<SelectionArrival>> FilterBySearchWords(SelectionArrival[] candidates, CancellationToken cancellation)
+    private async Task<List<SelectionArrival>> FilterBySearchWords(
+        SelectionArrival[] candidates,
+        CancellationToken cancellation
+    )
     {
         var found = await words!.MatchingIdsAmong(candidates.Select(it => it.Item.Id.Value), cancellation);
         return [.. candidates.Where(it => found.Contains(it.Item.Id.Value))];

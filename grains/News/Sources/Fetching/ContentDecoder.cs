@@ -2,7 +2,9 @@ using System.IO.Compression;
 
 namespace NetworkBackend.Sources.Fetching;
 
-/// <summary>Decompresses responses (RFC 9110, 8.4) up to a limit, because a few bytes can expand to very many.</summary>
+/// <summary>
+/// Decompresses responses (RFC 9110, 8.4) up to a limit, because a few bytes can expand to very many.
+/// </summary>
 internal static class ContentDecoder
 {
     /// <summary>The stream without its last content coding.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Sources.Fetching;
 
 /// <summary>A conditional request.</summary>
@@ -50,7 +48,9 @@ internal abstract record FetchResult(Uri? MovedTo, TimeSpan? FreshFor)
     internal sealed record Failed(FetchFailure Failure, TimeSpan? RetryAfter = null) : FetchResult(null, null);
 }
 
-/// <summary>Why a request failed. The codes are public and never change. The details repeat nothing that the other server sent.</summary>
+/// <summary>
+/// Why a request failed. The codes are public and never change. The details repeat nothing that the other server sent.
+/// </summary>
 internal sealed record FetchFailure(string Code, string Detail)
 {
     public static FetchFailure AddressNotPublic { get; } =
@@ -63,7 +63,8 @@ internal sealed record FetchFailure(string Code, string Detail)
         new("source.port_refused", "The port is not allowed. Use 80, 443, or one from 1024.");
     public static FetchFailure NameNotFound { get; } =
         new("source.name_not_found", "The server's name does not exist. Check the spelling of the URL.");
-    public static FetchFailure ConnectionFailed { get; } = new("source.connection_failed", "The server is unreachable.");
+    public static FetchFailure ConnectionFailed { get; } =
+        new("source.connection_failed", "The server is unreachable.");
     public static FetchFailure TlsFailed { get; } =
         new(
             "source.tls_failed",

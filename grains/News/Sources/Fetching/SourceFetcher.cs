@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
@@ -8,8 +7,8 @@ using NetworkBackend.Sources.Reading;
 namespace NetworkBackend.Sources.Fetching;
 
 /// <summary>
-/// Fetches URLs that users have entered, with conditional requests (RFC 9110, 13). Destination, duration and size are limited. Errors of the other side are
-/// results, not exceptions. One instance for each process.
+/// Fetches URLs that users have entered, with conditional requests (RFC 9110, 13). Destination, duration and size are
+/// limited. Errors of the other side are results, not exceptions. One instance for each process.
 /// </summary>
 internal sealed partial class SourceFetcher(
     OutboundOptions options,
@@ -42,8 +41,10 @@ internal sealed partial class SourceFetcher(
                 return moved is null ? step.Result! : step.Result! with { MovedTo = moved };
             }
 
-            // A redirect from https to http is followed but not stored, because an attacker on the network may have sent it.
-            forGood &= step.IsPermanentRedirect && !(address.Scheme == Uri.UriSchemeHttps && next.Scheme == Uri.UriSchemeHttp);
+            // A redirect from https to http is followed but not stored, because an attacker on the network may have
+            // sent it.
+            forGood &=
+                step.IsPermanentRedirect && !(address.Scheme == Uri.UriSchemeHttps && next.Scheme == Uri.UriSchemeHttp);
             address = next;
             moved = forGood ? next : moved;
         }
@@ -85,7 +86,11 @@ internal sealed partial class SourceFetcher(
         }
     }
 
-    private async Task<FetchHop> InterpretResponse(FetchRequest request, HttpResponseMessage response, CancellationToken cancellation)
+    private async Task<FetchHop> InterpretResponse(
+        FetchRequest request,
+        HttpResponseMessage response,
+        CancellationToken cancellation
+    )
     {
         switch (response.StatusCode)
         {
@@ -227,7 +232,10 @@ internal sealed partial class SourceFetcher(
             ? values.ToString()
             : null;
 
-    private static ImmutableArray<(string Relation, string Address)> ParseLinkHeaders(Uri at, HttpResponseMessage response) =>
+    private static ImmutableArray<(string Relation, string Address)> ParseLinkHeaders(
+        Uri at,
+        HttpResponseMessage response
+    ) =>
         [
             .. from match in LinkValuePattern().Matches(HeaderValue(response, "Link") ?? "").Take(20)
             from relation in match.Groups[2].Value.Split(' ')

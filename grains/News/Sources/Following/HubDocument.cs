@@ -5,7 +5,10 @@ namespace NetworkBackend.Sources.Following;
 /// <summary>Verifies and decompresses a hub's delivery.</summary>
 internal static class HubDocument
 {
-    /// <summary>The document; null if its signature is invalid or it cannot be read. Hubs sign either the compressed or the original document.</summary>
+    /// <summary>
+    /// The document; null if its signature is invalid or it cannot be read. Hubs sign either the compressed or the
+    /// original document.
+    /// </summary>
     public static async Task<ReadOnlyMemory<byte>?> VerifyAndDecompress(
         HubDelivery delivery,
         string secret,

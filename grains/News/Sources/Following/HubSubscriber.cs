@@ -4,7 +4,8 @@ using NetworkBackend.Shared.Outbound;
 namespace NetworkBackend.Sources.Following;
 
 /// <summary>
-/// Subscribes to a source at its hub (WebSub, 5.1). Errors are ignored, because the hub confirms a subscription later, and the request is repeated otherwise.
+/// Subscribes to a source at its hub (WebSub, 5.1). Errors are ignored, because the hub confirms a subscription later,
+/// and the request is repeated otherwise.
 /// </summary>
 internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections connections) : IDisposable, ISingleton
 {
@@ -12,7 +13,12 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
     private readonly HttpClient _client = new(connections.CreateHandler()) { Timeout = Timeout.InfiniteTimeSpan };
 
     /// <summary>Sends the request, and repeats it at the new URL if the hub has moved.</summary>
-    public async Task RequestSubscription(AdvertisedHub offer, string callback, string secret, CancellationToken cancellation)
+    public async Task RequestSubscription(
+        AdvertisedHub offer,
+        string callback,
+        string secret,
+        CancellationToken cancellation
+    )
     {
         if (!PublicAddresses.HasWebSchemeAndPort(new Uri(offer.Hub)))
         {
@@ -23,7 +29,13 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
         within.CancelAfter(timeout);
         try
         {
-            using var response = await PostSubscriptionRequest(new Uri(offer.Hub), offer, callback, secret, within.Token);
+            using var response = await PostSubscriptionRequest(
+                new Uri(offer.Hub),
+                offer,
+                callback,
+                secret,
+                within.Token
+            );
             var isRedirect =
                 response.StatusCode is HttpStatusCode.TemporaryRedirect or HttpStatusCode.PermanentRedirect;
             if (!isRedirect || response.Headers.Location is not { } location)

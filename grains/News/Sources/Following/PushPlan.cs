@@ -8,7 +8,9 @@ namespace NetworkBackend.Sources.Following;
 /// <summary>Decides when to subscribe at a source's hub, and how rarely to poll a source whose hub delivers.</summary>
 internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) : ISingleton
 {
-    /// <summary>The polling interval of a source whose hub delivers. Polling finds what the hub missed (WebSub, 3).</summary>
+    /// <summary>
+    /// The polling interval of a source whose hub delivers. Polling finds what the hub missed (WebSub, 3).
+    /// </summary>
     public static readonly TimeSpan Seldom = TimeSpan.FromHours(6);
 
     private const double ShareOfLease = 0.8;
@@ -19,7 +21,12 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     /// <summary>The subscription record after the next request; unchanged if none is due.</summary>
     /// <param name="before">The current record.</param>
     /// <param name="offer">The hub that the source names now; null for none.</param>
-    public HubSubscriptionRecord? RecordForNextRequest(HubSubscriptionRecord? before, AdvertisedHub? offer, SourceId source, DateTimeOffset now)
+    public HubSubscriptionRecord? RecordForNextRequest(
+        HubSubscriptionRecord? before,
+        AdvertisedHub? offer,
+        SourceId source,
+        DateTimeOffset now
+    )
     {
         if (offer is null || options.InstallationUrl is null)
         {
@@ -51,7 +58,11 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     }
 
     /// <summary>The record after the hub has confirmed the subscription.</summary>
-    public static HubSubscriptionRecord RecordAfterConfirmation(HubSubscriptionRecord record, TimeSpan lease, DateTimeOffset now) =>
+    public static HubSubscriptionRecord RecordAfterConfirmation(
+        HubSubscriptionRecord record,
+        TimeSpan lease,
+        DateTimeOffset now
+    ) =>
         record with
         {
             Until = now + lease,
@@ -67,7 +78,9 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
             IsProven = false,
         };
 
-    /// <summary>The time of the next poll: rarely if the hub has delivered before, and early enough to renew the subscription.</summary>
+    /// <summary>
+    /// The time of the next poll: rarely if the hub has delivered before, and early enough to renew the subscription.
+    /// </summary>
     /// <param name="usual">The time without a hub.</param>
     /// <param name="push">The subscription.</param>
     public static DateTimeOffset? NextPollTime(DateTimeOffset? usual, HubSubscriptionRecord? push, DateTimeOffset now)
@@ -90,8 +103,12 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     public string CallbackUrlOf(SourceId source, HubSubscriptionRecord push) =>
         new Uri(options.InstallationUrl!, $"/websub/callbacks/{source}/{DecryptToken(source, push)}").AbsoluteUri;
 
-    /// <summary>The secret that deliveries are signed with; null if it cannot be decrypted any more and needs a new subscription.</summary>
-    public string? DecryptSecret(SourceId source, HubSubscriptionRecord push) => secrets.TryDecrypt(push.Secret, SecretEncryptionPurpose(source));
+    /// <summary>
+    /// The secret that deliveries are signed with; null if it cannot be decrypted any more and needs a new
+    /// subscription.
+    /// </summary>
+    public string? DecryptSecret(SourceId source, HubSubscriptionRecord push) =>
+        secrets.TryDecrypt(push.Secret, SecretEncryptionPurpose(source));
 
     /// <summary>The delivered document; null if its signature is invalid or it cannot be read.</summary>
     public async Task<ReadOnlyMemory<byte>?> VerifyAndDecompress(
@@ -105,7 +122,12 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
             : null;
 
     /// <summary>The record after a request of the hub; null if this server did not subscribe.</summary>
-    public HubSubscriptionRecord? RecordAfterHubRequest(SourceId source, HubSubscriptionRecord? push, HubQuestion question, DateTimeOffset now)
+    public HubSubscriptionRecord? RecordAfterHubRequest(
+        SourceId source,
+        HubSubscriptionRecord? push,
+        HubQuestion question,
+        DateTimeOffset now
+    )
     {
         if (push is null || !IsValidToken(source, push, question.Token) || push.Offer.Topic != question.Topic)
         {
@@ -126,7 +148,8 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
         && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(own), Encoding.UTF8.GetBytes(token));
 
     /// <summary>The secret part of the callback URL; null if it cannot be decrypted any more.</summary>
-    private string? DecryptToken(SourceId source, HubSubscriptionRecord push) => secrets.TryDecrypt(push.Token, TokenEncryptionPurpose(source));
+    private string? DecryptToken(SourceId source, HubSubscriptionRecord push) =>
+        secrets.TryDecrypt(push.Token, TokenEncryptionPurpose(source));
 
     private static string NewToken() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32));
 

@@ -3,7 +3,9 @@ using System.Text;
 
 namespace NetworkBackend.Sources.Following;
 
-/// <summary>Verifies the signature of a delivery (WebSub, 7.1): the method, an equals sign, and the HMAC of the body in hex.</summary>
+/// <summary>
+/// Verifies the signature of a delivery (WebSub, 7.1): the method, an equals sign, and the HMAC of the body in hex.
+/// </summary>
 internal static class PushSignature
 {
     /// <summary>True if the body was signed with the secret; false without a signature.</summary>

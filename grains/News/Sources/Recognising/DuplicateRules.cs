@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Sources.Recognising;
@@ -12,13 +11,16 @@ internal sealed record NewsText(string Title, string Text)
 }
 
 /// <summary>
-/// Decides what is a duplicate. An equal text or URL alone is no proof: different news often has one text ("Les mer på nettsiden vår"), one page for all
-/// items, or the same invitation every week, and an item that is merged by mistake is lost unnoticed. The first rule that applies decides:
+/// Decides what is a duplicate. An equal text or URL alone is no proof: different news often has one text ("Les mer på
+/// nettsiden vår"), one page for all items, or the same invitation every week, and an item that is merged by mistake is
+/// lost unnoticed. The first rule that applies decides:
 /// <list type="number">
 /// <item>The number of a Facebook post decides, wherever the post is shown.</item>
-/// <item>Within one source, ids decide if both items have one, and URLs otherwise. Two ids or two URLs are two items, whatever their texts.</item>
+/// <item>Within one source, ids decide if both items have one, and URLs otherwise. Two ids or two URLs are two items,
+/// whatever their texts.</item>
 /// <item>Between sources, the URL decides, unless several items have it.</item>
-/// <item>Otherwise the texts and titles decide: they must be alike, contain the same numbers, days and months, and be published at about the same time.</item>
+/// <item>Otherwise the texts and titles decide: they must be alike, contain the same numbers, days and months, and be
+/// published at about the same time.</item>
 /// </list>
 /// Pure.
 /// </summary>
@@ -53,30 +55,46 @@ internal static partial class DuplicateRules
     )
     {
         var ids = StoredKeyPrefixes.IdPrefixOf(source);
-        var areTwoPosts = HasKeyWithPrefix(item, StoredKeyPrefixes.Post) && HasKeyWithPrefix(update, StoredKeyPrefixes.Post);
+        var areTwoPosts =
+            HasKeyWithPrefix(item, StoredKeyPrefixes.Post) && HasKeyWithPrefix(update, StoredKeyPrefixes.Post);
 
         // Imported before ids were stored by source.
-        var hasLegacyId = from == source && HasKeyWithPrefix(update, StoredKeyPrefixes.Guid) && !HasKeyWithPrefix(update, StoredKeyPrefixes.Id);
+        var hasLegacyId =
+            from == source
+            && HasKeyWithPrefix(update, StoredKeyPrefixes.Guid)
+            && !HasKeyWithPrefix(update, StoredKeyPrefixes.Id);
         var haveTwoIds = HasKeyWithPrefix(item, ids) && (HasKeyWithPrefix(update, ids) || hasLegacyId);
 
         var shareAddress = item.Any(it =>
             it.StartsWith(StoredKeyPrefixes.Address, StringComparison.Ordinal) && update.Contains(it)
         );
-        var haveTwoAddresses = HasKeyWithPrefix(item, StoredKeyPrefixes.Address) && HasKeyWithPrefix(update, StoredKeyPrefixes.Address) && !shareAddress;
+        var haveTwoAddresses =
+            HasKeyWithPrefix(item, StoredKeyPrefixes.Address)
+            && HasKeyWithPrefix(update, StoredKeyPrefixes.Address)
+            && !shareAddress;
         return areTwoPosts || haveTwoIds || (from == source && haveTwoAddresses);
     }
 
     /// <summary>True if two texts with their titles are the same news.</summary>
     public static bool AreSameNews(NewsText one, NewsText other) =>
-        TextSimilarity.NumberAndDateWords(one.TitleAndText).SetEquals(TextSimilarity.NumberAndDateWords(other.TitleAndText))
+        TextSimilarity
+            .NumberAndDateWords(one.TitleAndText)
+            .SetEquals(TextSimilarity.NumberAndDateWords(other.TitleAndText))
         && TextSimilarity.TrigramSimilarity(one.Text, other.Text) >= TextSimilarity.Same
         && TitlesAgree(one, other);
 
     /// <summary>True if two equal texts are close enough in time to be the same news.</summary>
     /// <param name="published">When one was published; null if it is unknown.</param>
     /// <param name="known">When the other was published.</param>
-    /// <param name="isOfOneSource">True if both are from one source, which only repeats an item when its URL changes each time.</param>
-    public static bool AreCloseInTime(NewsText text, DateTimeOffset? published, DateTimeOffset known, bool isOfOneSource) =>
+    /// <param name="isOfOneSource">
+    /// True if both are from one source, which only repeats an item when its URL changes each time.
+    /// </param>
+    public static bool AreCloseInTime(
+        NewsText text,
+        DateTimeOffset? published,
+        DateTimeOffset known,
+        bool isOfOneSource
+    ) =>
         published is not { } at
         || (at - known).Duration() <= (isOfOneSource || TodayPattern().IsMatch(text.TitleAndText) ? sameDay : Near);
 
@@ -84,15 +102,22 @@ internal static partial class DuplicateRules
     public static bool MayHaveSameDate(DateTimeOffset? published, DateTimeOffset known) =>
         published is not { } at || (at - known).Duration() < TimeSpan.FromDays(1);
 
-    /// <summary>True if a page without ids has a new item, such as next week's programme: another title, published days later.</summary>
-    public static bool IsNewItemOnSamePage(string title, DateTimeOffset? published, string knownTitle, DateTimeOffset known) =>
+    /// <summary>
+    /// True if a page without ids has a new item, such as next week's programme: another title, published days later.
+    /// </summary>
+    public static bool IsNewItemOnSamePage(
+        string title,
+        DateTimeOffset? published,
+        string knownTitle,
+        DateTimeOffset known
+    ) =>
         published is { } at
         && (at - known).Duration() > Near
         && Fingerprint.Normalise(title) != Fingerprint.Normalise(knownTitle);
 
     /// <summary>
-    /// True if neither title adds anything that the other item does not contain. A title that is only the beginning of its own text was generated. It cannot be
-    /// compared, and a long text does not need it.
+    /// True if neither title adds anything that the other item does not contain. A title that is only the beginning of
+    /// its own text was generated. It cannot be compared, and a long text does not need it.
     /// </summary>
     private static bool TitlesAgree(NewsText one, NewsText other) =>
         ((IsTitleStartOfText(one) || IsTitleStartOfText(other)) && Fingerprint.Normalise(one.Text).Length >= LongEnough)

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.Html.Converting;
 using NetworkBackend.Shared.Texts;
@@ -33,8 +32,8 @@ internal enum KeyKind
 }
 
 /// <summary>
-/// Computes the keys of items. Ids and URLs alone are not enough: Facebook creates a new URL for a post with each request (RSS-Bridge #2866), and one post
-/// appears in several feeds.
+/// Computes the keys of items. Ids and URLs alone are not enough: Facebook creates a new URL for a post with each
+/// request (RSS-Bridge #2866), and one post appears in several feeds.
 /// </summary>
 internal static partial class ItemKeys
 {
@@ -45,7 +44,10 @@ internal static partial class ItemKeys
     private static readonly string[] numbers = ["story_fbid", "fbid", "v"];
 
     /// <summary>The keys of each item, the most reliable first.</summary>
-    /// <param name="items">The items of a feed. An id or URL that several of them share is not used: some sites have all their news on one page.</param>
+    /// <param name="items">
+    /// The items of a feed. An id or URL that several of them share is not used: some sites have all their news on one
+    /// page.
+    /// </param>
     /// <param name="scope">The scope of the feed's ids, which stays the same if its URL changes.</param>
     public static ImmutableArray<ImmutableArray<ItemKey>> Compute(ImmutableArray<CleanItem> items, string scope)
     {
@@ -123,7 +125,8 @@ internal static partial class ItemKeys
         ];
     }
 
-    private static string NormalisedTextOf(CleanItem item) => Fingerprint.Normalise(item.PlainBody.Length == 0 ? item.Title : item.PlainBody);
+    private static string NormalisedTextOf(CleanItem item) =>
+        Fingerprint.Normalise(item.PlainBody.Length == 0 ? item.Title : item.PlainBody);
 
     private static ImmutableArray<ItemKey> KeyIfPresent(KeyKind kind, string? name) =>
         name is null ? [] : [new(kind, Digest.Of(name, 32))];

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Sources.Recognising;
 
 /// <summary>The prefixes of stored keys. They are in the event log and never change.</summary>
@@ -40,7 +37,11 @@ internal static class StoredKeyPrefixes
     /// <param name="page">The digest of a URL that it shares with other items.</param>
     public static ImmutableArray<string> ToStoredKeys(SourceId source, ImmutableArray<ItemKey> keys, string? page) =>
         [
-            .. keys.Select(it => it.Kind == KeyKind.Id ? $"{IdPrefixOf(source)}{it.DigestHex}" : $"{it.Kind.LowerCaseName()}:{it.DigestHex}"),
+            .. keys.Select(it =>
+                it.Kind == KeyKind.Id
+                    ? $"{IdPrefixOf(source)}{it.DigestHex}"
+                    : $"{it.Kind.LowerCaseName()}:{it.DigestHex}"
+            ),
             .. page is null ? [] : new[] { Page + page },
         ];
 

@@ -40,7 +40,8 @@ internal static class TextSimilarity
         "vert", "ville", "våre", "about", "from", "have", "that", "their", "this", "with", "will", "your");
 
     /// <summary>
-    /// The share of common three-letter sequences, from 0 to 1. It is 0 for different numbers, days or months, and for short texts that are not equal.
+    /// The share of common three-letter sequences, from 0 to 1. It is 0 for different numbers, days or months, and for
+    /// short texts that are not equal.
     /// </summary>
     public static double TrigramSimilarity(string one, string other)
     {
@@ -63,8 +64,8 @@ internal static class TextSimilarity
     }
 
     /// <summary>
-    /// The share of the shorter text's rare words that the other one contains, from 0 to 1. It is high for two reports about one event. It is only a
-    /// suggestion: a person decides.
+    /// The share of the shorter text's rare words that the other one contains, from 0 to 1. It is high for two reports
+    /// about one event. It is only a suggestion: a person decides.
     /// </summary>
     public static double RareWordOverlap(string one, string other)
     {
@@ -79,7 +80,11 @@ internal static class TextSimilarity
         [.. Fingerprint.SplitIntoWords(text).Where(it => char.IsDigit(it[0]) || times.Contains(it))];
 
     private static HashSet<string> RareWords(string text) =>
-        [.. Fingerprint.SplitIntoWords(text).Where(it => it.Length > 3 && !char.IsDigit(it[0]) && !everywhere.Contains(it))];
+        [
+            .. Fingerprint
+                .SplitIntoWords(text)
+                .Where(it => it.Length > 3 && !char.IsDigit(it[0]) && !everywhere.Contains(it)),
+        ];
 
     private static HashSet<(char, char, char)> Trigrams(string text) =>
         [.. Enumerable.Range(0, text.Length - 2).Select(i => (text[i], text[i + 1], text[i + 2]))];

@@ -36,11 +36,12 @@ internal static class PollSchedule
     private const int AsksPerItem = 4;
 
     /// <summary>The time of the first poll.</summary>
-    public static DateTimeOffset FirstPollTime(string source, DateTimeOffset now) => now + (beginning * JitterFraction(source, 0));
+    public static DateTimeOffset FirstPollTime(string source, DateTimeOffset now) =>
+        now + (beginning * JitterFraction(source, 0));
 
     /// <summary>
-    /// Between 5 minutes and a day from now: a quarter of the usual interval, but not before the feed, the response or the server allow it, with exponential
-    /// backoff after failures. Jitter of a tenth spreads sources over time.
+    /// Between 5 minutes and a day from now: a quarter of the usual interval, but not before the feed, the response or
+    /// the server allow it, with exponential backoff after failures. Jitter of a tenth spreads sources over time.
     /// </summary>
     public static DateTimeOffset NextPollTime(PollContext facts, DateTimeOffset now)
     {

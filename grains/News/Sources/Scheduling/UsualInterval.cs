@@ -10,7 +10,9 @@ internal static class UsualInterval
 
     private const int TimesTheUsual = 3;
 
-    /// <summary>The median interval between items; null if there are too few. Items with the same time count as one.</summary>
+    /// <summary>
+    /// The median interval between items; null if there are too few. Items with the same time count as one.
+    /// </summary>
     public static TimeSpan? MedianOf(IEnumerable<DateTimeOffset> times)
     {
         DateTimeOffset[] sorted = [.. times.Distinct().Order()];
@@ -23,7 +25,9 @@ internal static class UsualInterval
         return gaps[gaps.Length / 2];
     }
 
-    /// <summary>True if nothing was published for more than three usual intervals and a week, without the holidays.</summary>
+    /// <summary>
+    /// True if nothing was published for more than three usual intervals and a week, without the holidays.
+    /// </summary>
     public static bool IsUnusuallySilent(DateTimeOffset last, TimeSpan? usual, DateTimeOffset now) =>
         usual is { } interval
         && TimeExcludingHolidays(last, now)

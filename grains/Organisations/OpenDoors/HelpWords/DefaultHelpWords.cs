@@ -1,8 +1,8 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.OpenDoors.HelpWords;
 
-/// <summary>The help words that apply until a centre changes them, with the national help numbers. As people type them.</summary>
+/// <summary>
+/// The help words that apply until a centre changes them, with the national help numbers. As people type them.
+/// </summary>
 internal static class DefaultHelpWords
 {
     private static readonly HelpTarget danger = new(
@@ -32,7 +32,10 @@ internal static class DefaultHelpWords
         "Ring senteret nærmast deg og spør, eller ring saman med fastlegen.",
         "Get in touch yourself", "Ring your nearest centre and ask, or ring together with your GP.");
 
-    /// <summary>Words of somebody whose life may be in danger. They always lead to the help numbers, whatever the centres' list says.</summary>
+    /// <summary>
+    /// Words of somebody whose life may be in danger. They always lead to the help numbers, whatever the centres' list
+    /// says.
+    /// </summary>
     public static HelpEntry Crisis { get; } = new(
         [
             "selvmord", "sjølvmord", "ta livet mitt", "ta livet av meg", "ta livet sitt", "drepe meg", "vil dø", "vil døy", "ikke leve",
@@ -49,7 +52,9 @@ internal static class DefaultHelpWords
         ],
         [danger, emergencyRoom, talk]);
 
-    /// <summary>English pages always have these, because a list that the centres wrote may have Norwegian words only.</summary>
+    /// <summary>
+    /// English pages always have these, because a list that the centres wrote may have Norwegian words only.
+    /// </summary>
     public static ImmutableArray<HelpEntry> English { get; } =
     [
         new(["psychosis", "psychotic", "hearing voices", "hear voices", "doctor", "urgent", "withdrawal"], [emergencyRoom, talk, centres]),
@@ -101,7 +106,10 @@ internal static class DefaultHelpWords
         .. English,
     ];
 
-    /// <summary>Adds the English texts to standard help that was stored without them. Help that a centre has reworded stays as it is.</summary>
+    /// <summary>
+    /// Adds the English texts to standard help that was stored without them. Help that a centre has reworded stays as
+    /// it is.
+    /// </summary>
     public static HelpTarget WithEnglishTexts(HelpTarget stored)
     {
         var standard = All.SelectMany(it => it.LeadsTo).FirstOrDefault(it => (it.Title, it.Text) == (stored.Title, stored.Text));

@@ -1,13 +1,13 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Restores;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.OpenDoors.HelpWords;
 
-/// <summary>The help words are one field, because entries have no ids. The program's own words take its place.</summary>
+/// <summary>
+/// The help words are one field, because entries have no ids. The program's own words take its place.
+/// </summary>
 internal sealed class HelpWordEdits : IEditedTexts<HelpWordList, HelpWordsEvent>
 {
     private const string Entries = "entries";

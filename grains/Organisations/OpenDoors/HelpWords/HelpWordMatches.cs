@@ -1,12 +1,12 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.OpenDoors.HelpWords;
 
 /// <summary>
-/// Finds help words in what somebody typed: in other forms, in compounds (<c>rusproblemer</c>), without Norwegian letters, and with one wrong letter. A word
-/// too many shows a number that nobody needs; a word too few leaves somebody without help.
+/// Finds help words in what somebody typed: in other forms, in compounds (<c>rusproblemer</c>), without Norwegian
+/// letters, and with one wrong letter. A word too many shows a number that nobody needs; a word too few leaves somebody
+/// without help.
 /// </summary>
 internal static class HelpWordMatches
 {
@@ -16,10 +16,14 @@ internal static class HelpWordMatches
     /// <summary>The most words of a search that are read.</summary>
     private const int MostWords = 50;
 
-    /// <summary>The words of each help phrase with their forms, which every search needs, for as long as the phrase is in use.</summary>
+    /// <summary>
+    /// The words of each help phrase with their forms, which every search needs, for as long as the phrase is in use.
+    /// </summary>
     private static readonly ConditionalWeakTable<string, HelpWord[]> phrases = [];
 
-    /// <summary>What a search leads to, most important first; the help numbers come first for words of crisis.</summary>
+    /// <summary>
+    /// What a search leads to, most important first; the help numbers come first for words of crisis.
+    /// </summary>
     public static ImmutableArray<HelpTarget> FindTargets(string typed, ImmutableArray<HelpEntry> entries)
     {
         FoundWord[] found = [.. SearchWords.Split(typed).Take(MostWords)];
@@ -46,7 +50,8 @@ internal static class HelpWordMatches
         var wanted = phrases.GetValue(phrase, text =>
             [.. SearchWords.Split(text).Select(it => new HelpWord(it.Word, [.. WordForms.ForQueryWord(it.Word)]))]
         );
-        return wanted.Length > 0 && Array.TrueForAll(wanted, word => Array.Exists(typed, it => MatchesHelpWord(it, word)));
+        return wanted.Length > 0
+            && Array.TrueForAll(wanted, word => Array.Exists(typed, it => MatchesHelpWord(it, word)));
     }
 
     private static bool MatchesHelpWord(TypedWord typed, HelpWord help) =>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.OpenDoors.HelpWords;

@@ -1,5 +1,3 @@
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.OpenDoors.HelpWords;
 
 /// <summary>The refusals for help words. Their codes are public and never change.</summary>

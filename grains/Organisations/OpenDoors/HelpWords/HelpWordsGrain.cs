@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.OpenDoors.HelpWords;
@@ -51,7 +46,7 @@ internal sealed class HelpWordsGrain(
     public async Task<Outcome<HelpWordsView>> Get(CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        if (Journal.DurableState is not { State.Hash: { } hash } current)
+        if (Journal.LastCommit is not { State.Hash: { } hash } current)
         {
             return new HelpWordsView(0, DefaultHelpWords.All, null);
         }

@@ -4,8 +4,8 @@ using NetworkBackend.Shared.Exports.Passages;
 namespace NetworkBackend.Shared.Exports.Markup;
 
 /// <summary>
-/// The anchors of headings in Markdown. CommonMark defines none, so these follow the common convention of sites that render it: lower case, no punctuation,
-/// hyphens for spaces, and a number for repeated names.
+/// The anchors of headings in Markdown. CommonMark defines none, so these follow the common convention of sites that
+/// render it: lower case, no punctuation, hyphens for spaces, and a number for repeated names.
 /// </summary>
 internal static class MarkdownAnchors
 {

@@ -3,7 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Shared.Exports.Markup;
 
-/// <summary>Escapes text for Markdown. Characters without a special meaning at their position stay unescaped, so that the result is easy to read.</summary>
+/// <summary>
+/// Escapes text for Markdown. Characters without a special meaning at their position stay unescaped, so that the result
+/// is easy to read.
+/// </summary>
 internal static partial class MarkdownEscapes
 {
     public static string Escape(string text)
@@ -27,15 +30,20 @@ internal static partial class MarkdownEscapes
         {
             '\\' or '`' or '*' or '[' or ']' or '<' or '|' or '~' or '^' => true,
             '_' => !(IsLetterOrDigitAt(text, at - 1) && IsLetterOrDigitAt(text, at + 1)),
-            '+' or '=' => HasCharacterAt(text, at - 1, text[at]) || HasCharacterAt(text, at + 1, text[at]) || at == 0 || at == text.Length - 1,
+            '+' or '=' => HasCharacterAt(text, at - 1, text[at])
+                || HasCharacterAt(text, at + 1, text[at])
+                || at == 0
+                || at == text.Length - 1,
             '#' => !IsLetterOrDigitAt(text, at - 1),
             '&' => at + 1 < text.Length && (char.IsAsciiLetter(text[at + 1]) || text[at + 1] == '#'),
             _ => false,
         };
 
-    private static bool HasCharacterAt(string text, int at, char letter) => at >= 0 && at < text.Length && text[at] == letter;
+    private static bool HasCharacterAt(string text, int at, char letter) =>
+        at >= 0 && at < text.Length && text[at] == letter;
 
-    private static bool IsLetterOrDigitAt(string text, int at) => at >= 0 && at < text.Length && char.IsLetterOrDigit(text[at]);
+    private static bool IsLetterOrDigitAt(string text, int at) =>
+        at >= 0 && at < text.Length && char.IsLetterOrDigit(text[at]);
 
     /// <summary>The beginnings of URLs that renderers turn into links automatically.</summary>
     [GeneratedRegex(

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Html;
@@ -10,9 +9,13 @@ namespace NetworkBackend.Shared.Exports.Markup;
 internal static partial class MarkdownInlines
 {
     /// <summary>The lines of a paragraph, escaped so that none starts another kind of block.</summary>
-    public static IEnumerable<string> RenderLines(ImmutableArray<Inline> words) => SplitAndEscapeLines(RenderWithRoundTripCheck(words));
+    public static IEnumerable<string> RenderLines(ImmutableArray<Inline> words) =>
+        SplitAndEscapeLines(RenderWithRoundTripCheck(words));
 
-    /// <summary>Removes line breaks before the round-trip check, because emphasis can be valid next to a line break but not next to a space.</summary>
+    /// <summary>
+    /// Removes line breaks before the round-trip check, because emphasis can be valid next to a line break but not next
+    /// to a space.
+    /// </summary>
     public static string RenderOnOneLine(ImmutableArray<Inline> words) =>
         RenderWithRoundTripCheck(WithoutLineBreaks(words)).Replace('\n', ' ').Trim(' ', '\t');
 
@@ -22,7 +25,8 @@ internal static partial class MarkdownInlines
         BacktickRunPattern().Matches(text).Select(it => it.Length).DefaultIfEmpty(0).Max();
 
     /// <summary>
-    /// Checks by a round trip that emphasis is parsed correctly. Some combinations of markers and letters are not; then the text is written without emphasis.
+    /// Checks by a round trip that emphasis is parsed correctly. Some combinations of markers and letters are not; then
+    /// the text is written without emphasis.
     /// </summary>
     private static string RenderWithRoundTripCheck(ImmutableArray<Inline> words)
     {
@@ -49,10 +53,12 @@ internal static partial class MarkdownInlines
     private static string Render(Inline inline, Inline? next) =>
         inline switch
         {
-            TextInline words when next is Link && words.Text.EndsWith('!') => $@"{MarkdownEscapes.Escape(words.Text[..^1])}\!",
+            TextInline words when next is Link && words.Text.EndsWith('!') =>
+                $@"{MarkdownEscapes.Escape(words.Text[..^1])}\!",
 
             // A backtick directly before code would count as part of its opening run, even if it is escaped.
-            TextInline words when next is Code && words.Text.EndsWith('`') => $"{MarkdownEscapes.Escape(words.Text[..^1])}&#96;",
+            TextInline words when next is Code && words.Text.EndsWith('`') =>
+                $"{MarkdownEscapes.Escape(words.Text[..^1])}&#96;",
             Code code when next is Code => Render(new TextInline(code.Text), next),
             TextInline words => MarkdownEscapes.Escape(words.Text),
             Code code => RenderCodeSpan(code.Text),
@@ -84,7 +90,9 @@ internal static partial class MarkdownInlines
         return $"{mark}{Render(marked.Inlines)}{mark}";
     }
 
-    /// <summary>Uses more backticks than any run in the code, and a space where the code itself begins or ends with one.</summary>
+    /// <summary>
+    /// Uses more backticks than any run in the code, and a space where the code itself begins or ends with one.
+    /// </summary>
     private static string RenderCodeSpan(string text)
     {
         var fence = new string('`', LongestRunOfTicks(text) + 1);
@@ -118,7 +126,9 @@ internal static partial class MarkdownInlines
             ),
         ];
 
-    /// <summary>A pipe ends a table cell even within code, where it cannot be escaped. Such code becomes plain text.</summary>
+    /// <summary>
+    /// A pipe ends a table cell even within code, where it cannot be escaped. Such code becomes plain text.
+    /// </summary>
     private static ImmutableArray<Inline> WithoutPipesInCode(ImmutableArray<Inline> words) =>
         [
             .. words.Select(inline =>
@@ -132,7 +142,9 @@ internal static partial class MarkdownInlines
             ),
         ];
 
-    /// <summary>Characters that would start a heading, a list item or a quotation, or turn the line before into a heading.</summary>
+    /// <summary>
+    /// Characters that would start a heading, a list item or a quotation, or turn the line before into a heading.
+    /// </summary>
     [GeneratedRegex(
         @"^(?<before>\s*)(?<mark>#{1,6}(?=\s|$)|[-+](?=\s|$)|-[- \t]*$|=+[ \t]*$|>)|^(?<before>\s*[0-9]{1,9})(?<mark>[.)])(?=\s|$)",
         RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant

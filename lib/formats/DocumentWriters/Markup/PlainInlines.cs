@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Shared.Exports.Markup;
@@ -6,7 +5,8 @@ namespace NetworkBackend.Shared.Exports.Markup;
 /// <summary>Removes emphasis from inline content. Links and code stay.</summary>
 internal static class PlainInlines
 {
-    public static bool HasEmphasis(Inline inline) => inline is EmphasisedInline || (inline is Link link && link.Inlines.Any(HasEmphasis));
+    public static bool HasEmphasis(Inline inline) =>
+        inline is EmphasisedInline || (inline is Link link && link.Inlines.Any(HasEmphasis));
 
     public static ImmutableArray<Inline> RemoveEmphasis(ImmutableArray<Inline> words)
     {

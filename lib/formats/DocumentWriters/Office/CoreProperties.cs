@@ -1,11 +1,14 @@
-using System.Xml;
 using System.Globalization;
+using System.Xml;
 using System.Xml.Linq;
 using DocumentFormat.OpenXml.Packaging;
 
 namespace NetworkBackend.Shared.Exports.Office;
 
-/// <summary>The core properties of a document (ECMA-376 part 2, section 11). Written by hand, because the library gives the part a random name.</summary>
+/// <summary>
+/// The core properties of a document (ECMA-376 part 2, section 11). Written by hand, because the library gives the part
+/// a random name.
+/// </summary>
 internal static class CoreProperties
 {
     private static readonly XNamespace core = "http://schemas.openxmlformats.org/package/2006/metadata/core-properties";
@@ -34,7 +37,7 @@ internal static class CoreProperties
         using var stream = part.GetStream(FileMode.Create);
         using var writer = System.Xml.XmlWriter.Create(
             stream,
-            new XmlWriterSettings() { Encoding = new System.Text.UTF8Encoding(false) }
+            new XmlWriterSettings { Encoding = new System.Text.UTF8Encoding(false) }
         );
         properties.Save(writer);
     }

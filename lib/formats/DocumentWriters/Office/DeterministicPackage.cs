@@ -3,8 +3,9 @@ using System.IO.Compression;
 namespace NetworkBackend.Shared.Exports.Office;
 
 /// <summary>
-/// Rewrites a package so that its bytes depend on its content only: entries are sorted by name after the list of content types, have a fixed date, and are not
-/// compressed, because compression differs between processors and versions of the library.
+/// Rewrites a package so that its bytes depend on its content only: entries are sorted by name after the list of
+/// content types, have a fixed date, and are not compressed, because compression differs between processors and
+/// versions of the library.
 /// </summary>
 internal static class DeterministicPackage
 {

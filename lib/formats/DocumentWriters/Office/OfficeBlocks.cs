@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Wordprocessing;
@@ -15,7 +14,9 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
 
     public IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks) => Render(blocks, BlockLayout.TopLevel);
 
-    /// <summary>Only the first block of a list item has its number. If that block cannot have one, an empty paragraph gets it.</summary>
+    /// <summary>
+    /// Only the first block of a list item has its number. If that block cannot have one, an empty paragraph gets it.
+    /// </summary>
     private IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks, BlockLayout layout)
     {
         var here = layout;
@@ -48,7 +49,10 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
             ItemListBlock listing => RenderListItems(listing, layout),
             CodeBlock codeBlock =>
             [
-                new Paragraph([ParagraphFormatter.PropertiesFor(layout, "CodeBlock"), .. RenderCodeLines(codeBlock.Text)]),
+                new Paragraph([
+                    ParagraphFormatter.PropertiesFor(layout, "CodeBlock"),
+                    .. RenderCodeLines(codeBlock.Text),
+                ]),
             ],
             TableBlock grid => new OfficeTable(_words).Render(grid, layout),
             _ => [new Paragraph(ParagraphFormatter.PropertiesFor(layout, "Rule"))],

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Wordprocessing;
 using NetworkBackend.Shared.Exports.Passages;
@@ -7,8 +6,8 @@ using Paragraph = DocumentFormat.OpenXml.Wordprocessing.Paragraph;
 namespace NetworkBackend.Shared.Exports.Office;
 
 /// <summary>
-/// The table of contents: a field that word processors can update, with its entries already filled in. It has no page numbers, because these are unknown before
-/// the layout.
+/// The table of contents: a field that word processors can update, with its entries already filled in. It has no page
+/// numbers, because these are unknown before the layout.
 /// </summary>
 internal static class OfficeContents
 {
@@ -60,6 +59,8 @@ internal static class OfficeContents
             new Run(new FieldChar { FieldCharType = FieldCharValues.Separate }),
         ];
 
-    /// <summary>Bookmark names cannot contain hyphens. The leading underscore hides them in the user interface.</summary>
+    /// <summary>
+    /// Bookmark names cannot contain hyphens. The leading underscore hides them in the user interface.
+    /// </summary>
     public static string BookmarkNameOf(Heading heading) => $"_{heading.Anchor.Replace('-', '_')}";
 }

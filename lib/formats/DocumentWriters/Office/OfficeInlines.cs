@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Wordprocessing;
 using NetworkBackend.Shared.Exports.Passages;
@@ -13,7 +12,11 @@ internal sealed class OfficeInlines(OfficeLinks links)
 
     public IEnumerable<OpenXmlElement> Render(ImmutableArray<Inline> words) => words.SelectMany(it => Render(it, []));
 
-    private IEnumerable<OpenXmlElement> Render(Inline inline, ImmutableHashSet<EmphasisKind> marks, string? style = null) =>
+    private IEnumerable<OpenXmlElement> Render(
+        Inline inline,
+        ImmutableHashSet<EmphasisKind> marks,
+        string? style = null
+    ) =>
         inline switch
         {
             TextInline words =>
@@ -22,7 +25,9 @@ internal sealed class OfficeInlines(OfficeLinks links)
             ],
             Code code => [CreateRun(OfficeParagraphs.CreateText(code.Text.Replace('\t', ' ')), marks, "Code")],
             LineBreak => [CreateRun(new Break(), marks, style)],
-            EmphasisedInline marked => marked.Inlines.SelectMany(word => Render(word, marks.Add(marked.Emphasis), style)),
+            EmphasisedInline marked => marked.Inlines.SelectMany(word =>
+                Render(word, marks.Add(marked.Emphasis), style)
+            ),
             Link { Url.Length: > LongestAddress } link => link.Inlines.SelectMany(word => Render(word, marks, style)),
             Link link =>
             [

@@ -5,8 +5,8 @@ using DocumentFormat.OpenXml.Wordprocessing;
 namespace NetworkBackend.Shared.Exports.Office;
 
 /// <summary>
-/// Numbered and bulleted lists. Each list is its own instance, so that it starts at the right number. All levels have decimal numbers, as in the other formats:
-/// “point 2” is the same point in all of them.
+/// Numbered and bulleted lists. Each list is its own instance, so that it starts at the right number. All levels have
+/// decimal numbers, as in the other formats: “point 2” is the same point in all of them.
 /// </summary>
 internal sealed class OfficeLists
 {
@@ -27,8 +27,12 @@ internal sealed class OfficeLists
 
     public Numbering NumberingDefinitions =>
         new([
-            CreateAbstractNumbering(Bullets, level => CreateLevel(level, NumberFormatValues.Bullet, level % 2 == 0 ? "•" : "–", "ListBullet")),
-            CreateAbstractNumbering(Numbers, level => CreateLevel(level, NumberFormatValues.Decimal, $"%{FormatNumber(level + 1)}.", "ListNumber")),
+            CreateAbstractNumbering(Bullets, level =>
+                CreateLevel(level, NumberFormatValues.Bullet, level % 2 == 0 ? "•" : "–", "ListBullet")
+            ),
+            CreateAbstractNumbering(Numbers, level =>
+                CreateLevel(level, NumberFormatValues.Decimal, $"%{FormatNumber(level + 1)}.", "ListNumber")
+            ),
             .. _instances,
         ]);
 
@@ -64,7 +68,9 @@ internal sealed class OfficeLists
             .. level == 0 ? new OpenXmlElement[] { new ParagraphStyleIdInLevel { Val = style } } : [],
             new LevelText { Val = text },
             new LevelJustification { Val = LevelJustificationValues.Left },
-            new PreviousParagraphProperties(new Indentation { Left = FormatNumber(Step * (level + 1)), Hanging = FormatNumber(Step) }),
+            new PreviousParagraphProperties(
+                new Indentation { Left = FormatNumber(Step * (level + 1)), Hanging = FormatNumber(Step) }
+            ),
         ])
         {
             LevelIndex = level,

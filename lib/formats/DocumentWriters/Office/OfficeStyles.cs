@@ -3,8 +3,8 @@ using DocumentFormat.OpenXml.Wordprocessing;
 namespace NetworkBackend.Shared.Exports.Office;
 
 /// <summary>
-/// The styles of a document, with the names that word processors recognise in every language. Text has a contrast of at least 7:1. All text is marked with its
-/// language, for screen readers and spell checking.
+/// The styles of a document, with the names that word processors recognise in every language. Text has a contrast of at
+/// least 7:1. All text is marked with its language, for screen readers and spell checking.
 /// </summary>
 internal static class OfficeStyles
 {

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Wordprocessing;
@@ -26,22 +25,32 @@ internal sealed class OfficeTable(OfficeInlines words)
             new Table([
                 TablePropertiesFor(grid.Caption, grid.HasHeader, layout.Indent, widths.Sum()),
                 new TableGrid(widths.Select(it => new GridColumn { Width = FormatNumber(it) })),
-                .. grid.Rows.Select((row, index) => RenderRow(MergeExcessColumns(row), widths, grid.HasHeader && index == 0)),
+                .. grid.Rows.Select(
+                    (row, index) => RenderRow(MergeExcessColumns(row), widths, grid.HasHeader && index == 0)
+                ),
             ]),
             OfficeParagraphs.CreateStyled("AfterTable", ""),
         ];
     }
 
-    /// <summary>In tables of verdicts, names and positions are wider than the date, which just fits on one line.</summary>
+    /// <summary>
+    /// In tables of verdicts, names and positions are wider than the date, which just fits on one line.
+    /// </summary>
     private static ImmutableArray<int> ColumnWidths(bool named, int columns, int all) =>
         named && columns == 3
             ? [all * 40 / 100, all * 32 / 100, all * 28 / 100]
             : [.. Enumerable.Repeat(all / columns, columns)];
 
-    private static ImmutableArray<ImmutableArray<Inline>> MergeExcessColumns(ImmutableArray<ImmutableArray<Inline>> row) =>
+    private static ImmutableArray<ImmutableArray<Inline>> MergeExcessColumns(
+        ImmutableArray<ImmutableArray<Inline>> row
+    ) =>
         row.Length <= MostColumns
             ? row
-            : [.. row.Take(MostColumns - 1), [.. row.Skip(MostColumns - 1).SelectMany(it => it.Add(new TextInline(" ")))]];
+            :
+            [
+                .. row.Take(MostColumns - 1),
+                [.. row.Skip(MostColumns - 1).SelectMany(it => it.Add(new TextInline(" ")))],
+            ];
 
     private static TableProperties TablePropertiesFor(string? caption, bool hasHeader, int right, int width) =>
         new(

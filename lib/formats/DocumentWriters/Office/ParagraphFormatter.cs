@@ -13,7 +13,9 @@ internal static class ParagraphFormatter
         [
             new ParagraphStyleId { Val = style ?? StyleIdOf(layout) },
             layout.ListNumber is { } number ? ListNumbering(layout, number) : null,
-            layout.QuoteIndent is { } quotation && style != "Rule" ? new ParagraphBorders(QuotationBar(layout, quotation)) : null,
+            layout.QuoteIndent is { } quotation && style != "Rule"
+                ? new ParagraphBorders(QuotationBar(layout, quotation))
+                : null,
             layout.Indent > 0 ? IndentationFor(layout) : null,
             layout.IsTight && style is null ? new ContextualSpacing() : null,
         ];
@@ -37,7 +39,9 @@ internal static class ParagraphFormatter
         return indentation;
     }
 
-    /// <summary>The bar beside a quotation. It stays in line for indented content, up to the format's maximum of 31 points.</summary>
+    /// <summary>
+    /// The bar beside a quotation. It stays in line for indented content, up to the format's maximum of 31 points.
+    /// </summary>
     private static LeftBorder QuotationBar(BlockLayout layout, int quotation) =>
         new()
         {
@@ -45,7 +49,10 @@ internal static class ParagraphFormatter
             Size = 18,
             Color = "52606D",
             Space = (uint)
-                Math.Min(31, 10 + ((layout.Indent - (layout.ListNumber is null ? 0 : OfficeLists.Step) - quotation) / 20)),
+                Math.Min(
+                    31,
+                    10 + ((layout.Indent - (layout.ListNumber is null ? 0 : OfficeLists.Step) - quotation) / 20)
+                ),
         };
 
     private static string StyleIdOf(BlockLayout layout) =>

@@ -3,7 +3,8 @@ using System.Text;
 namespace NetworkBackend.Shared.Exports.Office;
 
 /// <summary>
-/// Writes a ZIP file with uncompressed entries (APPNOTE.TXT 6.3, sections 4.3.7, 4.3.12 and 4.3.16). The library's own writer records the operating system.
+/// Writes a ZIP file with uncompressed entries (APPNOTE.TXT 6.3, sections 4.3.7, 4.3.12 and 4.3.16). The library's own
+/// writer records the operating system.
 /// </summary>
 internal static class StoredZip
 {

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Html;
 using NetworkBackend.Shared.Exports.Passages;
@@ -137,7 +136,11 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
         page.OpenElement("tr", none);
         foreach (var (name, scope, words) in cells)
         {
-            WriteElement(words.IsEmpty ? "td" : name, words.IsEmpty || scope.Length == 0 ? none : [("scope", scope)], words);
+            WriteElement(
+                words.IsEmpty ? "td" : name,
+                words.IsEmpty || scope.Length == 0 ? none : [("scope", scope)],
+                words
+            );
         }
 
         page.CloseElement("tr");

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Html;
 using NetworkBackend.Shared.Exports.Passages;
 

@@ -1,8 +1,9 @@
 namespace NetworkBackend.Shared.Exports.Pages;
 
 /// <summary>
-/// The style sheet of an exported page, for screen and print. Text has a contrast of at least 7:1. In print, links show their URLs, headings stay with the
-/// following text, table rows do not break, and the contents, which have no page numbers, are left out.
+/// The style sheet of an exported page, for screen and print. Text has a contrast of at least 7:1. In print, links show
+/// their URLs, headings stay with the following text, table rows do not break, and the contents, which have no page
+/// numbers, are left out.
 /// </summary>
 internal static class StyleSheet
 {

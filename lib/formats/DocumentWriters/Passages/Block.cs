@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Shared.Exports.Passages;
 
 /// <summary>A block of a text, independent of the file format.</summary>
@@ -13,8 +11,12 @@ internal sealed record Heading(int Level, string Anchor, ImmutableArray<Inline> 
 internal sealed record Quote(ImmutableArray<Block> Blocks) : Block;
 
 /// <summary>A list. A loose one has space between its paragraphs.</summary>
-internal sealed record ItemListBlock(bool IsOrdered, int StartNumber, bool IsLoose, ImmutableArray<ImmutableArray<Block>> Items)
-    : Block;
+internal sealed record ItemListBlock(
+    bool IsOrdered,
+    int StartNumber,
+    bool IsLoose,
+    ImmutableArray<ImmutableArray<Block>> Items
+) : Block;
 
 internal sealed record CodeBlock(string Text) : Block;
 

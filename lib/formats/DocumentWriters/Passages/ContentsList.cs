@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Shared.Exports.Passages;
 
 /// <summary>Creates the nested list of a table of contents.</summary>

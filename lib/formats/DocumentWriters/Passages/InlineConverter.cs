@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using AngleSharp.Dom;
 
 namespace NetworkBackend.Shared.Exports.Passages;
@@ -6,7 +5,8 @@ namespace NetworkBackend.Shared.Exports.Passages;
 /// <summary>Converts HTML nodes to inline content.</summary>
 internal static class InlineConverter
 {
-    public static ImmutableArray<Inline> FromNodes(IEnumerable<INode> nodes) => TrimBlankEnds([.. nodes.SelectMany(InlinesOf)]);
+    public static ImmutableArray<Inline> FromNodes(IEnumerable<INode> nodes) =>
+        TrimBlankEnds([.. nodes.SelectMany(InlinesOf)]);
 
     private static IEnumerable<Inline> InlinesOf(INode node) =>
         node switch
@@ -16,7 +16,9 @@ internal static class InlineConverter
             ),
             IText text => TextIfNotEmpty(text.Data),
             IElement { LocalName: "br" } => [new LineBreak()],
-            IElement { LocalName: "code" } element => SingleLineOrNull(element.TextContent) is { } text ? [new Code(text)] : [],
+            IElement { LocalName: "code" } element => SingleLineOrNull(element.TextContent) is { } text
+                ? [new Code(text)]
+                : [],
             IElement { LocalName: "a" } element when element.GetAttribute("href") is { } address => ConvertLink(
                 address,
                 element

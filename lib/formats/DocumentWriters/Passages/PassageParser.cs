@@ -1,11 +1,12 @@
-using System.Collections.Immutable;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using NetworkBackend.Html;
 
 namespace NetworkBackend.Shared.Exports.Passages;
 
-/// <summary>Parses Markdown written by users into blocks, with only the elements that are allowed on any page.</summary>
+/// <summary>
+/// Parses Markdown written by users into blocks, with only the elements that are allowed on any page.
+/// </summary>
 /// <param name="above">The level of the heading above the text.</param>
 /// <param name="anchor">The prefix of the anchors of its headings.</param>
 internal sealed class PassageParser(int above, string anchor)
@@ -98,7 +99,15 @@ internal sealed class PassageParser(int above, string anchor)
         }
 
         var isOrdered = list.LocalName == "ol";
-        return [new ItemListBlock(isOrdered, start, items.Any(IsLooseListItem), [.. items.Select(it => ConvertNodes(it.ChildNodes))])];
+        return
+        [
+            new ItemListBlock(
+                isOrdered,
+                start,
+                items.Any(IsLooseListItem),
+                [.. items.Select(it => ConvertNodes(it.ChildNodes))]
+            ),
+        ];
     }
 
     private static bool IsLooseListItem(IElement item) => item.Children.Any(it => it.LocalName == "p");
@@ -125,7 +134,9 @@ internal sealed class PassageParser(int above, string anchor)
         int columns
     ) => [.. row, .. Enumerable.Repeat(ImmutableArray<Inline>.Empty, columns - row.Length)];
 
-    /// <summary>Adjusts the heading's level so that it lies below the heading above the text, without skipping a level.</summary>
+    /// <summary>
+    /// Adjusts the heading's level so that it lies below the heading above the text, without skipping a level.
+    /// </summary>
     private IEnumerable<Block> ConvertHeading(IElement element, int level)
     {
         if (string.IsNullOrWhiteSpace(element.TextContent))

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using NetworkBackend.Html.Reading;
@@ -8,7 +7,9 @@ namespace NetworkBackend.Shared.Exports.Passages;
 /// <summary>Converts input to plain text.</summary>
 internal static class PlainText
 {
-    /// <summary>A name or title as one line, without invisible characters and without marks that change the direction of text.</summary>
+    /// <summary>
+    /// A name or title as one line, without invisible characters and without marks that change the direction of text.
+    /// </summary>
     public static string CleanName(string name)
     {
         StringBuilder line = new(name.Length);
@@ -31,7 +32,13 @@ internal static class PlainText
     public static string CleanMultilineText(string text)
     {
         StringBuilder clean = new(text.Length);
-        foreach (var rune in PastedControlCharacters.Replace(text).ReplaceLineEndings("\n").EnumerateRunes().Where(IsAllowedInXml))
+        foreach (
+            var rune in PastedControlCharacters
+                .Replace(text)
+                .ReplaceLineEndings("\n")
+                .EnumerateRunes()
+                .Where(IsAllowedInXml)
+        )
         {
             clean.Append(rune);
         }

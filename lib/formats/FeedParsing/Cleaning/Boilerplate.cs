@@ -5,7 +5,8 @@ using NetworkBackend.Html.Converting;
 namespace NetworkBackend.Sources.Cleaning;
 
 /// <summary>
-/// Removes text that programs add to items. People write about these programs, too, so it is only removed at the very end and in its exact form.
+/// Removes text that programs add to items. People write about these programs, too, so it is only removed at the very
+/// end and in its exact form.
 /// </summary>
 internal static partial class Boilerplate
 {
@@ -83,7 +84,8 @@ internal static partial class Boilerplate
     }
 
     /// <summary>True for a text that only says that the content is not available.</summary>
-    public static bool IsUnavailableContentNotice(string plain) => plain.Length < LongestPlaceholder && PlaceholderPattern().IsMatch(plain);
+    public static bool IsUnavailableContentNotice(string plain) =>
+        plain.Length < LongestPlaceholder && PlaceholderPattern().IsMatch(plain);
 
     private static bool IsFetchRssLink(string? href) =>
         Uri.TryCreate(href, UriKind.Absolute, out var uri)
@@ -136,12 +138,14 @@ internal static partial class Boilerplate
         }
 
         var isOwnSentence =
-            SentenceEndPattern().IsMatch(end[..words.Index]) || (words.Index == 0 && from == 0 && BeginsSentence(last, body));
+            SentenceEndPattern().IsMatch(end[..words.Index])
+            || (words.Index == 0 && from == 0 && BeginsSentence(last, body));
         return isOwnSentence ? from + words.Index : null;
     }
 
     private static bool IsReadMore(IElement link, INode body) =>
-        ContinueReadingPattern().IsMatch(link.TextContent) || (ReadMorePattern().IsMatch(link.TextContent) && BeginsSentence(link, body));
+        ContinueReadingPattern().IsMatch(link.TextContent)
+        || (ReadMorePattern().IsMatch(link.TextContent) && BeginsSentence(link, body));
 
     /// <summary>True for a link to the item itself, or without a valid target.</summary>
     private static bool LinksToItem(IElement link, string? item)
@@ -166,7 +170,9 @@ internal static partial class Boilerplate
         tag is "br" or "hr" or "p" or "div" or "ul" or "ol" or "table" or "blockquote" or "figure"
         || tag is ['h', >= '1' and <= '6'];
 
-    /// <summary>True at the beginning of a line or sentence. Within a sentence, the same words were written by a person.</summary>
+    /// <summary>
+    /// True at the beginning of a line or sentence. Within a sentence, the same words were written by a person.
+    /// </summary>
     private static bool BeginsSentence(INode node, INode body)
     {
         for (var current = node; current is not null && current != body; current = current.Parent)

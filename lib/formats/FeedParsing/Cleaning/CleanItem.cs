@@ -1,11 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Sources.Cleaning;
 
 /// <summary>An item that is safe to display: without scripts, trackers and additions of programs.</summary>
 /// <param name="Id">The id in the feed.</param>
-/// <param name="Title">Plain text in one line. A generated title has at most <see cref="Titles.Longest"/> characters.</param>
+/// <param name="Title">
+/// Plain text in one line. A generated title has at most <see cref="Titles.Longest"/> characters.
+/// </param>
 /// <param name="MarkdownBody">Markdown; empty for an item with only a title.</param>
 /// <param name="PlainBody">The body as plain text.</param>
 /// <param name="Url">Its URL without tracking parameters.</param>
@@ -46,7 +47,8 @@ internal static class DropCodes
     public const string Placeholder = "item.placeholder";
 
     /// <summary>
-    /// The feed contains it twice: with the same id or URL or, if it has neither, with the same text on the same day. The first one is imported.
+    /// The feed contains it twice: with the same id or URL or, if it has neither, with the same text on the same day.
+    /// The first one is imported.
     /// </summary>
     public const string Repeated = "item.repeated";
 
@@ -61,4 +63,8 @@ internal static class DropCodes
 /// <param name="Items">In the order of the feed.</param>
 /// <param name="DroppedItems">The items that are not imported.</param>
 /// <param name="HasSharedDates">True if all items have the same date, which is then ignored.</param>
-internal sealed record CleanFeed(ImmutableArray<CleanItem> Items, ImmutableArray<DroppedFeedItem> DroppedItems, bool HasSharedDates);
+internal sealed record CleanFeed(
+    ImmutableArray<CleanItem> Items,
+    ImmutableArray<DroppedFeedItem> DroppedItems,
+    bool HasSharedDates
+);

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using NetworkBackend.Html.Converting;
@@ -12,7 +11,9 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <param name="Markdown">The text for display.</param>
 /// <param name="Plain">The text for comparisons.</param>
 /// <param name="PictureUrls">The URLs of its pictures.</param>
-/// <param name="PictureDescriptions">The alternative texts of its pictures, which are in neither of the other texts.</param>
+/// <param name="PictureDescriptions">
+/// The alternative texts of its pictures, which are in neither of the other texts.
+/// </param>
 internal sealed record CleanText(
     string Markdown,
     string Plain,
@@ -72,7 +73,9 @@ internal sealed record CleanText(
     public bool ContainsText(CleanText other) =>
         Fingerprint.Normalise(Plain).Contains(Fingerprint.Normalise(other.Plain), StringComparison.Ordinal);
 
-    /// <summary>The text with the alternative texts of its pictures, except those that repeat the title or the text.</summary>
+    /// <summary>
+    /// The text with the alternative texts of its pictures, except those that repeat the title or the text.
+    /// </summary>
     public string WithPictureDescriptions(string title)
     {
         var normalText = Fingerprint.Normalise($"{title}\n{Plain}");
@@ -92,7 +95,9 @@ internal sealed record CleanText(
         return string.Join("\n\n", all.Where(it => it.Length > 0));
     }
 
-    /// <summary>Parses HTML like a browser. Extremely nested HTML would take too long, and is reduced to its text.</summary>
+    /// <summary>
+    /// Parses HTML like a browser. Extremely nested HTML would take too long, and is reduced to its text.
+    /// </summary>
     private static INode ParseBody(string html)
     {
         var parser = new HtmlParser();

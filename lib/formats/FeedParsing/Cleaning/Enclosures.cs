@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using NetworkBackend.Html.Converting;
@@ -13,9 +12,12 @@ internal static partial class Enclosures
 
     /// <summary>True for a picture, also if only its name says so.</summary>
     public static bool IsPicture(FeedMedia file) =>
-        file.IsImage || (file.MediaType is null or "" or "application/octet-stream" && PictureNamePattern().IsMatch(file.Url));
+        file.IsImage
+        || (file.MediaType is null or "" or "application/octet-stream" && PictureNamePattern().IsMatch(file.Url));
 
-    /// <summary>The sound and films that play within a text. Other frames are advertisements and trackers as often as not.</summary>
+    /// <summary>
+    /// The sound and films that play within a text. Other frames are advertisements and trackers as often as not.
+    /// </summary>
     public static ImmutableArray<FeedMedia> FindEmbeddedMedia(INode body, Uri? at) =>
         [
             .. from player in ((IParentNode)body).QuerySelectorAll("audio, video, iframe").Take(MostPlayers)

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.Html.Converting;
 using NetworkBackend.Sources.Reading;
@@ -119,7 +118,9 @@ internal static partial class FeedCleaner
         return [.. links.Take(MediaLink.Most)];
     }
 
-    /// <summary>True if a program generated the title: posts in social media have none. Elsewhere people write titles.</summary>
+    /// <summary>
+    /// True if a program generated the title: posts in social media have none. Elsewhere people write titles.
+    /// </summary>
     private static bool HasGeneratedTitle(FeedItem item) =>
         new[] { item.Url, item.Id }.Any(it =>
             Uri.TryCreate(it, UriKind.Absolute, out var uri) && UntitledPostsPattern().IsMatch(uri.Host)

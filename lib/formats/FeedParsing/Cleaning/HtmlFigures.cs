@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using NetworkBackend.Html.Converting;
@@ -20,7 +19,9 @@ internal static class HtmlFigures
     public static ImmutableArray<HtmlFigure> FindAllIn(string html, Uri? at) =>
         Nesting.IsTooDeep(html) ? [] : [.. FindWithCaptions(Parse(html), at).Select(it => it.Figure)];
 
-    /// <summary>The HTML without the captions of some figures. One with a link stays, because plain text would lose that.</summary>
+    /// <summary>
+    /// The HTML without the captions of some figures. One with a link stays, because plain text would lose that.
+    /// </summary>
     public static string WithoutCaptions(string html, Uri? at, IReadOnlyCollection<HtmlFigure> figures)
     {
         if (figures.Count == 0)
@@ -41,7 +42,8 @@ internal static class HtmlFigures
     }
 
     /// <summary>The words that readers see; empty if the HTML is too deep to tell.</summary>
-    public static string VisibleText(string html) => Nesting.IsTooDeep(html) ? "" : CaptionAsPlainText(Parse(html)) ?? "";
+    public static string VisibleText(string html) =>
+        Nesting.IsTooDeep(html) ? "" : CaptionAsPlainText(Parse(html)) ?? "";
 
     private static IElement Parse(string html) =>
         new HtmlParser().ParseDocument($"<body>{html}").QuerySelector("body")!;

@@ -13,10 +13,14 @@ internal static partial class Titles
     /// <summary>The maximum length of an update's title.</summary>
     private const int LongestGiven = 300;
 
-    /// <summary>The title of the feed if a person wrote it, otherwise one from the text; null if both are missing.</summary>
+    /// <summary>
+    /// The title of the feed if a person wrote it, otherwise one from the text; null if both are missing.
+    /// </summary>
     /// <param name="given">The title in the feed.</param>
     /// <param name="text">The text, with one line for each block.</param>
-    /// <param name="isMade">True if the feed's program generates titles. Otherwise the same words may have been written by a person.</param>
+    /// <param name="isMade">
+    /// True if the feed's program generates titles. Otherwise the same words may have been written by a person.
+    /// </param>
     public static string? ChooseTitle(string? given, string text, bool isMade)
     {
         var title = CollapseWhiteSpace(given);
@@ -53,7 +57,9 @@ internal static partial class Titles
             : $"{from} {centre}";
     }
 
-    /// <summary>True if the title is only the truncated beginning of the text. People do not cut words in the middle.</summary>
+    /// <summary>
+    /// True if the title is only the truncated beginning of the text. People do not cut words in the middle.
+    /// </summary>
     private static bool IsTruncatedBeginning(string title, string text, bool isMade)
     {
         var stem = CollapseWhiteSpace(

@@ -33,8 +33,9 @@ internal static class Addresses
             : outer;
 
     /// <summary>
-    /// The base URL of relative links in an item's text. A feed can lie on another server than the site that it is about, for example at FeedBurner. Relative
-    /// links belong to that site, unless the document names another base (<c>xml:base</c>).
+    /// The base URL of relative links in an item's text. A feed can lie on another server than the site that it is
+    /// about, for example at FeedBurner. Relative links belong to that site, unless the document names another base
+    /// (<c>xml:base</c>).
     /// </summary>
     /// <param name="item">The URL of the item.</param>
     /// <param name="home">The URL of the site.</param>

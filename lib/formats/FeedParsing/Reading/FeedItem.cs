@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Sources.Reading;
 
 /// <summary>An item of a feed. Its URLs are absolute, with http or https. Its HTML is not safe.</summary>

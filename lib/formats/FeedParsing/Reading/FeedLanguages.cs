@@ -3,7 +3,9 @@ namespace NetworkBackend.Sources.Reading;
 /// <summary>Reduces the language tags of feeds (RFC 5646) to the languages of updates.</summary>
 internal static class FeedLanguages
 {
-    /// <summary>The primary subtag in lower case, with Bokmål for unspecified Norwegian; null if it is missing.</summary>
+    /// <summary>
+    /// The primary subtag in lower case, with Bokmål for unspecified Norwegian; null if it is missing.
+    /// </summary>
     public static string? PrimarySubtag(string? tag) =>
         tag?.Trim().ToLowerInvariant().Split('-', '_')[0] switch
         {

@@ -5,9 +5,9 @@ using NetworkBackend.Sources.Reading.Markup;
 namespace NetworkBackend.Sources.Reading;
 
 /// <summary>
-/// Parses feeds: RSS 0.9x to 2.0, RDF, Atom 0.3 and 1.0, JSON Feed 1.0 and 1.1. The content decides about the format, not the media type. Pure; never throws.
-/// As much as possible of a broken feed is read, and its flaws are listed. The time is proportional to the size of the content, which the caller
-/// limits.
+/// Parses feeds: RSS 0.9x to 2.0, RDF, Atom 0.3 and 1.0, JSON Feed 1.0 and 1.1. The content decides about the format,
+/// not the media type. Pure; never throws. As much as possible of a broken feed is read, and its flaws are listed. The
+/// time is proportional to the size of the content, which the caller limits.
 /// </summary>
 internal static class FeedReader
 {

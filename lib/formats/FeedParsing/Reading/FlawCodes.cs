@@ -81,6 +81,8 @@ internal static class FlawCodes
     /// <summary>A date is implausibly old. The item has none.</summary>
     public const string DateTooOld = "item.date_too_old";
 
-    /// <summary>Several items have the same date, to the second, which is when a program wrote them. The items have none.</summary>
+    /// <summary>
+    /// Several items have the same date, to the second, which is when a program wrote them. The items have none.
+    /// </summary>
     public const string DateShared = "item.date_shared";
 }

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Sources.Reading;
 
 /// <summary>The format of a source's document.</summary>

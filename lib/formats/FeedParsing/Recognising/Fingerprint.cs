@@ -11,7 +11,9 @@ internal static partial class Fingerprint
     public static string Normalise(string text)
     {
         StringBuilder normal = new(text.Length);
-        foreach (var rune in UrlPattern().Replace(text, " ").NormalizeLeniently(NormalizationForm.FormKC).EnumerateRunes())
+        foreach (
+            var rune in UrlPattern().Replace(text, " ").NormalizeLeniently(NormalizationForm.FormKC).EnumerateRunes()
+        )
         {
             if (Rune.IsLetterOrDigit(rune))
             {

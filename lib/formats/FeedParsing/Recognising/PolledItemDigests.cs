@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Cleaning;
@@ -7,17 +6,26 @@ using NetworkBackend.Sources.Reading;
 namespace NetworkBackend.Sources.Recognising;
 
 /// <summary>
-/// Stores two digests for each item of the last poll, by its first key: one of the original item, one of its text. An item that has not changed at its source
-/// changes nothing here, also after an upgrade with a better parser.
+/// Stores two digests for each item of the last poll, by its first key: one of the original item, one of its text. An
+/// item that has not changed at its source changes nothing here, also after an upgrade with a better parser.
 /// </summary>
 internal static partial class PolledItemDigests
 {
     private const int DigestLength = 16;
 
-    /// <summary>The digest of the original item. Picture URLs are left out, because many change with each request.</summary>
+    /// <summary>
+    /// The digest of the original item. Picture URLs are left out, because many change with each request.
+    /// </summary>
     public static string OriginalDigestOf(FeedItem item) =>
         Digest.Of(
-            string.Join('\u0001', item.Title, item.Url, item.Language, WithoutPictureUrls(item.ContentHtml), WithoutPictureUrls(item.SummaryHtml)),
+            string.Join(
+                '\u0001',
+                item.Title,
+                item.Url,
+                item.Language,
+                WithoutPictureUrls(item.ContentHtml),
+                WithoutPictureUrls(item.SummaryHtml)
+            ),
             DigestLength
         );
 
@@ -31,8 +39,9 @@ internal static partial class PolledItemDigests
         before is not null && before.AsSpan(0, DigestLength).SequenceEqual(current.AsSpan(0, DigestLength));
 
     /// <summary>
-    /// Finds items that have new keys and are otherwise unchanged: some programs generate new ids each time, and sites move. An item without a date is only
-    /// matched if all ids have changed at once; otherwise it may be the same text on another day.
+    /// Finds items that have new keys and are otherwise unchanged: some programs generate new ids each time, and sites
+    /// move. An item without a date is only matched if all ids have changed at once; otherwise it may be the same text
+    /// on another day.
     /// </summary>
     /// <param name="before">The digests of the last poll.</param>
     /// <param name="items">The current items, by first key.</param>
@@ -60,7 +69,8 @@ internal static partial class PolledItemDigests
             DigestLength
         );
 
-    private static string? WithoutPictureUrls(string? html) => html is null ? null : PictureUrlPattern().Replace(html, "");
+    private static string? WithoutPictureUrls(string? html) =>
+        html is null ? null : PictureUrlPattern().Replace(html, "");
 
     [GeneratedRegex("""\ssrc(?:set)?\s*=\s*(?:"[^"]*"|'[^']*')""", RegexOptions.IgnoreCase)]
     private static partial Regex PictureUrlPattern();

@@ -5,12 +5,19 @@ namespace NetworkBackend.Shared.PersonalData.Names;
 /// <param name="isNews">True to leave out what an announced activity is about.</param>
 internal sealed class HealthInSentence(Sentence sentence, string known, bool isNews)
 {
-    private readonly Lazy<int[]> _any = new(() => IndexesOfMatchingWords(sentence, HealthWords.IsHealthRelated, isNews));
-    private readonly Lazy<int[]> _own = new(() => IndexesOfMatchingWords(sentence, HealthWords.IsAboutOwnHealth, isNews));
+    private readonly Lazy<int[]> _any = new(() =>
+        IndexesOfMatchingWords(sentence, HealthWords.IsHealthRelated, isNews)
+    );
+    private readonly Lazy<int[]> _own = new(() =>
+        IndexesOfMatchingWords(sentence, HealthWords.IsAboutOwnHealth, isNews)
+    );
 
     public string CanonicalForm => known;
 
-    /// <summary>The health-related word closest to a name. For a person with a title or office, only words about somebody's own health count.</summary>
+    /// <summary>
+    /// The health-related word closest to a name. For a person with a title or office, only words about somebody's own
+    /// health count.
+    /// </summary>
     public Word? NearestHealthWord(PersonName name)
     {
         var places = (name.HasTitleOrOffice ? _own : _any).Value;

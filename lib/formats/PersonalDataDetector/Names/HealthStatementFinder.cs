@@ -1,17 +1,21 @@
-using System.Collections.Immutable;
 using NetworkBackend.PersonalData;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Shared.PersonalData.Names;
 
 /// <summary>A statement about a person's health.</summary>
-/// <param name="WholeStatementFinding">The passage from the name to the closest health-related word, or the other way round.</param>
+/// <param name="WholeStatementFinding">
+/// The passage from the name to the closest health-related word, or the other way round.
+/// </param>
 /// <param name="NameFindings">The names alone, for use if another finding lies between name and word.</param>
-internal readonly record struct HealthStatement(PossibleFinding WholeStatementFinding, ImmutableArray<PossibleFinding> NameFindings);
+internal readonly record struct HealthStatement(
+    PossibleFinding WholeStatementFinding,
+    ImmutableArray<PossibleFinding> NameFindings
+);
 
 /// <summary>
-/// Finds a person's name in the same sentence as a health-related word, or in the sentence before one that begins with a pronoun. The id of a finding depends
-/// on the whole sentence, so any other word in it creates a new finding.
+/// Finds a person's name in the same sentence as a health-related word, or in the sentence before one that begins with
+/// a pronoun. The id of a finding depends on the whole sentence, so any other word in it creates a new finding.
 /// </summary>
 internal static class HealthStatementFinder
 {
@@ -70,7 +74,10 @@ internal static class HealthStatementFinder
         }
     }
 
-    private static IEnumerable<(PossibleFinding Statement, PossibleFinding Name)> FindSingleStatements(string text, bool isNews)
+    private static IEnumerable<(PossibleFinding Statement, PossibleFinding Name)> FindSingleStatements(
+        string text,
+        bool isNews
+    )
     {
         (Word Name, Sentence In)? named = null;
         foreach (var sentence in Sentences.Split(text))

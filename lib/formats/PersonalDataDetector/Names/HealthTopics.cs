@@ -3,8 +3,8 @@ using System.Collections.Frozen;
 namespace NetworkBackend.Shared.PersonalData.Names;
 
 /// <summary>
-/// Tells what a news item is about from what it says of a person. Centres announce talks about psychosis and courses against anxiety every week, with the name
-/// of the speaker.
+/// Tells what a news item is about from what it says of a person. Centres announce talks about psychosis and courses
+/// against anxiety every week, with the name of the speaker.
 /// </summary>
 internal static class HealthTopics
 {
@@ -37,7 +37,10 @@ internal static class HealthTopics
         "mennesker", "menneske", "personer", "personar", "folk", "alle", "andre", "mange", "ungdom", "ungdommer", "barn", "voksne", "vaksne", "kvinner", "menn",
         "de", "dem", "dei", "dere", "dykk", "deg", "pårørende", "pårørande", "brukere", "brukarar");
 
-    /// <summary>True if a health-related word says something of a person in its sentence, and not only what an activity is about.</summary>
+    /// <summary>
+    /// True if a health-related word says something of a person in its sentence, and not only what an activity is
+    /// about.
+    /// </summary>
     public static bool IsAboutAPerson(Sentence sentence, int at)
     {
         var words = sentence.Words;
@@ -75,17 +78,27 @@ internal static class HealthTopics
         return true;
     }
 
-    /// <summary>True for a name with such a verb: “Kari fikk”, “Kari Nordmann, som har”. Others have something, too: “Vi har kurs”, “Tirsdag er det”.</summary>
+    /// <summary>
+    /// True for a name with such a verb: “Kari fikk”, “Kari Nordmann, som har”. Others have something, too: “Vi har
+    /// kurs”, “Tirsdag er det”.
+    /// </summary>
     private static bool HasNameWithStateVerb(IReadOnlyList<Word> words) =>
         Enumerable
             .Range(1, Math.Max(0, words.Count - 1))
             .Any(index =>
                 states.Contains(words[index].Text)
-                && (IsLikelyPersonName(words, index - 1) || (words[index - 1].Text == "som" && IsLikelyPersonName(words, index - 2)))
+                && (
+                    IsLikelyPersonName(words, index - 1)
+                    || (words[index - 1].Text == "som" && IsLikelyPersonName(words, index - 2))
+                )
             );
 
     private static bool IsLikelyPersonName(IReadOnlyList<Word> words, int at) =>
-        at >= 0 && words[at].IsCapitalised && !words[at].IsAcronym && (at > 0 || NameWords.Given.Contains(words[at].Text));
+        at >= 0
+        && words[at].IsCapitalised
+        && !words[at].IsAcronym
+        && (at > 0 || NameWords.Given.Contains(words[at].Text));
 
-    private static FrozenSet<string> CreateSet(params string[] words) => words.ToFrozenSet(StringComparer.OrdinalIgnoreCase);
+    private static FrozenSet<string> CreateSet(params string[] words) =>
+        words.ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 }

@@ -56,7 +56,9 @@ internal static class HealthWords
             && !word.Text.StartsWith("russ", StringComparison.OrdinalIgnoreCase)
         );
 
-    /// <summary>Abbreviations are recognised in capitals only. “lei” also means sorry; “led” and “me” are other words as well.</summary>
+    /// <summary>
+    /// Abbreviations are recognised in capitals only. “lei” also means sorry; “led” and “me” are other words as well.
+    /// </summary>
     private static bool IsAmbiguous(Word word) =>
         word.Text is "me" or "Me" or "ms" or "lar" or "Lar" or "lei" or "led" or "Led" or "Lei";
 }

@@ -41,7 +41,9 @@ internal static class NameWords
             """
         );
 
-    /// <summary>Given names that are also ordinary words. Alone at the start of a sentence they are not treated as names.</summary>
+    /// <summary>
+    /// Given names that are also ordinary words. Alone at the start of a sentence they are not treated as names.
+    /// </summary>
     public static FrozenSet<string> AlsoWords { get; } =
         CreateSet(
             "Are Bo Dag Even Frank Håp Hell Jo June Ken Klara Liv Live Lill Max Mai May Moa Odd Per Rolf Rosa Rune Rut Siv Sol Stein Stella Storm Tale Tom Tone Une Unn Vera Vår Viljar Inge Sander Line Stig Hans Andre Finn Endre Vilja Gro Gry Inga Inna Brage Saga Said"

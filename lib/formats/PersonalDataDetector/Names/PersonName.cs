@@ -4,6 +4,7 @@ namespace NetworkBackend.Shared.PersonalData.Names;
 /// <param name="FirstWordIndex">The index of its first word.</param>
 /// <param name="LastWordIndex">The index of its last word.</param>
 /// <param name="HasTitleOrOffice">
-/// True if a title or an office is next to it. Such a person is usually quoted, and the sentence is seldom about their own health.
+/// True if a title or an office is next to it. Such a person is usually quoted, and the sentence is seldom about their
+/// own health.
 /// </param>
 internal readonly record struct PersonName(int FirstWordIndex, int LastWordIndex, bool HasTitleOrOffice);

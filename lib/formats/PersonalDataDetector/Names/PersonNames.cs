@@ -1,9 +1,10 @@
 namespace NetworkBackend.Shared.PersonalData.Names;
 
 /// <summary>
-/// Finds names in a sentence by their capital letters: a common given name, alone or followed by more names, or two or more other capitalised words that are no
-/// organisation, place, law or street. At the start of a sentence the last of these must look like a surname. Does not recognise single rare names, single
-/// surnames, initials, or names in upper or lower case.
+/// Finds names in a sentence by their capital letters: a common given name, alone or followed by more names, or two or
+/// more other capitalised words that are no organisation, place, law or street. At the start of a sentence the last of
+/// these must look like a surname. Does not recognise single rare names, single surnames, initials, or names in upper
+/// or lower case.
 /// </summary>
 internal static class PersonNames
 {
@@ -15,7 +16,10 @@ internal static class PersonNames
             if (words[first].IsCapitalised)
             {
                 var last = LastCapitalisedIndex(text, words, first);
-                if (FindNameWithin(words, first, last) is { } name && !IsNonPersonName(text, words, name.First, name.Last))
+                if (
+                    FindNameWithin(words, first, last) is { } name
+                    && !IsNonPersonName(text, words, name.First, name.Last)
+                )
                 {
                     yield return new(name.First, name.Last, HasTitleOrOffice(text, words, name.First, name.Last));
                 }
@@ -48,11 +52,15 @@ internal static class PersonNames
         return last;
     }
 
-    /// <summary>The name within capitalised words, without the first word of the sentence and titles before it.</summary>
+    /// <summary>
+    /// The name within capitalised words, without the first word of the sentence and titles before it.
+    /// </summary>
     private static (int First, int Last)? FindNameWithin(IReadOnlyList<Word> words, int first, int last)
     {
         while (
-            first < last && !IsGivenName(words[first].Text) && (first == 0 || NameWords.Titles.Contains(words[first].Text))
+            first < last
+            && !IsGivenName(words[first].Text)
+            && (first == 0 || NameWords.Titles.Contains(words[first].Text))
         )
         {
             first++;

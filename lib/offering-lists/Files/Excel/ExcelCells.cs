@@ -8,7 +8,10 @@ namespace NetworkBackend.Lists.Files.Excel;
 
 /// <summary>A text in a workbook.</summary>
 /// <param name="TextWhenNotStruck">How it reads in a cell whose font is not struck out.</param>
-/// <param name="InStruckCell">How it reads in one whose font is; null if all of it is then struck out. Parts of a text can have fonts of their own.</param>
+/// <param name="InStruckCell">
+/// How it reads in one whose font is; null if all of it is then struck out. Parts of a text can have fonts of their
+/// own.
+/// </param>
 internal readonly record struct ExcelText(string TextWhenNotStruck, string? InStruckCell = null);
 
 /// <summary>Reads the text that a cell shows.</summary>
@@ -33,7 +36,9 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
 
     /// <summary>Reads the cell that the reader stands on.</summary>
     /// <param name="xml">The reader.</param>
-    /// <param name="hasOtherColours">True if white letters may have a background that the cell's format does not say.</param>
+    /// <param name="hasOtherColours">
+    /// True if white letters may have a background that the cell's format does not say.
+    /// </param>
     public (string Text, bool IsInvisible) ReadCell(XmlReader xml, bool hasOtherColours)
     {
         var type = xml.AttributeValue("t");
@@ -50,7 +55,8 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
 
         // Programs other than spreadsheets save formulas without their results.
         var isUncomputed = hasFormula && (value is null || (value.Length == 0 && type != "str"));
-        var text = inline ?? (isUncomputed ? new(CellMarks.Uncomputed) : DisplayedText(type, value ?? "", style.NumberFormat));
+        var text = inline
+            ?? (isUncomputed ? new(CellMarks.Uncomputed) : DisplayedText(type, value ?? "", style.NumberFormat));
         characters += text.TextWhenNotStruck.Length;
         if (characters > MostCharacters)
         {
@@ -58,7 +64,9 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
         }
 
         return (
-            style.IsStruckOut ? text.InStruckCell ?? CellMarks.MarkAsStruck(text.TextWhenNotStruck) : text.TextWhenNotStruck,
+            style.IsStruckOut
+                ? text.InStruckCell ?? CellMarks.MarkAsStruck(text.TextWhenNotStruck)
+                : text.TextWhenNotStruck,
             style.NumberFormat.HidesValue || (style.IsWhiteOnWhite && !hasOtherColours)
         );
     }

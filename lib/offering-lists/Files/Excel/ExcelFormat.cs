@@ -6,8 +6,8 @@ using NetworkBackend.Lists.Times;
 namespace NetworkBackend.Lists.Files.Excel;
 
 /// <summary>
-/// Shows numbers as a cell's format does. Dates get the parts that the format shows, but in Norwegian order. A part that it does not show was often not
-/// typed either: "12.1" in December is stored with the year that is ending.
+/// Shows numbers as a cell's format does. Dates get the parts that the format shows, but in Norwegian order. A part
+/// that it does not show was often not typed either: "12.1" in December is stored with the year that is ending.
 /// </summary>
 internal sealed partial class ExcelFormat
 {
@@ -50,7 +50,10 @@ internal sealed partial class ExcelFormat
 
     private bool HasDateParts => hasWeekday || hasDay || hasMonth || hasYear;
 
-    /// <summary>The format with a number; the workbook has codes only for those that are not built in (ECMA-376, part 1, 18.8.30).</summary>
+    /// <summary>
+    /// The format with a number; the workbook has codes only for those that are not built in (ECMA-376, part 1,
+    /// 18.8.30).
+    /// </summary>
     public static ExcelFormat Of(int number, string? code) =>
         new(code is { Length: <= LongestCode } ? code : BuiltInCode(number));
 

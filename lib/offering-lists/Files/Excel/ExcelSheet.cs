@@ -3,7 +3,9 @@ using NetworkBackend.Lists.Tables;
 
 namespace NetworkBackend.Lists.Files.Excel;
 
-/// <summary>Reads the rows of a sheet: without what is hidden, and with a merged cell in each row that it stands beside.</summary>
+/// <summary>
+/// Reads the rows of a sheet: without what is hidden, and with a merged cell in each row that it stands beside.
+/// </summary>
 internal sealed class ExcelSheet(VisibleTable table, SheetLayout layout, ExcelCells values)
 {
     /// <summary>The last column stands for all that a list cannot have.</summary>

@@ -78,7 +78,13 @@ internal sealed class ExcelStyles
                 isBlank.Add(xml.VisitChildren().All(it => it == "patternFill" && IsBlankFill(xml)));
                 break;
             case "cellXfs":
-                cells.Add((xml.NumberAttribute("numFmtId") ?? 0, xml.NumberAttribute("fontId") ?? 0, xml.NumberAttribute("fillId") ?? 0));
+                cells.Add(
+                    (
+                        xml.NumberAttribute("numFmtId") ?? 0,
+                        xml.NumberAttribute("fontId") ?? 0,
+                        xml.NumberAttribute("fillId") ?? 0
+                    )
+                );
                 break;
             case "dxfs" when xml.VisitChildren("font").Any(_ => ReadFont(xml).IsStruck):
                 StrikethroughRuleIds.Add(index);
@@ -87,7 +93,8 @@ internal sealed class ExcelStyles
     }
 
     private static bool IsBlankFill(XmlReader xml) =>
-        xml.AttributeValue("patternType") is null or "none" || xml.VisitChildren("fgColor").Any(_ => IsWhiteColour(xml));
+        xml.AttributeValue("patternType") is null or "none"
+        || xml.VisitChildren("fgColor").Any(_ => IsWhiteColour(xml));
 
     /// <summary>The first colour of a theme is its background.</summary>
     private static bool IsWhiteColour(XmlReader xml) =>

@@ -6,7 +6,9 @@ namespace NetworkBackend.Lists.Files.Excel;
 /// <summary>Cells that are shown as one. Rows count from 1, columns from 0.</summary>
 internal readonly record struct MergedArea(int Top, int Left, int Bottom, int Right);
 
-/// <summary>What a sheet says about its cells, most of it after them. So it is read first, in a pass of its own.</summary>
+/// <summary>
+/// What a sheet says about its cells, most of it after them. So it is read first, in a pass of its own.
+/// </summary>
 internal sealed class SheetLayout
 {
     /// <summary>Excel has no more.</summary>
@@ -38,11 +40,15 @@ internal sealed class SheetLayout
                     break;
                 case "mergeCells":
                     layout.MergedAreas.AddRange(
-                        xml.VisitChildren().Select(_ => ParseMergedArea(xml.AttributeValue("ref") ?? "")).OfType<MergedArea>()
+                        xml.VisitChildren()
+                            .Select(_ => ParseMergedArea(xml.AttributeValue("ref") ?? ""))
+                            .OfType<MergedArea>()
                     );
                     break;
                 case "conditionalFormatting":
-                    layout.ConditionalFormatIds.UnionWith(xml.VisitChildren().Select(_ => xml.NumberAttribute("dxfId")).OfType<int>());
+                    layout.ConditionalFormatIds.UnionWith(
+                        xml.VisitChildren().Select(_ => xml.NumberAttribute("dxfId")).OfType<int>()
+                    );
                     break;
             }
         }
@@ -67,16 +73,23 @@ internal sealed class SheetLayout
 
     private void ReadHiddenColumns(XmlReader xml)
     {
-        foreach (var _ in xml.VisitChildren().Take(Columns).Where(_ => xml.IsAttributeTrue("hidden") || xml.IsAttributeZero("width")))
+        foreach (
+            var _ in xml.VisitChildren()
+                .Take(Columns)
+                .Where(_ => xml.IsAttributeTrue("hidden") || xml.IsAttributeZero("width"))
+        )
         {
             var first = Math.Clamp(xml.NumberAttribute("min") ?? 1, 1, Columns);
-            hidden.AsSpan(first - 1, Math.Clamp(xml.NumberAttribute("max") ?? first, first, Columns) - first + 1).Fill(true);
+            hidden
+                .AsSpan(first - 1, Math.Clamp(xml.NumberAttribute("max") ?? first, first, Columns) - first + 1)
+                .Fill(true);
         }
     }
 
     private static MergedArea? ParseMergedArea(string area) =>
         area.Split(':') is [var from, var to]
-        && (RowNumberOf(from), ColumnIndexOf(from), RowNumberOf(to), ColumnIndexOf(to)) is ({ } top, { } left, { } bottom, { } right)
+        && (RowNumberOf(from), ColumnIndexOf(from), RowNumberOf(to), ColumnIndexOf(to))
+            is ({ } top, { } left, { } bottom, { } right)
             ? new(top, left, bottom, right)
             : null;
 

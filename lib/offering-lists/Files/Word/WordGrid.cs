@@ -9,8 +9,8 @@ namespace NetworkBackend.Lists.Files.Word;
 internal readonly record struct WordCell(string Text, int StartColumn, int EndColumn);
 
 /// <summary>
-/// Finds the columns that the author of a table sees. Word's grid has more of them as soon as somebody has dragged the border of one cell, so the row with
-/// the most cells says which there are.
+/// Finds the columns that the author of a table sees. Word's grid has more of them as soon as somebody has dragged the
+/// border of one cell, so the row with the most cells says which there are.
 /// </summary>
 internal sealed class WordGrid(WordCell[] widest)
 {
@@ -23,7 +23,9 @@ internal sealed class WordGrid(WordCell[] widest)
 
         var cells = widest
             .Select(column =>
-                row.Where(it => OverlapWidth(it, column) > 0).DefaultIfEmpty(new WordCell("", 0, 0)).MaxBy(it => OverlapWidth(it, column))
+                row.Where(it => OverlapWidth(it, column) > 0)
+                    .DefaultIfEmpty(new WordCell("", 0, 0))
+                    .MaxBy(it => OverlapWidth(it, column))
             )
             .ToArray();
         var texts = cells.Select(

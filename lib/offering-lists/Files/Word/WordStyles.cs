@@ -5,7 +5,8 @@ namespace NetworkBackend.Lists.Files.Word;
 /// <summary>Whether text is struck out or hidden; null where the style around it decides.</summary>
 internal readonly record struct TextFormatting(bool? IsStruckOut, bool? IsHidden)
 {
-    public TextFormatting InheritFrom(TextFormatting other) => new(IsStruckOut ?? other.IsStruckOut, IsHidden ?? other.IsHidden);
+    public TextFormatting InheritFrom(TextFormatting other) =>
+        new(IsStruckOut ?? other.IsStruckOut, IsHidden ?? other.IsHidden);
 }
 
 /// <summary>The styles of a Word document, as far as they strike out or hide text.</summary>

@@ -28,7 +28,9 @@ internal sealed class WordTables(WordStyles styles)
     private string[] captions = [];
     private int keptRows;
 
-    /// <summary>The tables. Those with the same first row are one list, which goes on after a page break or a heading.</summary>
+    /// <summary>
+    /// The tables. Those with the same first row are one list, which goes on after a page break or a heading.
+    /// </summary>
     public static IEnumerable<VisibleTable> ReadAll(OfficePackage package, string main)
     {
         WordTables document = new(WordStyles.Read(package.OpenRelatedPart(package.RelationsOf(main), "styles")));
@@ -190,7 +192,8 @@ internal sealed class WordTables(WordStyles styles)
             {
                 foreach (var property in xml.VisitChildren())
                 {
-                    column = property == "gridBefore" ? Math.Clamp(xml.NumberAttribute("val") ?? 0, 0, WidestCell) : column;
+                    column =
+                        property == "gridBefore" ? Math.Clamp(xml.NumberAttribute("val") ?? 0, 0, WidestCell) : column;
                     isDeleted = isDeleted || property == "del";
                     isHidden = isHidden || (property == "hidden" && xml.IsSwitchedOn());
                 }
@@ -224,7 +227,9 @@ internal sealed class WordTables(WordStyles styles)
             : new(number, above, isHidden || !hasText, hasHiddenText);
     }
 
-    /// <summary>Reads a cell: its text, its width in columns, and the property by which it goes on from another cell.</summary>
+    /// <summary>
+    /// Reads a cell: its text, its width in columns, and the property by which it goes on from another cell.
+    /// </summary>
     private (WordText Text, int Span, string? From) ReadCell(XmlReader xml)
     {
         WordText text = new(styles, ReadTable);

@@ -58,7 +58,9 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
             switch (element)
             {
                 case "pPr":
-                    look = styles.FormattingOfStyle(xml.VisitChildren("pStyle").Select(_ => xml.AttributeValue("val")).FirstOrDefault());
+                    look = styles.FormattingOfStyle(
+                        xml.VisitChildren("pStyle").Select(_ => xml.AttributeValue("val")).FirstOrDefault()
+                    );
                     break;
                 case "rPr":
                     look = styles.ReadRunFormatting(xml).InheritFrom(look);

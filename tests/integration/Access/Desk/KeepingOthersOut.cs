@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Tests.Access.Desk;
@@ -30,7 +28,8 @@ public class KeepingOthersOut(RunningGateway gateway)
         List<string> otherwise = [];
         foreach (var page in gateway.DeskPages.OrderBy(it => it.PermissionName == "signOut"))
         {
-            var may = page.MinimumRole == Role.None || (page.BelongsToOrganisation && isOwn && role >= page.MinimumRole);
+            var may =
+                page.MinimumRole == Role.None || (page.BelongsToOrganisation && isOwn && role >= page.MinimumRole);
             var (status, address) = await Ask(visitor, page, centre);
             if (
                 may
@@ -94,7 +93,8 @@ public class KeepingOthersOut(RunningGateway gateway)
     }
 
     /// <summary>What everybody may try, and nobody gets in with.</summary>
-    private static bool CountsAsGuess(DeskPage page) => page.PermissionName is "signIn" or "signInWithPasskey" or "signInToDemo";
+    private static bool CountsAsGuess(DeskPage page) =>
+        page.PermissionName is "signIn" or "signInWithPasskey" or "signInToDemo";
 
     private static Task<(int Status, string Address)> Ask(Visitor visitor, DeskPage page, string centre)
     {

@@ -1,8 +1,8 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>To anybody else a registration that there is looks like one that there is not: status, body, fields and length.</summary>
+/// <summary>
+/// To anybody else a registration that there is looks like one that there is not: status, body, fields and length.
+/// </summary>
 [Collection("site")]
 public class AnsweringOutsiders(RunningGateway gateway)
 {

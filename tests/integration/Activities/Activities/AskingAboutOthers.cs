@@ -1,17 +1,14 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
 /// <summary>
-/// Whoever asks about somebody else is refused with the same answer and after the same work, so that neither says whether that person takes part.
+/// Whoever asks about somebody else is refused with the same answer and after the same work, so that neither says
+/// whether that person takes part.
 /// </summary>
 public class AskingAboutOthers
 {
@@ -19,7 +16,9 @@ public class AskingAboutOthers
     private static readonly ActivityId id = new("act-aaaaaaaaaaaa");
 
     [Theory, OnDatabases]
-    public async Task a_refused_lookup_makes_the_same_database_reads_whether_or_not_the_registration_exists(DatabaseKind kind)
+    public async Task a_refused_lookup_makes_the_same_database_reads_whether_or_not_the_registration_exists(
+        DatabaseKind kind
+    )
     {
         await using var database = await DemoDatabase.Fresh(kind);
         CountedReads reads = new();
@@ -36,7 +35,9 @@ public class AskingAboutOthers
     }
 
     [Theory, OnDatabases]
-    public async Task a_refused_registration_makes_the_same_database_reads_whether_or_not_the_person_has_a_seat(DatabaseKind kind)
+    public async Task a_refused_registration_makes_the_same_database_reads_whether_or_not_the_person_has_a_seat(
+        DatabaseKind kind
+    )
     {
         await using var database = await DemoDatabase.Fresh(kind);
         CountedReads reads = new();
@@ -45,8 +46,9 @@ public class AskingAboutOthers
         foreach (var person in new[] { 1, 3 })
         {
             await silo
-                        .Grains.Person(Person(person).Person!.Value)
-                        .Register(new(Caller.System, $"person-{person}", ""), new("Kari", null), none).Succeeds();
+                .Grains.Person(Person(person).Person!.Value)
+                .Register(new(Caller.System, $"person-{person}", ""), new("Kari", null), none)
+                .Succeeds();
         }
 
         await there.Register(new(Person(1), "register", ""), Come(), none).Succeeds();
@@ -104,7 +106,9 @@ public class AskingAboutOthers
             );
         }
 
-        /// <summary>What is read of registrations and persons while something is done, without background work.</summary>
+        /// <summary>
+        /// What is read of registrations and persons while something is done, without background work.
+        /// </summary>
         public async Task<string[]> During(Func<Task> act)
         {
             lock (_sent)

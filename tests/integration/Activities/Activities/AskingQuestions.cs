@@ -1,11 +1,12 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>A gathering over two days: what people cannot eat, whether they need a bed, and how they get there.</summary>
+/// <summary>
+/// A gathering over two days: what people cannot eat, whether they need a bed, and how they get there.
+/// </summary>
 [Collection("site")]
 public class AskingQuestions(RunningGateway gateway)
 {

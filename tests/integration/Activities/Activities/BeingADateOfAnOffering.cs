@@ -1,5 +1,4 @@
 using System.Text;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
@@ -41,11 +40,9 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
             )
         ).IsStatus(201).Text("id");
         var activity = await gateway.Operator.Post("/v1/activities", Plan(centre, offering, once)).IsStatus(201);
-        await gateway.Operator.Post(
-                $"/v1/activities/{activity.Text("id")}/confirm",
-                new { },
-                ("If-Match", activity.Tag!)
-            ).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/activities/{activity.Text("id")}/confirm", new { }, ("If-Match", activity.Tag!))
+            .IsStatus(200);
 
         var reply = await gateway.Public.Get($"/tilbud?uke=2099-W10&q={weekly}", ("Accept", "text/html"));
         var week = Encoding.UTF8.GetString(reply.IsStatus(200).Body);
@@ -55,7 +52,9 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
 
     [Fact]
     public async Task an_activity_for_an_unknown_offering_gets_422() =>
-        await gateway.Operator.Post("/v1/activities", Plan(await gateway.Centre(), "off-aaaaaaaaaaaa", "Kafé")).IsProblem(422, "activity.no_such_offering");
+        await gateway
+            .Operator.Post("/v1/activities", Plan(await gateway.Centre(), "off-aaaaaaaaaaaa", "Kafé"))
+            .IsProblem(422, "activity.no_such_offering");
 
     private static object Plan(string owner, string offering, string title) =>
         ExampleItems.Activity(

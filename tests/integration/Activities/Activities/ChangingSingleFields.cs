@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
@@ -15,7 +14,8 @@ public class ChangingSingleFields(RunningGateway gateway)
     {
         var (centre, partner) = (await gateway.Centre(), await gateway.Member());
         var editor = await gateway.KeyFor(centre, "editor");
-        var proposed = await editor.Post(
+        var proposed = await editor
+            .Post(
                 "/v1/activities",
                 new
                 {
@@ -42,10 +42,12 @@ public class ChangingSingleFields(RunningGateway gateway)
                         largestParty = 3,
                     },
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var there = $"/v1/activities/{proposed.Text("id")}";
 
-        var changed = await editor.Patch(
+        var changed = await editor
+            .Patch(
                 there,
                 new
                 {
@@ -55,7 +57,8 @@ public class ChangingSingleFields(RunningGateway gateway)
                     pools = new { physical = new { capacity = 25 } },
                 },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
 
         Assert.Equal(("Om håp og mot", "Hamar"), (changed.Text("title"), changed.Text("place")));
         Assert.False(Has(changed, "summary"));
@@ -80,13 +83,17 @@ public class ChangingSingleFields(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
-        var proposed = await editor.Post(
+        var proposed = await editor
+            .Post(
                 "/v1/activities",
                 ExampleItems.Activity(centre, title: "Om håp", kind: "seminar", period: "2030-05", place: "Hamar")
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var there = $"/v1/activities/{proposed.Text("id")}";
 
-        var changed = await editor.Patch(there, new { profile = new { kind = "seminar", title = "Uten sted" } }, IfMatch.Any).IsStatus(200);
+        var changed = await editor
+            .Patch(there, new { profile = new { kind = "seminar", title = "Uten sted" } }, IfMatch.Any)
+            .IsStatus(200);
         Assert.False(Has(changed, "place"));
     }
 }

@@ -1,6 +1,5 @@
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
@@ -130,7 +129,8 @@ public class ChangingThePlace(RunningGateway gateway)
                     price = "50 kr",
                     signUpUrl = "https://kurs.example/",
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
 
         var kept = await Patch(new { profile = new { kind = "course", title = "Ny" } }).IsStatus(200);
 

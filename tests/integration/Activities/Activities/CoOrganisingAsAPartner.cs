@@ -1,11 +1,12 @@
 using System.Text;
 using NetworkBackend.Activities;
 using NetworkBackend.Tests.Activities.Access;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>A municipality lists its own people. What they or the organisers write is not for the municipality.</summary>
+/// <summary>
+/// A municipality lists its own people. What they or the organisers write is not for the municipality.
+/// </summary>
 [Collection("site")]
 public class CoOrganisingAsAPartner(RunningGateway gateway)
 {
@@ -25,7 +26,8 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
                 externalId = "K-1",
             };
         var made = await municipality.Post($"{there}/registrations", Gro("Gro Hansen")).IsStatus(201);
-        await editor.Post(
+        await editor
+            .Post(
                 $"{there}/registrations",
                 new
                 {
@@ -33,7 +35,8 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
                     name = "Anne Berg",
                     externalId = "K-1",
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var place = $"{there}/registrations/{made.Text("id")}";
         Assert.Equal(
             ("Gro Hansen", "K-1"),
@@ -48,12 +51,17 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
         var link = PrivateLink.Of((await gateway.MailedLink(address)).Split('/')[^1]);
         RegistrantDetails corrected = new("Gro Hemmeligsen", null, "40000000", "Hemmelig adresse", null);
         await SendingPeopleWhoSignedUp
-                    .Grain(gateway, there)
-                    .Correct(new(link, gateway.Name("correct"), ""), new(made.Text("id")), corrected, default).Succeeds();
+            .Grain(gateway, there)
+            .Correct(new(link, gateway.Name("correct"), ""), new(made.Text("id")), corrected, default)
+            .Succeeds();
 
-        var refused = await municipality.Post($"{there}/registrations/list", new { registrations = new[] { Gro("Noen Andre") } }).IsStatus(200);
+        var refused = await municipality
+            .Post($"{there}/registrations/list", new { registrations = new[] { Gro("Noen Andre") } })
+            .IsStatus(200);
         Assert.Equal("registration.other_name", Assert.Single(refused.Items).GetProperty("code").GetString());
-        var same = await municipality.Post($"{there}/registrations/list", new { registrations = new[] { Gro("Gro Hansen") } }).IsStatus(200);
+        var same = await municipality
+            .Post($"{there}/registrations/list", new { registrations = new[] { Gro("Gro Hansen") } })
+            .IsStatus(200);
         foreach (
             var reply in new[]
             {
@@ -71,9 +79,8 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
         }
 
         await municipality.Get($"{there}/registrations.csv").IsProblem(403, "registration.not_organiser");
-        await (await gateway.KeyFor(partner, "reader")).Get($"{there}/registrations").IsProblem(
-            403,
-            "registration.not_organiser"
-        );
+        await (await gateway.KeyFor(partner, "reader"))
+            .Get($"{there}/registrations")
+            .IsProblem(403, "registration.not_organiser");
     }
 }

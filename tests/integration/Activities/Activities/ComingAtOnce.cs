@@ -1,18 +1,16 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
 /// <summary>
-/// Sixty-four register, withdraw, accept and go over to the other mode at the same time, while the seats change. The journal says afterwards, to a model that
-/// knows lists alone, in which order that happened; and that order is one in which everybody could have done it.
+/// Sixty-four register, withdraw, accept and go over to the other mode at the same time, while the seats change. The
+/// journal says afterwards, to a model that knows lists alone, in which order that happened; and that order is one in
+/// which everybody could have done it.
 /// </summary>
 [Trait("Size", "rest")]
 public class ComingAtOnce
@@ -140,7 +138,9 @@ public class ComingAtOnce
         return history;
     }
 
-    /// <summary>Counts what is held after each event, and looks through the line for somebody who might have had what is free.</summary>
+    /// <summary>
+    /// Counts what is held after each event, and looks through the line for somebody who might have had what is free.
+    /// </summary>
     private static IEnumerable<string> Wrong(List<(long Version, ActivityEvent Change)> history)
     {
         Dictionary<AttendanceMode, int> seats = [];

@@ -1,8 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Activities;
@@ -17,12 +14,12 @@ public class CorrectingAnActivity(RunningGateway gateway)
     public async Task a_redaction_erases_a_name_from_the_cancellation_reason_and_the_announcement()
     {
         var (path, id) = await Confirmed(inHours: 100);
-        await gateway.Operator.Post(
-                $"{path}/shape",
-                new { to = "cancelled", reason = "Kari er innlagt" },
-                IfMatch.Any
-            ).IsStatus(200);
-        await gateway.Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any).IsStatus(200);
+        await gateway
+            .Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Kari er innlagt" }, IfMatch.Any)
+            .IsStatus(200);
+        await gateway
+            .Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any)
+            .IsStatus(200);
         var erased = await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" }).IsStatus(200);
         Assert.Equal(("Sykdom", 1), (erased.Text("reason"), erased.Json.GetProperty("sequence").GetInt32()));
         var announcement = await Announcement(id);
@@ -41,7 +38,8 @@ public class CorrectingAnActivity(RunningGateway gateway)
     public async Task the_announcement_follows_changed_tags_and_a_return_to_an_erased_title()
     {
         var (path, id) = await Confirmed(inHours: 100);
-        await gateway.Operator.Patch(
+        await gateway
+            .Operator.Patch(
                 path,
                 new
                 {
@@ -50,13 +48,12 @@ public class CorrectingAnActivity(RunningGateway gateway)
                     tags = new[] { "a", "b" },
                 },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await gateway.Operator.Patch(path, new { tags = new[] { "b" } }, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Patch(
-                path,
-                new { profile = new { kind = "gathering", title = "Kveld" } },
-                IfMatch.Any
-            ).IsStatus(200);
+        await gateway
+            .Operator.Patch(path, new { profile = new { kind = "gathering", title = "Kveld" } }, IfMatch.Any)
+            .IsStatus(200);
         var content = (await Announcement(id)).Content;
         Assert.Equal(("Kveld", "b"), (content.Texts.Single().Title, content.Tags.Single()));
     }
@@ -69,11 +66,9 @@ public class CorrectingAnActivity(RunningGateway gateway)
     )
     {
         var (path, id) = await Confirmed(inHours: -5);
-        await gateway.Operator.Post(
-                $"{path}/hold",
-                new { askParticipants, attended = new { physical } },
-                IfMatch.Any
-            ).IsStatus(200);
+        await gateway
+            .Operator.Post($"{path}/hold", new { askParticipants, attended = new { physical } }, IfMatch.Any)
+            .IsStatus(200);
         await Waiting.Until(() => Grains.Activity(id).Tell(default));
         await gateway.Operator.Get($"{path}/evaluation").IsStatus(status);
     }
@@ -85,11 +80,9 @@ public class CorrectingAnActivity(RunningGateway gateway)
         await gateway.Operator.Post($"{path}/hold", null, IfMatch.Any).IsStatus(200);
         await gateway.Operator.Patch(path, new { title = "Rettet" }, IfMatch.Any).IsStatus(409);
         await gateway.Operator.Patch(path, new { kind = "course", eraseEarlier = true }, IfMatch.Any).IsStatus(409);
-        await gateway.Operator.Patch(
-                path,
-                new { rules = new { retentionDays = 700 }, eraseEarlier = true },
-                IfMatch.Any
-            ).IsStatus(409);
+        await gateway
+            .Operator.Patch(path, new { rules = new { retentionDays = 700 }, eraseEarlier = true }, IfMatch.Any)
+            .IsStatus(409);
         Assert.Equal(
             "Rettet",
             (await gateway.Operator.Patch(path, new { title = "Rettet", eraseEarlier = true }, IfMatch.Any))

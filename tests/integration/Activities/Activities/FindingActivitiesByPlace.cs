@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Activities.Access;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 

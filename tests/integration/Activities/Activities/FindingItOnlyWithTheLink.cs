@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
@@ -66,11 +65,13 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         );
         await gateway.Public.Get($"/calendars/appointments/{id}.ics").IsStatus(200);
 
-        await gateway.Operator.Patch(
+        await gateway
+            .Operator.Patch(
                 $"/v1/activities/{id}",
                 new { profile = new { kind = "dialogue", title = "Ny tittel" } },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         Assert.Contains(
             "Ny tittel",
             Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{id}")).Body),

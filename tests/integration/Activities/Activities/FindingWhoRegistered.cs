@@ -1,7 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
@@ -51,7 +49,9 @@ public class FindingWhoRegistered
         }
     }
 
-    /// <summary>PostgreSQL keeps the plan of a prepared statement, and at about a hundred rows all indexes look alike to it.</summary>
+    /// <summary>
+    /// PostgreSQL keeps the plan of a prepared statement, and at about a hundred rows all indexes look alike to it.
+    /// </summary>
     [PostgresFact]
     public async Task postgres_does_not_use_the_activity_index_for_a_person_lookup_in_a_small_table()
     {

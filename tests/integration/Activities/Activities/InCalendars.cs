@@ -1,5 +1,4 @@
 using System.Text;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
@@ -102,10 +101,9 @@ public class InCalendars(RunningGateway gateway)
 
     [Fact]
     public async Task the_page_of_an_unconfirmed_activity_gets_404() =>
-        await gateway.Public.Get($"/activities/{Id(await Propose(await Centre()))}.html").IsProblem(
-            404,
-            "activity.not_found"
-        );
+        await gateway
+            .Public.Get($"/activities/{Id(await Propose(await Centre()))}.html")
+            .IsProblem(404, "activity.not_found");
 
     [
         Theory,

@@ -1,20 +1,19 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Journals;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>Through the whole silo, on both databases: one update, in the feeds of those who arrange it, and in no other centre's.</summary>
+/// <summary>
+/// Through the whole silo, on both databases: one update, in the feeds of those who arrange it, and in no other
+/// centre's.
+/// </summary>
 [Trait("Size", "rest")]
 public class InFeeds
 {
@@ -134,12 +133,9 @@ public class InFeeds
                 new(TestClock.Provider, NullLoggerFactory.Instance, new())
             );
             await journal.Load(none);
-            await journal.Record(
-                        Does(Sagatun),
-                        it => it.Confirm(Editor(Sagatun), null, TestClock.Now),
-                        AppendExtras.None,
-                        none
-                    ).Succeeds();
+            await journal
+                .Record(Does(Sagatun), it => it.Confirm(Editor(Sagatun), null, TestClock.Now), AppendExtras.None, none)
+                .Succeeds();
         }
 
         await using var next = await SiloHost.Start(database);
@@ -234,15 +230,17 @@ public class InFeeds
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         await silo
-                    .Grains.Update(told)
-                    .Revise(Does(Sagatun), new([new("nb", "Kom!", "Velkommen.")], null, ["2026"], null, null), none).Succeeds();
+            .Grains.Update(told)
+            .Revise(Does(Sagatun), new([new("nb", "Kom!", "Velkommen.")], null, ["2026"], null, null), none)
+            .Succeeds();
         await There(silo)
-                    .Change(
-                        Does(Sagatun),
-                        null,
-                        new(null, null, null, null, null, SeatRules.Usual with { LargestParty = 3 }),
-                        none
-                    ).Succeeds();
+            .Change(
+                Does(Sagatun),
+                null,
+                new(null, null, null, null, null, SeatRules.Usual with { LargestParty = 3 }),
+                none
+            )
+            .Succeeds();
         Assert.Equal("Kom!", (await Update(silo)).Content.Texts.Single().Title);
         await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Cancelled), false, none).Succeeds();
         var update = await Update(silo);
@@ -260,8 +258,9 @@ public class InFeeds
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await silo
-                    .Grains.Network(network)
-                    .Put(ByOperator(), new(NetworkKind.Regional, "Hverdag", [], null, null), none).Succeeds();
+            .Grains.Network(network)
+            .Put(ByOperator(), new(NetworkKind.Regional, "Hverdag", [], null, null), none)
+            .Succeeds();
         await Centres(silo);
         if (isMember)
         {
@@ -324,12 +323,13 @@ public class InFeeds
         foreach (var centre in new[] { Sagatun, Kbt, Varres, Bikuben })
         {
             await silo
-                        .Grains.Centre(centre)
-                        .Put(
-                            new(Caller.System, $"centre-{centre}", ""),
-                            new(CentreKind.Regional, $"Senteret {centre}", null, null, null, null, [], [], null),
-                            none
-                        ).Succeeds();
+                .Grains.Centre(centre)
+                .Put(
+                    new(Caller.System, $"centre-{centre}", ""),
+                    new(CentreKind.Regional, $"Senteret {centre}", null, null, null, null, [], [], null),
+                    none
+                )
+                .Succeeds();
         }
     }
 

@@ -1,11 +1,12 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>Somebody's employer can make keys and sign-in links for them, and must not learn where they take part.</summary>
+/// <summary>
+/// Somebody's employer can make keys and sign-in links for them, and must not learn where they take part.
+/// </summary>
 [Collection("site")]
 public class KeepingEmployersOut(RunningGateway gateway)
 {
@@ -73,7 +74,8 @@ public class KeepingEmployersOut(RunningGateway gateway)
         var person = (await leader.Post("/v1/persons", new { name = "Kari" })).Text("id");
         await leader.Put($"/v1/centres/{employer}/staff/{person}", new { role = "leader" }).IsStatus(200);
         async Task<Reply> Key() =>
-            await leader.Post(
+            await leader
+                .Post(
                     "/v1/keys",
                     new
                     {
@@ -82,16 +84,18 @@ public class KeepingEmployersOut(RunningGateway gateway)
                         role = "leader",
                         person,
                     }
-                ).IsStatus(201);
+                )
+                .IsStatus(201);
         var (own, made) = (await Key(), await Key());
-        await gateway.Public.With(own.Text("key")).Post($"{there}/registrations", new { mode = "physical" }).IsStatus(
-            201
-        );
+        await gateway
+            .Public.With(own.Text("key"))
+            .Post($"{there}/registrations", new { mode = "physical" })
+            .IsStatus(201);
 
-        await gateway.Public.With(made.Text("key")).Post($"/v1/keys/{own.Text("id")}/rotate", null).IsProblem(
-            403,
-            "key.not_itself"
-        );
+        await gateway
+            .Public.With(made.Text("key"))
+            .Post($"/v1/keys/{own.Text("id")}/rotate", null)
+            .IsProblem(403, "key.not_itself");
         var replaced = await leader.Post($"/v1/keys/{own.Text("id")}/rotate", null).IsStatus(201);
         Assert.Equal(
             (1, 0),
@@ -109,7 +113,8 @@ public class KeepingEmployersOut(RunningGateway gateway)
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
         await gateway.Operator.Put($"/v1/centres/{employer}/staff/{person}", new { role = "reader" }).IsStatus(200);
         async Task<Reply> Key() =>
-            await gateway.Operator.Post(
+            await gateway
+                .Operator.Post(
                     "/v1/keys",
                     new
                     {
@@ -118,7 +123,8 @@ public class KeepingEmployersOut(RunningGateway gateway)
                         role = "reader",
                         person,
                     }
-                ).IsStatus(201);
+                )
+                .IsStatus(201);
         var key = await Key();
         var kari = gateway.Public.With(key.Text("key"));
         var registered = await kari.Post($"{there}/registrations", new { mode = "physical" }).IsStatus(201);
@@ -136,7 +142,9 @@ public class KeepingEmployersOut(RunningGateway gateway)
             (await kari.Post($"/v1/keys/{key.Text("id")}/rotate", null)).IsStatus(201).Text("key")
         );
         Assert.Equal(1, await Own(next, there));
-        var replaced = await gateway.Operator.Post($"/v1/keys/{(await next.Get("/v1/keys/current")).Text("id")}/rotate", null).IsStatus(201);
+        var replaced = await gateway
+            .Operator.Post($"/v1/keys/{(await next.Get("/v1/keys/current")).Text("id")}/rotate", null)
+            .IsStatus(201);
         Assert.Equal(0, await Own(gateway.Public.With(replaced.Text("key")), there));
 
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);

@@ -1,11 +1,8 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
@@ -137,7 +134,9 @@ public class KeepingWhoTakesPartPrivate
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
-    public async Task an_organiser_that_joined_later_sees_earlier_names_only_on_the_day_and_never_notes(DatabaseKind kind)
+    public async Task an_organiser_that_joined_later_sees_earlier_names_only_on_the_day_and_never_notes(
+        DatabaseKind kind
+    )
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Activities;
 
 [Collection("site")]
@@ -13,11 +11,9 @@ public class ListingWhatComesNext(RunningGateway gateway)
             ExampleItems.Activity(centre, starts, starts.AddHours(1), format: "digital")
         );
         var id = activity.IsStatus(201).Text("id");
-        await (by ?? gateway.Operator).Post(
-                $"/v1/activities/{id}/confirm",
-                announce ? null : new { announce },
-                IfMatch.Any
-            ).IsStatus(200);
+        await (by ?? gateway.Operator)
+            .Post($"/v1/activities/{id}/confirm", announce ? null : new { announce }, IfMatch.Any)
+            .IsStatus(200);
         return id;
     }
 
@@ -47,11 +43,9 @@ public class ListingWhatComesNext(RunningGateway gateway)
         var centre = await gateway.Centre();
         string[] ids = [await Confirmed(centre, 1), await Confirmed(centre, 2), await Confirmed(centre, 3)];
         await gateway.Operator.Post($"/v1/activities/{ids[1]}/open", null, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Post(
-                $"/v1/activities/{ids[2]}/shape",
-                new { to = "cancelled", reason = "Syk" },
-                IfMatch.Any
-            ).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/activities/{ids[2]}/shape", new { to = "cancelled", reason = "Syk" }, IfMatch.Any)
+            .IsStatus(200);
         Assert.Equal(
             [ids[0], ids[1]],
             await Ids($"/v1/activities?centre={centre}&order=soonest&states=confirmed,open,full")

@@ -1,7 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Xml.Linq;
-using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 
 namespace NetworkBackend.Tests.Activities;
@@ -34,11 +33,9 @@ public class OnOtherWebsites(RunningGateway gateway)
         Assert.All(items, it => Assert.Null(it.Element("pubDate"))); // websites would sort by it
         Assert.Single(await Items($"centre={both}&limit=1"));
 
-        await gateway.Operator.Post(
-                $"/v1/activities/{soon}/shape",
-                new { to = "cancelled", reason = "Syk" },
-                IfMatch.Any
-            ).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/activities/{soon}/shape", new { to = "cancelled", reason = "Syk" }, IfMatch.Any)
+            .IsStatus(200);
         await Waiting.Until(async () =>
             (await Items($"centre={two}")).Single().Element("title")!.Value
             == "Avlyst: tirsdag 15. september 2099 kl. 18.30–20.30: Kafé & prat"
@@ -91,9 +88,9 @@ public class OnOtherWebsites(RunningGateway gateway)
         );
         foreach (var step in new[] { "confirm", "open" })
         {
-            await gateway.Operator.Post($"/v1/activities/{activity.Text("id")}/{step}", null, IfMatch.Any).IsStatus(
-                200
-            );
+            await gateway
+                .Operator.Post($"/v1/activities/{activity.Text("id")}/{step}", null, IfMatch.Any)
+                .IsStatus(200);
         }
 
         return activity.Text("id");

@@ -1,13 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Weekly;
 using static NetworkBackend.Tests.Activities.Example;
 

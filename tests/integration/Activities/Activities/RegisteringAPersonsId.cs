@@ -2,11 +2,12 @@ using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>Joint responses show the ids of other centres' colleagues. Registering one of them must not tell who that is.</summary>
+/// <summary>
+/// Joint responses show the ids of other centres' colleagues. Registering one of them must not tell who that is.
+/// </summary>
 [Collection("site")]
 public class RegisteringAPersonsId(RunningGateway gateway)
 {

@@ -1,7 +1,6 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Webhooks;
 
@@ -132,7 +131,8 @@ public class RegisteringByName(RunningGateway gateway)
     public async Task organisers_see_the_participants_in_the_list_and_in_the_csv_export()
     {
         var (editor, centre, there) = await Open(5);
-        await editor.Post(
+        await editor
+            .Post(
                 $"{there}/registrations",
                 new
                 {
@@ -142,7 +142,8 @@ public class RegisteringByName(RunningGateway gateway)
                     party = 2,
                     organisation = centre,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var person = await gateway.PersonFor(centre, "reader");
         await person.Post($"{there}/registrations", new { mode = "physical" }).IsStatus(201);
 
@@ -177,7 +178,8 @@ public class RegisteringByName(RunningGateway gateway)
     {
         var (editor, _, there) = await Open(1);
         var (wrong, right) = (gateway.Name("Feilskrevet"), gateway.Name("Riktigskrevet"));
-        var made = await editor.Post(
+        var made = await editor
+            .Post(
                 $"{there}/registrations",
                 new
                 {
@@ -185,7 +187,8 @@ public class RegisteringByName(RunningGateway gateway)
                     name = wrong,
                     phone = "22334455",
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var place = $"{there}/registrations/{made.Text("id")}";
         Assert.Equal(["registrant"], await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), wrong));
 
@@ -213,10 +216,9 @@ public class RegisteringByName(RunningGateway gateway)
         )
             .IsStatus(201)
             .Text("id");
-        await editor.Patch($"{there}/registrations/{seat}", new { name = "En annen" }).IsProblem(
-            409,
-            "registration.not_entered"
-        );
+        await editor
+            .Patch($"{there}/registrations/{seat}", new { name = "En annen" })
+            .IsProblem(409, "registration.not_entered");
         await editor.Delete($"{there}/registrations/{seat}").IsProblem(409, "registration.not_entered");
     }
 
@@ -225,15 +227,16 @@ public class RegisteringByName(RunningGateway gateway)
     {
         await using var receiver = await Receiver.Start();
         var (editor, _, there) = await Open(1);
-        await editor.Post(
-                "/v1/webhooks",
-                new { url = receiver.Address(), types = new[] { "registration.offered" } }
-            ).IsStatus(201);
+        await editor
+            .Post("/v1/webhooks", new { url = receiver.Address(), types = new[] { "registration.offered" } })
+            .IsStatus(201);
         var stranger = await gateway.KeyFor(await gateway.Centre(), "editor");
-        await stranger.Post(
+        await stranger
+            .Post(
                 "/v1/webhooks",
                 new { url = receiver.Address(), types = new[] { "registration.offered", "centre.changed" } }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var seat = (await editor.Post($"{there}/registrations", Row("En", "1"))).IsStatus(201).Text("id");
         var next = (await editor.Post($"{there}/registrations", Row("To", "2"))).IsStatus(201).Text("id");
         await editor.Post($"{there}/registrations/{seat}/cancel", null).IsStatus(200);

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
@@ -248,7 +247,8 @@ public class SendingAListAgain(RunningGateway gateway)
             };
         var place =
             $"{there}/registrations/{Of((await Send(editor, there, Anne("961 19 093", "Anne@Example.org", null)))[0], "id")}";
-        await editor.Patch(
+        await editor
+            .Patch(
                 place,
                 new
                 {
@@ -256,7 +256,8 @@ public class SendingAListAgain(RunningGateway gateway)
                     email = "ny@example.org",
                     note = "Rullestol",
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         object[] same =
         [
             Anne("96119093", "anne@example.org", ""),
@@ -403,7 +404,9 @@ public class SendingAListAgain(RunningGateway gateway)
         Assert.Equal(["body.invalid", "registration.rounded_number", "registration.rounded_number"], Codes(items));
     }
 
-    /// <summary>A municipality that co-organises registers its own people. It sees nobody else, and its numbers are its own.</summary>
+    /// <summary>
+    /// A municipality that co-organises registers its own people. It sees nobody else, and its numbers are its own.
+    /// </summary>
     [Fact]
     public async Task a_co_organising_partner_can_send_a_list_and_manages_only_its_own_people()
     {
@@ -441,10 +444,9 @@ public class SendingAListAgain(RunningGateway gateway)
         await municipality.Delete(place).IsStatus(204);
         var annes = (await editor.Get($"{there}/registrations")).Items.First().GetProperty("id").GetString();
         await municipality.Delete($"{there}/registrations/{annes}").IsProblem(403, "registration.for_others");
-        await (await gateway.KeyFor(other, "editor")).Post(
-                $"{there}/registrations/list",
-                new { registrations = new[] { Row("1", "Erik") } }
-            ).IsProblem(403, "registration.for_others");
+        await (await gateway.KeyFor(other, "editor"))
+            .Post($"{there}/registrations/list", new { registrations = new[] { Row("1", "Erik") } })
+            .IsProblem(403, "registration.for_others");
         Assert.Equal(1, await Taken(there));
     }
 
@@ -617,7 +619,8 @@ public class SendingAListAgain(RunningGateway gateway)
             (read.Text("email"), read.Text("phone"), read.Text("note"))
         );
 
-        await editor.Patch(
+        await editor
+            .Patch(
                 place,
                 new
                 {
@@ -625,7 +628,8 @@ public class SendingAListAgain(RunningGateway gateway)
                     note = "Epilepsi",
                     food = "Uten gluten",
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
 
         var listed = Assert.Single((await municipality.Get($"{there}/registrations")).Items);
         Assert.Equal("22 33 44 55", listed.GetProperty("phone").GetString());
@@ -641,7 +645,9 @@ public class SendingAListAgain(RunningGateway gateway)
         await editor.Patch($"{there}/registrations/{Of(first[0], "id")}", new { note = "Rullestol" }).IsStatus(200);
 
         var rows = await Send(writer, there, Row("1", "Eva Dahl"), Row("1", "Feil Navn"));
-        var corrected = await writer.Patch($"{there}/registrations/{Of(first[0], "id")}", new { phone = "22334455" }).IsStatus(200);
+        var corrected = await writer
+            .Patch($"{there}/registrations/{Of(first[0], "id")}", new { phone = "22334455" })
+            .IsStatus(200);
 
         Assert.Equal([200, 409], Statuses(rows));
         Assert.Equal(("Eva Dahl", "22334455"), (Of(rows[0], "name"), corrected.Text("phone")));
@@ -718,7 +724,9 @@ public class SendingAListAgain(RunningGateway gateway)
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var reader = await gateway.KeyFor(centre, "reader");
-        await reader.Post($"{there}/registrations/list", new { registrations = new[] { Row("1", "Anne") } }).IsProblem(403, "role.editor_required");
+        await reader
+            .Post($"{there}/registrations/list", new { registrations = new[] { Row("1", "Anne") } })
+            .IsProblem(403, "role.editor_required");
         await reader.Get($"{there}/registrations").IsProblem(403, "role.editor_required");
         await reader.Get($"{there}/registrations.csv").IsProblem(403, "role.editor_required");
     }

@@ -2,12 +2,13 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>Somebody signs up on the site, and is in an organiser's list. The list adds no seat, and the organisers see all that they said.</summary>
+/// <summary>
+/// Somebody signs up on the site, and is in an organiser's list. The list adds no seat, and the organisers see all that
+/// they said.
+/// </summary>
 [Collection("site")]
 public class SendingPeopleWhoSignedUp(RunningGateway gateway)
 {
@@ -22,7 +23,9 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
     internal static IActivityGrain Grain(RunningGateway gateway, string there) =>
         gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(there.Split('/')[^1]));
 
-    /// <summary>Signs somebody up as the form of the site does, and returns the caller that their private link stands for.</summary>
+    /// <summary>
+    /// Signs somebody up as the form of the site does, and returns the caller that their private link stands for.
+    /// </summary>
     internal static async Task<(RegistrationId Id, Caller Link)> SignUp(
         RunningGateway gateway,
         string there,

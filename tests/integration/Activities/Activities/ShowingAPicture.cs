@@ -1,5 +1,4 @@
 using System.Text;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 
 namespace NetworkBackend.Tests.Activities;
@@ -15,11 +14,9 @@ public class ShowingAPicture(RunningGateway gateway)
         var centre = await gateway.Centre();
         var picture = await Upload(centre);
         var proposed = await gateway.Operator.Post("/v1/activities", Plan(centre, picture)).IsStatus(201);
-        var confirmed = await gateway.Operator.Post(
-                $"/v1/activities/{proposed.Text("id")}/confirm",
-                null,
-                ("If-Match", proposed.Tag!)
-            ).IsStatus(200);
+        var confirmed = await gateway
+            .Operator.Post($"/v1/activities/{proposed.Text("id")}/confirm", null, ("If-Match", proposed.Tag!))
+            .IsStatus(200);
         Assert.Equal(picture, confirmed.Text("picture"));
 
         foreach (
@@ -37,13 +34,12 @@ public class ShowingAPicture(RunningGateway gateway)
         }
 
         var profile = new { kind = "course", title = "Nytt navn" };
-        var renamed = await gateway.Operator.Patch(
-                $"/v1/activities/{proposed.Text("id")}",
-                new { profile },
-                ("If-Match", confirmed.Tag!)
-            ).IsStatus(200);
+        var renamed = await gateway
+            .Operator.Patch($"/v1/activities/{proposed.Text("id")}", new { profile }, ("If-Match", confirmed.Tag!))
+            .IsStatus(200);
         Assert.Equal(picture, renamed.Text("picture"));
-        var without = await gateway.Operator.Patch(
+        var without = await gateway
+            .Operator.Patch(
                 $"/v1/activities/{proposed.Text("id")}",
                 new
                 {
@@ -55,7 +51,8 @@ public class ShowingAPicture(RunningGateway gateway)
                     },
                 },
                 ("If-Match", renamed.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         Assert.False(without.Json.TryGetProperty("picture", out _));
     }
 

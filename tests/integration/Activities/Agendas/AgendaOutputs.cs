@@ -6,7 +6,6 @@ using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 using Ical.Net.CalendarComponents;
 using Ical.Net.DataTypes;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Tests.Agendas;
@@ -93,7 +92,9 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
             select $"{item.Element("guid")!.Value} {StateOf(item.Element("title")!.Value.Split(':')[0])}",
         ];
 
-    /// <summary>The entries of a calendar that start during some days, as Ical.Net expands its rules and exceptions.</summary>
+    /// <summary>
+    /// The entries of a calendar that start during some days, as Ical.Net expands its rules and exceptions.
+    /// </summary>
     public async Task<string[]> Calendar(string address, DateOnly from, DateOnly until) =>
         EntriesIn((await gateway.Public.Get(address)).IsStatus(200).Body, from, until);
 

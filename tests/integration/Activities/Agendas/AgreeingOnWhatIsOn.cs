@@ -2,9 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Tests.Agendas;
@@ -13,7 +11,9 @@ namespace NetworkBackend.Tests.Agendas;
 [Trait("Size", "rest")]
 public class AgreeingOnWhatIsOn
 {
-    /// <summary>Mondays before Christmas, before Easter and the clocks going forward, and before the clocks go back.</summary>
+    /// <summary>
+    /// Mondays before Christmas, before Easter and the clocks going forward, and before the clocks go back.
+    /// </summary>
     private static readonly DateOnly[] mondays = [new(2026, 12, 21), new(2027, 3, 15), new(2027, 10, 18)];
 
     [Theory, OnDatabases]
@@ -161,7 +161,10 @@ public class AgreeingOnWhatIsOn
         }
     }
 
-    /// <summary>The feed has the first date of each thing. Search engines get an offering's first date that is on, and an activity's next day.</summary>
+    /// <summary>
+    /// The feed has the first date of each thing. Search engines get an offering's first date that is on, and an
+    /// activity's next day.
+    /// </summary>
     private static async Task CompareNextDates(AgendaOutputs outputs, RandomNetwork network, Listed[] coming)
     {
         foreach (var centre in network.Centres)
@@ -186,7 +189,10 @@ public class AgreeingOnWhatIsOn
         {
             if (dates.Take(6).FirstOrDefault(it => it.State == "on") is { } on)
             {
-                Assert.Equal($"{NorwegianDates.FormatRfc3339(on.Starts)} on", await outputs.Event($"/tilbud/{dates.Key}"));
+                Assert.Equal(
+                    $"{NorwegianDates.FormatRfc3339(on.Starts)} on",
+                    await outputs.Event($"/tilbud/{dates.Key}")
+                );
             }
         }
 

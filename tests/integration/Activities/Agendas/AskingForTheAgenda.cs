@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Agendas;
 
 /// <summary>A partner reads <c>/v1/agenda</c>.</summary>
@@ -49,7 +47,9 @@ public class AskingForTheAgenda(RunningGateway gateway)
             )
         ).IsStatus(201).Text("id");
 
-        var page = await gateway.Public.Get($"/v1/agenda?from=2099-12-31&to=2099-12-31&centre={centre}&place=hamr&lang=nn").IsStatus(200);
+        var page = await gateway
+            .Public.Get($"/v1/agenda?from=2099-12-31&to=2099-12-31&centre={centre}&place=hamr&lang=nn")
+            .IsStatus(200);
 
         Assert.Equal(("Hamar", true), (page.Text("place"), page.Json.GetProperty("guessed").GetBoolean()));
         var date = Assert.Single(page.Items);
@@ -80,8 +80,11 @@ public class AskingForTheAgenda(RunningGateway gateway)
     [InlineData("/v1/agenda?centre=ingen-slik", 404, "agenda.no_such_centre")]
     [InlineData("/v1/offerings/dates?from=9999-12-31", 422, "offerings.days")]
     [InlineData("/v1/offerings/dates?from=9997-12-31&to=9999-12-31", 422, "offerings.days")]
-    public async Task an_invalid_date_range_gets_422_and_an_unknown_place_or_centre_404(string address, int status, string code) =>
-        await gateway.Public.Get(address).IsProblem(status, code);
+    public async Task an_invalid_date_range_gets_422_and_an_unknown_place_or_centre_404(
+        string address,
+        int status,
+        string code
+    ) => await gateway.Public.Get(address).IsProblem(status, code);
 
     [Theory]
     [InlineData("0002-01-01")]

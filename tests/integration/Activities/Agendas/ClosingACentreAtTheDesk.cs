@@ -1,9 +1,11 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Agendas;
 
-/// <summary>A centre in Hamar closes from Monday 2 to Sunday 15 March 2099. It has a café in the house, a group online, and a course.</summary>
+/// <summary>
+/// A centre in Hamar closes from Monday 2 to Sunday 15 March 2099. It has a café in the house, a group online, and a
+/// course.
+/// </summary>
 [Collection("gateway")]
 public class ClosingACentreAtTheDesk(RunningGateway gateway)
 {
@@ -74,7 +76,8 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
     private async Task<(string Centre, Visitor Person)> Closed()
     {
         var centre = gateway.Name("centre");
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/centres/{centre}",
                 new
                 {
@@ -83,10 +86,12 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
                     place = "Hamar",
                 },
                 ("If-None-Match", "*")
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         foreach (var (title, day, town) in new[] { ("Kafé", "tue", "Hamar"), ("Nettgruppe", "wed", null) })
         {
-            await gateway.Operator.Post(
+            await gateway
+                .Operator.Post(
                     "/v1/offerings",
                     new
                     {
@@ -106,10 +111,12 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
                             },
                         },
                     }
-                ).IsStatus(201);
+                )
+                .IsStatus(201);
         }
 
-        var course = await gateway.Operator.Post(
+        var course = await gateway
+            .Operator.Post(
                 "/v1/activities",
                 ExampleItems.Activity(
                     centre,
@@ -119,10 +126,9 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
                     seats: 8,
                     place: "Storstua"
                 )
-            ).IsStatus(201);
-        await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, IfMatch.Any).IsStatus(
-            200
-        );
+            )
+            .IsStatus(201);
+        await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, IfMatch.Any).IsStatus(200);
 
         var person = await Visitor.For(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");

@@ -3,9 +3,7 @@ using NetworkBackend.Calendars;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Restores;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Agendas;
 
@@ -17,7 +15,8 @@ public class LendingAHouse(RunningGateway gateway)
     private const string Day = "2099-03-03";
 
     [Theory, OnDatabases]
-    public Task the_hosts_decline_or_acceptance_shows_on_the_page_agenda_calendar_and_owners_desk(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
+    public Task the_hosts_decline_or_acceptance_shows_on_the_page_agenda_calendar_and_owners_desk(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             foreach (var isOffering in new[] { false, true })
             {
@@ -239,10 +238,9 @@ public class LendingAHouse(RunningGateway gateway)
         var id = await Offering(gateway, owner, centre);
         var editor = await gateway.KeyFor(owner, "editor");
 
-        await editor.Post($"/v1/offerings/{id}/hosts/{centre}", new { agrees = true }).IsProblem(
-            403,
-            "offering.not_the_host"
-        );
+        await editor
+            .Post($"/v1/offerings/{id}/hosts/{centre}", new { agrees = true })
+            .IsProblem(403, "offering.not_the_host");
     }
 
     private static async Task<string> Activity(

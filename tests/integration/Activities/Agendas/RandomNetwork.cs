@@ -1,9 +1,11 @@
 using System.Globalization;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Agendas;
 
-/// <summary>Random centres with hours, closed days, offerings and activities, made through the API for the four weeks from a Monday on.</summary>
+/// <summary>
+/// Random centres with hours, closed days, offerings and activities, made through the API for the four weeks from a
+/// Monday on.
+/// </summary>
 internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateOnly monday)
 {
     public const int Days = 28;
@@ -90,11 +92,9 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
             exceptions,
             @checked = Text(monday),
         };
-        await gateway.Operator.Put(
-                $"/v1/centres/{centre}/hours",
-                hours,
-                (isFirst ? "If-None-Match" : "If-Match", "*")
-            ).IsStatus(isFirst ? 201 : 200);
+        await gateway
+            .Operator.Put($"/v1/centres/{centre}/hours", hours, (isFirst ? "If-None-Match" : "If-Match", "*"))
+            .IsStatus(isFirst ? 201 : 200);
     }
 
     private async Task Offering(string centre, string town, int number)
@@ -157,7 +157,10 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
     private Task<Reply> Change(string offering, DateOnly day, object change) =>
         gateway.Operator.Put($"/v1/offerings/{offering}/dates/{Text(day)}", change);
 
-    /// <summary>One evening, a course with a programme, many days without one, only its days, or seats for a date of an offering.</summary>
+    /// <summary>
+    /// One evening, a course with a programme, many days without one, only its days, or seats for a date of an
+    /// offering.
+    /// </summary>
     private async Task Activity(string centre, string town, int shape)
     {
         var day = monday.AddDays(random.Next(1, 13));
@@ -176,7 +179,8 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
                 ends = $"{date}T19:00",
                 title = "Samling",
             });
-        var planned = await gateway.Operator.Post(
+        var planned = await gateway
+            .Operator.Post(
                 "/v1/activities",
                 new
                 {
@@ -192,16 +196,19 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
                     pools = new { physical = new { capacity = One<int?>([null, 8]) } },
                     offering = shape == 4 ? Offerings.Last(it => it.Value.Centre == centre).Key : null,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var there = $"/v1/activities/{planned.Text("id")}";
         await gateway.Operator.Post($"{there}/confirm", new { }, IfMatch.Any).IsStatus(200);
         if (random.Next(4) == 0)
         {
-            await gateway.Operator.Post(
+            await gateway
+                .Operator.Post(
                     $"{there}/shape",
                     new { to = One(["cancelled", "postponed"]), reason = "For få" },
                     IfMatch.Any
-                ).IsStatus(200);
+                )
+                .IsStatus(200);
         }
     }
 

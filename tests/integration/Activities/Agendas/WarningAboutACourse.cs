@@ -1,7 +1,6 @@
 using System.Text.Json;
 using NetworkBackend.Activities;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Agendas;
 
@@ -22,7 +21,10 @@ public class WarningAboutACourse(RunningGateway gateway)
     [Theory]
     [InlineData("2099-03-05", "Ring først")]
     [InlineData("2099-03-12", "Ring først: 12. mars 2099")]
-    public async Task a_course_day_at_a_closed_centre_is_flagged_in_search_previews_and_the_api(string day, string warning)
+    public async Task a_course_day_at_a_closed_centre_is_flagged_in_search_previews_and_the_api(
+        string day,
+        string warning
+    )
     {
         await Publish();
         var before = await gateway.Public.Get(Course);
@@ -45,7 +47,11 @@ public class WarningAboutACourse(RunningGateway gateway)
     [Theory]
     [InlineData("cancelled", "Avlyst", "called-off")]
     [InlineData("postponed", "Utsatt", "postponed")]
-    public async Task a_cancelled_or_postponed_course_is_flagged_on_the_site_and_in_search(string to, string warning, string cause)
+    public async Task a_cancelled_or_postponed_course_is_flagged_on_the_site_and_in_search(
+        string to,
+        string warning,
+        string cause
+    )
     {
         await Publish();
 

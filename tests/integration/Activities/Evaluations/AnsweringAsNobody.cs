@@ -1,17 +1,17 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Evaluations;
 using NetworkBackend.Persons;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Evaluations;
 
-/// <summary>Answers to an evaluation through the silo: each once, with a seat or a code, and never with a way back to who gave it.</summary>
+/// <summary>
+/// Answers to an evaluation through the silo: each once, with a seat or a code, and never with a way back to who gave
+/// it.
+/// </summary>
 [Trait("Size", "rest")]
 public class AnsweringAsNobody
 {
@@ -100,9 +100,14 @@ public class AnsweringAsNobody
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "answer-1"));
     }
 
-    /// <summary>What is asked has a code in it and few possible answers: whoever knows the code could try them all on a digest that anybody can make.</summary>
+    /// <summary>
+    /// What is asked has a code in it and few possible answers: whoever knows the code could try them all on a digest
+    /// that anybody can make.
+    /// </summary>
     [Theory, OnDatabases]
-    public async Task an_evaluation_answer_is_idempotent_without_storing_the_plain_request_fingerprint(DatabaseKind kind)
+    public async Task an_evaluation_answer_is_idempotent_without_storing_the_plain_request_fingerprint(
+        DatabaseKind kind
+    )
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -131,12 +136,14 @@ public class AnsweringAsNobody
             foreach (var person in new[] { 1, 2, 3 })
             {
                 Assert.Equal("evaluation.no_results", (await there.Results(Editor(Sagatun), none)).Refusal?.Code);
-                await there.Answer(
-                            Of(person, $"answer-{person}"),
-                            null,
-                            Say(person + 2, person == 3 ? null : $"Svar {person}"),
-                            none
-                        ).Succeeds();
+                await there
+                    .Answer(
+                        Of(person, $"answer-{person}"),
+                        null,
+                        Say(person + 2, person == 3 ? null : $"Svar {person}"),
+                        none
+                    )
+                    .Succeeds();
             }
         }
 

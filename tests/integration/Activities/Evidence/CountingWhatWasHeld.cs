@@ -1,7 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
@@ -67,7 +65,9 @@ public class CountingWhatWasHeld
         Assert.Equal([(Sagatun, 0L)], (await Counts(silo, all)).Select(it => (it.Centre, it.Joint)));
     }
 
-    /// <summary>The last hour of a year in Norway is in that year, and the year ends an hour before it does in UTC.</summary>
+    /// <summary>
+    /// The last hour of a year in Norway is in that year, and the year ends an hour before it does in UTC.
+    /// </summary>
     [Theory, OnDatabases]
     public async Task attendance_statistics_use_norwegian_calendar_years_and_apply_the_filters(DatabaseKind kind)
     {

@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Offerings;
@@ -28,7 +23,9 @@ public class ImportingAList(RunningGateway gateway)
         Assert.Equal(2, await Count(centre));
     }
 
-    /// <summary>A crash leaves the first rows. The same form has the same command and ids; a new upload has others.</summary>
+    /// <summary>
+    /// A crash leaves the first rows. The same form has the same command and ids; a new upload has others.
+    /// </summary>
     [Theory]
     [InlineData(true, "created"), InlineData(false, Duplicate)]
     public async Task repeating_an_import_after_a_crash_adds_only_the_missing_rows(bool isSameForm, string first)

@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Offerings;
 
@@ -103,7 +99,9 @@ public class KnowingTheWeek
         await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
-        await offering.Create(Next(), new("kbt"), group with { Checked = new(2025, 1, 1) }, publish: true, none).Succeeds();
+        await offering
+            .Create(Next(), new("kbt"), group with { Checked = new(2025, 1, 1) }, publish: true, none)
+            .Succeeds();
 
         Assert.Empty(await DatesOf(grains, null));
         Assert.Empty(

@@ -1,10 +1,11 @@
 using System.Text.Json.Nodes;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Offerings;
 
-/// <summary>A group on Tuesdays, which goes on in a closed centre on 3 February 2099 and begins later on the 10th.</summary>
+/// <summary>
+/// A group on Tuesdays, which goes on in a closed centre on 3 February 2099 and begins later on the 10th.
+/// </summary>
 [Collection("gateway")]
 public class ReplacingAnOffering(RunningGateway gateway)
 {

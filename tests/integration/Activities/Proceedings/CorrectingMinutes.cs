@@ -1,12 +1,10 @@
 using System.Text;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Persons;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
@@ -94,11 +92,15 @@ public class CorrectingMinutes
     private static async Task<IEnumerable<int>> Numbers(IProceedingsGrain there, Caller by, PartId part) =>
         (await there.Versions(by, part, 0, 10, none)).Value.Select(it => it.Number);
 
-    /// <summary>A conference that was held, with a participant, and a second version of the minutes and of a table's notes.</summary>
+    /// <summary>
+    /// A conference that was held, with a participant, and a second version of the minutes and of a table's notes.
+    /// </summary>
     private static async Task<IProceedingsGrain> Corrected(SiloHost silo, SetClock clock)
     {
         var (activity, there) = (silo.Grains.Activity(id), silo.Grains.Proceedings(id));
-        await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference with { Organisers = [] }, none).Succeeds();
+        await activity
+            .Propose(new(Editor(Sagatun), "propose", ""), Conference with { Organisers = [] }, none)
+            .Succeeds();
         await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
         await activity.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         await activity.Register(new(kari, "register", ""), Come(), none).Succeeds();
@@ -116,5 +118,7 @@ public class CorrectingMinutes
         await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
 
     private static async Task Write(IProceedingsGrain there, PartId part, int basedOn, string title, string text) =>
-        await there.Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none).Succeeds();
+        await there
+            .Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)
+            .Succeeds();
 }

@@ -1,11 +1,8 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
@@ -31,7 +28,9 @@ public class ReadingWhatCameOfIt
     };
 
     [Theory, OnDatabases]
-    public async Task minutes_are_visible_to_organisers_and_attendees_and_become_public_with_the_report(DatabaseKind kind)
+    public async Task minutes_are_visible_to_organisers_and_attendees_and_become_public_with_the_report(
+        DatabaseKind kind
+    )
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -140,7 +139,9 @@ public class ReadingWhatCameOfIt
     }
 
     private static async Task Write(IProceedingsGrain there, PartId part, int basedOn, string title, string text) =>
-        await there.Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none).Succeeds();
+        await there
+            .Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)
+            .Succeeds();
 
     private static async Task<List<Outcome<MinutesView>>> Minutes(IProceedingsGrain there, IEnumerable<Caller> all)
     {

@@ -1,21 +1,19 @@
-using System.Collections.Immutable;
 using System.Text;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Proceedings.Reports;
 using NetworkBackend.Shared.Exports;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Proceedings;
 
-/// <summary>All that came of a conference that was planned for Gardermoen and held digitally, as one document.</summary>
+/// <summary>
+/// All that came of a conference that was planned for Gardermoen and held digitally, as one document.
+/// </summary>
 [Trait("Size", "rest")]
 public class ReportingOnAnActivity
 {
@@ -23,7 +21,9 @@ public class ReportingOnAnActivity
     private static readonly ActivityId id = new("act-rrrrrrrrrrrr");
 
     [Theory, OnDatabases]
-    public async Task the_markdown_report_has_the_description_changes_attendance_minutes_and_evaluation(DatabaseKind kind)
+    public async Task the_markdown_report_has_the_description_changes_attendance_minutes_and_evaluation(
+        DatabaseKind kind
+    )
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -232,20 +232,12 @@ public class ReportingOnAnActivity
 
         await there.Hold(By(Sagatun, "hold"), null, none).Succeeds();
         await asked.Close(By(Sagatun, "close"), none).Succeeds();
-        await written.Write(
-                    By(Sagatun, "q"),
-                    PartId.OfQuestion(1),
-                    0,
-                    new("Hva er mulig hos oss?", "Mye, **sammen**."),
-                    none
-                ).Succeeds();
-        await written.Write(
-                    By(Sagatun, "t"),
-                    PartId.OfTable(1, 3),
-                    0,
-                    new("Bord 3", "Husmøter der alle bestemmer."),
-                    none
-                ).Succeeds();
+        await written
+            .Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig hos oss?", "Mye, **sammen**."), none)
+            .Succeeds();
+        await written
+            .Write(By(Sagatun, "t"), PartId.OfTable(1, 3), 0, new("Bord 3", "Husmøter der alle bestemmer."), none)
+            .Succeeds();
         var minutes = await written.Write(By(Sagatun, "m"), PartId.Minutes, 0, new("Referat", "Vi var enige."), none);
         await written.Agree(Of(1, "agree"), minutes.Value!.Part.Hash, none).Succeeds();
     }

@@ -1,17 +1,17 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Proceedings;
 
-/// <summary>What a table wrote becomes a section of a joint response, and minutes an update, and everybody can see where it comes from.</summary>
+/// <summary>
+/// What a table wrote becomes a section of a joint response, and minutes an update, and everybody can see where it
+/// comes from.
+/// </summary>
 [Trait("Size", "rest")]
 public class TakingATextOver
 {
@@ -157,11 +157,9 @@ public class TakingATextOver
     private static async Task Begun(IConsultationGrain there, SectionText[] sections)
     {
         ConsultationProfile profile = new("NOU", "Departementet", null, [], []);
-        await there.Discover(
-                    By(Sagatun, "discover"),
-                    new(Sagatun, profile, new(Noon.AddDays(90), null), PlanRule.Usual),
-                    none
-                ).Succeeds();
+        await there
+            .Discover(By(Sagatun, "discover"), new(Sagatun, profile, new(Noon.AddDays(90), null), PlanRule.Usual), none)
+            .Succeeds();
         await there.Open(By(Sagatun, "open-it"), none).Succeeds();
         var begun = await there.BeginResponse(
             By(Sagatun, "begin"),

@@ -5,7 +5,6 @@ using Microsoft.Extensions.Logging;
 using NetworkBackend.Api;
 using NetworkBackend.Api.Monitoring;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Monitoring;
 

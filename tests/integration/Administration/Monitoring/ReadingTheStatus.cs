@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
@@ -6,12 +5,9 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Attention;
 using NetworkBackend.Journals;
 using NetworkBackend.Monitoring;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 using Orleans.Metadata;
 
 namespace NetworkBackend.Tests.Monitoring;
@@ -57,10 +53,9 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     public async Task the_status_needs_an_operator_key_and_a_status_scope_is_enough()
     {
         Assert.Equal(401, (await gateway.Public.Get("/v1/status")).Status);
-        await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get("/v1/status").IsProblem(
-            403,
-            "status.not_operator"
-        );
+        await (await gateway.KeyFor(await gateway.Centre(), "leader"))
+            .Get("/v1/status")
+            .IsProblem(403, "status.not_operator");
 
         var key = await gateway.Operator.Post(
             "/v1/keys",

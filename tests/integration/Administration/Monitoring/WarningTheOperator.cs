@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Monitoring;
 
@@ -22,7 +21,10 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
 
         foreach (var (days, state) in new[] { (-3, "old"), (365, "old"), (-1, "recent") })
         {
-            await BackupTimestamp.LastBackup.WriteTime(gateway.Services.GetRequiredService<IDatabase>(), TestClock.Now.AddDays(days));
+            await BackupTimestamp.LastBackup.WriteTime(
+                gateway.Services.GetRequiredService<IDatabase>(),
+                TestClock.Now.AddDays(days)
+            );
             Assert.Equal(state, await StateOf("backup"));
         }
     }

@@ -1,10 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 using NetworkBackend.Silo.Storage;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.UnsavedTexts;
 using NetworkBackend.Updates;
 using Npgsql;
@@ -13,7 +10,9 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Requests;
 
-/// <summary>A participant with a note, a colleague and a text that names somebody: written, and then erased as people do it.</summary>
+/// <summary>
+/// A participant with a note, a colleague and a text that names somebody: written, and then erased as people do it.
+/// </summary>
 internal static class ErasedStory
 {
     /// <summary>Words that stand nowhere else.</summary>

@@ -1,17 +1,18 @@
 using System.Text;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 using static NetworkBackend.Tests.Requests.ErasedStory;
 
 namespace NetworkBackend.Tests.Requests;
 
-/// <summary>What was erased is in no file of the database any more. The write-ahead log keeps it for its own time, as docs/privacy/erasure.md says.</summary>
+/// <summary>
+/// What was erased is in no file of the database any more. The write-ahead log keeps it for its own time, as
+/// docs/privacy/erasure.md says.
+/// </summary>
 [Trait("Size", "rest")]
 public class ErasingFromPostgresFiles
 {
@@ -214,7 +215,9 @@ public class ErasingFromPostgresFiles
             await Databases.AsSuperuser(database.Options.PostgresConnectionString!),
             $"""
             ALTER TABLE person OWNER TO CURRENT_USER;
-            ALTER DATABASE {new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database} OWNER TO CURRENT_USER
+            ALTER DATABASE {new NpgsqlConnectionStringBuilder(
+                database.Options.PostgresConnectionString
+            ).Database} OWNER TO CURRENT_USER
             """
         );
 

@@ -1,10 +1,8 @@
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Persons;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Requests;
@@ -21,12 +19,14 @@ public class ForgettingFormerColleagues
         await Register(silo, "per-stay0000", "Trofast", isColleague: true);
         await Register(silo, "per-guest000", "Ventende", isColleague: false);
         var colleague = TestCaller.Editor(Sagatun, new PersonId("per-gone0000"));
-        await silo.Grains.Attention.ChooseMail(
-                    colleague,
-                    Sagatun,
-                    new(MailPace.Daily, "Tidligere@example.org", "nb"),
-                    default
-                ).Succeeds();
+        await silo
+            .Grains.Attention.ChooseMail(
+                colleague,
+                Sagatun,
+                new(MailPace.Daily, "Tidligere@example.org", "nb"),
+                default
+            )
+            .Succeeds();
         Assert.Equal(["attention", "person"], await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
 
         await silo.Grains.Person(new("per-gone0000")).Revoke(new(Caller.System, "revoke", ""), Sagatun, default);

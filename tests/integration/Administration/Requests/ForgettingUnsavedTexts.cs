@@ -1,8 +1,6 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.UnsavedTexts;
 using static NetworkBackend.Tests.Activities.Example;
 
@@ -44,7 +42,9 @@ public class ForgettingUnsavedTexts
         );
     }
 
-    /// <summary>Requests of one page can overtake each other, and another window can have gone on with the text.</summary>
+    /// <summary>
+    /// Requests of one page can overtake each other, and another window can have gone on with the text.
+    /// </summary>
     [Theory, OnDatabases]
     public async Task the_newest_unsaved_text_is_kept_when_requests_arrive_out_of_order(DatabaseKind kind)
     {

@@ -1,13 +1,17 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Requests;
 
-/// <summary>Whoever adds a table decides whether something in it can be erased. <see cref="PostgresErasurePurger"/> then writes it anew.</summary>
+/// <summary>
+/// Whoever adds a table decides whether something in it can be erased. <see cref="PostgresErasurePurger"/> then writes
+/// it anew.
+/// </summary>
 public class KnowingEveryTable
 {
-    /// <summary>Ids, hashes, words of the program, texts that stay in the event log, too, and files that are encrypted with a key that is erased.</summary>
+    /// <summary>
+    /// Ids, hashes, words of the program, texts that stay in the event log, too, and files that are encrypted with a
+    /// key that is erased.
+    /// </summary>
     private const string NothingToErase = """
         activity_label activity_notice attendance audit_row authority_row change consultation_declined consultation_party consultation_row due erasure
         evaluation_result external_update feed_entry feed_row former_region file_part file_use hearing_seen imported_key installation journal journal_head key_row key_use mail
@@ -35,7 +39,10 @@ public class KnowingEveryTable
         );
 
         Assert.Equal(
-            NothingToErase.Split([' ', '\n']).Concat(PostgresErasurePurger.ErasableTables).Order(StringComparer.Ordinal),
+            NothingToErase
+                .Split([' ', '\n'])
+                .Concat(PostgresErasurePurger.ErasableTables)
+                .Order(StringComparer.Ordinal),
             tables.Order(StringComparer.Ordinal)
         );
     }

@@ -1,21 +1,20 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
 using NetworkBackend.Keys;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 using static NetworkBackend.Tests.Requests.ErasedStory;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Requests;
 
-/// <summary>Titles, profiles, minutes, responses and labels of keys, each with a name that was corrected and then erased.</summary>
+/// <summary>
+/// Titles, profiles, minutes, responses and labels of keys, each with a name that was corrected and then erased.
+/// </summary>
 [Trait("Size", "rest")]
 public class RestoringErasedTexts
 {
@@ -91,7 +90,9 @@ public class RestoringErasedTexts
         }
 
         await restore();
-        await using (var storage = await OpenStorage.Open(database.Options with { WasRestored = true, IsSingleProcess = true }))
+        await using (
+            var storage = await OpenStorage.Open(database.Options with { WasRestored = true, IsSingleProcess = true })
+        )
         {
             Assert.Empty(await EveryTable.With(storage.Database, Name)); // and no grain runs yet
             Assert.NotNull((await storage.Verify()).Break);

@@ -1,11 +1,9 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Files;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 using static NetworkBackend.Tests.Requests.ErasedStory;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
@@ -74,7 +72,9 @@ public class RestoringWhatWasErased
 
     /// <summary>Somebody wrote a new note after the first one was erased, and a colleague waited for a seat.</summary>
     [Theory, OnDatabases]
-    public async Task a_restore_repeats_a_second_erasure_of_a_note_and_cancels_an_erased_persons_registration(DatabaseKind kind)
+    public async Task a_restore_repeats_a_second_erasure_of_a_note_and_cancels_an_erased_persons_registration(
+        DatabaseKind kind
+    )
     {
         await using var database = await DemoDatabase.Fresh(kind);
         RegistrationId registration;
@@ -109,13 +109,14 @@ public class RestoringWhatWasErased
 
         async Task Note(SiloHost silo, string note) =>
             await silo
-                        .Grains.Activity(Course)
-                        .Correct(
-                            new(Editor(Sagatun), Guid.NewGuid().ToString(), ""),
-                            registration,
-                            new(null, null, null, note, null) { Answers = new(note, null, note) },
-                            default
-                        ).Succeeds();
+                .Grains.Activity(Course)
+                .Correct(
+                    new(Editor(Sagatun), Guid.NewGuid().ToString(), ""),
+                    registration,
+                    new(null, null, null, note, null) { Answers = new(note, null, note) },
+                    default
+                )
+                .Succeeds();
     }
 
     private static string[] Lines(FreshDatabase database) =>

@@ -1,8 +1,8 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Restores;
 
-/// <summary>The title and text of an offering or a page, which are edited at random, and what a restore should leave of them.</summary>
+/// <summary>
+/// The title and text of an offering or a page, which are edited at random, and what a restore should leave of them.
+/// </summary>
 internal sealed class EditedItem(RestartedServer server, string address)
 {
     private readonly string[] current = ["Vaffeltreff", "Vi har kaffe."];

@@ -1,8 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Monitoring;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Webhooks;
 using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
@@ -47,7 +45,9 @@ public class HearingOfARestore
 
         var restored = await server.Gateway.Operator.Get(offering, ("If-None-Match", lost.Tag!)).IsStatus(200);
         await server.Gateway.Operator.Get(offering, ("If-None-Match", restored.Tag!)).IsStatus(304);
-        await server.Gateway.Operator.Patch(offering, new { price = "30 kroner" }, ("If-Match", restored.Tag!)).IsStatus(200);
+        await server
+            .Gateway.Operator.Patch(offering, new { price = "30 kroner" }, ("If-Match", restored.Tag!))
+            .IsStatus(200);
         Assert.Equal("Spør oss om prisen", restored.Text("price"));
         Assert.Contains("Vaffeltreff", await server.Text("/v1/agenda?place=hamar"), StringComparison.Ordinal);
         foreach (var (calendar, before) in calendars.Zip(sequences))

@@ -1,11 +1,12 @@
 using NetworkBackend.Intake;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Restores;
 
-/// <summary>Posts and uploads that other websites first send after the backup, and send again after the restore.</summary>
+/// <summary>
+/// Posts and uploads that other websites first send after the backup, and send again after the restore.
+/// </summary>
 internal sealed class LostPosts(RestartedServer server, string owner)
 {
     private static readonly (string List, string Query)[] uploads = [("pictures", "alt="), ("files", "name=a.pdf")];

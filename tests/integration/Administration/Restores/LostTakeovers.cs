@@ -1,6 +1,5 @@
 using NetworkBackend.Intake;
 using NetworkBackend.Sources.Recognising;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Restores;
 

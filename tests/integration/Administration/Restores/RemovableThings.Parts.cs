@@ -1,4 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Restores.RestartedServer;
 
 namespace NetworkBackend.Tests.Restores;

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Restores;
 
 /// <summary>What members, networks and other websites have a part in.</summary>

@@ -1,4 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Webhooks;
 using static NetworkBackend.Tests.Restores.RestartedServer;
 

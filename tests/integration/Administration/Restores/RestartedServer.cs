@@ -3,18 +3,18 @@ using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Attention;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Files;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Requests;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Restores;
 
-/// <summary>One installation that is stopped, copied, restored and started at other times. It doubts its clock as a real one does.</summary>
+/// <summary>
+/// One installation that is stopped, copied, restored and started at other times. It doubts its clock as a real one
+/// does.
+/// </summary>
 internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
 {
     private Run? run;
@@ -177,7 +177,10 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
                 await Service<IReadModel>().Query($"SELECT type FROM mail", row => row.Text("type"), default)
             ).IsEmpty;
         });
-        return [.. Gateway.Post.Sent.Where(it => it.RecipientAddress == $"{name}@example.org").Select(it => it.Subject)];
+        return
+        [
+            .. Gateway.Post.Sent.Where(it => it.RecipientAddress == $"{name}@example.org").Select(it => it.Subject),
+        ];
     }
 
     public async ValueTask DisposeAsync()

@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Storage;
 using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
 namespace NetworkBackend.Tests.Restores;
@@ -46,7 +45,9 @@ public class RestoringAMovedActivity
     }
 
     [Theory, OnDatabases]
-    public async Task after_a_restore_a_moved_activity_says_ring_first_until_staff_enter_time_and_place(DatabaseKind kind)
+    public async Task after_a_restore_a_moved_activity_says_ring_first_until_staff_enter_time_and_place(
+        DatabaseKind kind
+    )
     {
         await using var server = await RestartedServer.Start(kind);
         var owner = await server.Gateway.Centre();

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
 namespace NetworkBackend.Tests.Restores;
@@ -8,7 +6,9 @@ namespace NetworkBackend.Tests.Restores;
 public class RestoringAnswersAboutAHouse
 {
     [Theory, OnDatabases]
-    public async Task a_restore_repeats_a_hosts_decline_and_a_reinstated_closing_unless_later_reversed(DatabaseKind kind)
+    public async Task a_restore_repeats_a_hosts_decline_and_a_reinstated_closing_unless_later_reversed(
+        DatabaseKind kind
+    )
     {
         await using var server = await RestartedServer.Start(kind);
         var host = await server.Gateway.Centre();

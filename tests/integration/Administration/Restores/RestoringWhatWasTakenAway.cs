@@ -1,8 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Webhooks;
 
 namespace NetworkBackend.Tests.Restores;
@@ -11,7 +8,9 @@ namespace NetworkBackend.Tests.Restores;
 public class RestoringWhatWasTakenAway
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task a_restore_repeats_removals_made_after_the_backup_and_brings_back_everything_else(DatabaseKind kind)
+    public async Task a_restore_repeats_removals_made_after_the_backup_and_brings_back_everything_else(
+        DatabaseKind kind
+    )
     {
         Random random = new(Trials.Seed + (int)kind);
         await using var receiver = await Receiver.Start();

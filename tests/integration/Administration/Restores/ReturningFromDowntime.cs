@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Storage;
-
 namespace NetworkBackend.Tests.Restores;
 
 [Trait("Size", "rest")]

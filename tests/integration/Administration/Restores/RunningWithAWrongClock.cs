@@ -1,10 +1,8 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Monitoring;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Restores;
 
@@ -14,7 +12,9 @@ public class RunningWithAWrongClock
     private static readonly TimeSpan year = TimeSpan.FromDays(365);
 
     [Theory, OnDatabases]
-    public async Task after_a_clock_jump_retention_erasure_waits_for_confirmation_and_a_restore_undoes_it(DatabaseKind kind)
+    public async Task after_a_clock_jump_retention_erasure_waits_for_confirmation_and_a_restore_undoes_it(
+        DatabaseKind kind
+    )
     {
         await using var server = await RestartedServer.Start(kind);
         var activity = await server.Activity(await server.Gateway.Centre(), days: 20);

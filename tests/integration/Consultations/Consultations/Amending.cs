@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.TestCaller;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
@@ -27,13 +24,15 @@ public class Amending
             await Propose(there, "mer tid", "god tid")
         );
 
-        await there.WriteSection(
-                    Does(centres[1]),
-                    1,
-                    1,
-                    new("En", Text.Replace("støtter", "avviser", StringComparison.Ordinal), null),
-                    none
-                ).Succeeds();
+        await there
+            .WriteSection(
+                Does(centres[1]),
+                1,
+                1,
+                new("En", Text.Replace("støtter", "avviser", StringComparison.Ordinal), null),
+                none
+            )
+            .Succeeds();
         var preview = (await there.Amendment(Editor(centres[0]), beside, none)).Value!.IfAccepted;
         Assert.StartsWith("Vi avviser", preview[0].Text, StringComparison.Ordinal);
         var outdated = await there.AcceptPreviewedAmendment(Does(centres[0]), beside, version: 1, none);
@@ -174,31 +173,24 @@ public class Amending
         {
             Command byOperator = new(Caller.System, Guid.NewGuid().ToString(), "");
             await grains
-                        .Centre(centre)
-                        .Put(
-                            byOperator,
-                            new(
-                                NetworkBackend.Centres.CentreKind.Regional,
-                                centre.Value,
-                                null,
-                                null,
-                                null,
-                                null,
-                                [],
-                                [],
-                                null
-                            ),
-                            none
-                        ).Succeeds();
+                .Centre(centre)
+                .Put(
+                    byOperator,
+                    new(NetworkBackend.Centres.CentreKind.Regional, centre.Value, null, null, null, null, [], [], null),
+                    none
+                )
+                .Succeeds();
         }
 
         var there = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
-        await there.Discover(
-                    Does(centres[0]),
-                    new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
-                    none
-                ).Succeeds();
+        await there
+            .Discover(
+                Does(centres[0]),
+                new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
+                none
+            )
+            .Succeeds();
         await there.Open(Does(centres[0]), none).Succeeds();
         NewResponse response = new(
             centres[0],

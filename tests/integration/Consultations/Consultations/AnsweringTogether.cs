@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Consultations;
 
 [Collection("gateway")]
@@ -53,12 +51,14 @@ public class AnsweringTogether(RunningGateway gateway)
             await stranger.Get($"{there}/response{address}").IsProblem(404, "response.not_found");
         }
 
-        await stranger.Put($"{there}/response/sections/1", new { title = "t", text = "x" }, ("If-Match", "\"1\"")).IsProblem(404, "response.not_found");
-        await stranger.Post($"{there}/response/sections/1/comments", new { text = "x" }).IsProblem(
-            404,
-            "response.not_found"
-        );
-        await stranger.Post(
+        await stranger
+            .Put($"{there}/response/sections/1", new { title = "t", text = "x" }, ("If-Match", "\"1\""))
+            .IsProblem(404, "response.not_found");
+        await stranger
+            .Post($"{there}/response/sections/1/comments", new { text = "x" })
+            .IsProblem(404, "response.not_found");
+        await stranger
+            .Post(
                 $"{there}/response/sections/1/amendments",
                 new
                 {
@@ -67,9 +67,11 @@ public class AnsweringTogether(RunningGateway gateway)
                     to = 0,
                     replacement = "x",
                 }
-            ).IsProblem(404, "response.not_found");
+            )
+            .IsProblem(404, "response.not_found");
         await stranger.Post($"{there}/response/freeze", null).IsProblem(404, "response.not_found");
-        await stranger.Post(
+        await stranger
+            .Post(
                 $"{there}/response",
                 new
                 {
@@ -77,7 +79,8 @@ public class AnsweringTogether(RunningGateway gateway)
                     centres = new[] { other },
                     quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
                 }
-            ).IsProblem(403, "consultation.not_owner");
+            )
+            .IsProblem(403, "consultation.not_owner");
         Assert.Empty((await stranger.Get($"/v1/audit?stream=consultation/{there.Split('/')[^1]}")).Items);
     }
 
@@ -124,7 +127,9 @@ public class AnsweringTogether(RunningGateway gateway)
             .Single((await person.Get($"{there}/response/findings")).Items)
             .GetProperty("id")
             .GetString()!;
-        await (await gateway.PersonFor(owner, "leader")).Post($"{there}/response/findings/{finding}/confirm", null).IsProblem(404, "finding.not_found");
+        await (await gateway.PersonFor(owner, "leader"))
+            .Post($"{there}/response/findings/{finding}/confirm", null)
+            .IsProblem(404, "finding.not_found");
         Assert.Equal(200, (await person.Post($"{there}/response/findings/{finding}/confirm", null)).Status);
         var audit = (
             await lead.Get($"/v1/audit?stream=consultation/{there.Split('/')[^1]}&limit=100")

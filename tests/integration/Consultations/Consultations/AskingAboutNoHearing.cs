@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Consultations;
 
 [Collection("gateway")]
@@ -11,9 +9,8 @@ public class AskingAboutNoHearing(RunningGateway gateway)
     {
         const string response = "/v1/consultations/con-k3v9x2m7q4w9/response";
         await gateway.Operator.Post($"{response}/signing", null).IsProblem(404, "response.not_found");
-        await gateway.Operator.Post($"{response}/sections/1/comments", new { text = "Hei" }).IsProblem(
-            404,
-            "response.not_found"
-        );
+        await gateway
+            .Operator.Post($"{response}/sections/1/comments", new { text = "Hei" })
+            .IsProblem(404, "response.not_found");
     }
 }

@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Consultations.Example;
 using static NetworkBackend.Tests.Consultations.InASilo;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
@@ -15,7 +12,9 @@ public class AskingForWhatIsNotThere
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task a_missing_consultation_section_or_amendment_is_refused_with_its_code_and_stores_nothing(DatabaseKind kind)
+    public async Task a_missing_consultation_section_or_amendment_is_refused_with_its_code_and_stores_nothing(
+        DatabaseKind kind
+    )
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

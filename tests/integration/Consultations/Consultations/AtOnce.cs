@@ -1,8 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.TestCaller;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
@@ -105,31 +101,24 @@ public class AtOnce
         foreach (var centre in centres)
         {
             await grains
-                        .Centre(centre)
-                        .Put(
-                            ByOperator(),
-                            new(
-                                NetworkBackend.Centres.CentreKind.Regional,
-                                centre.Value,
-                                null,
-                                null,
-                                null,
-                                null,
-                                [],
-                                [],
-                                null
-                            ),
-                            none
-                        ).Succeeds();
+                .Centre(centre)
+                .Put(
+                    ByOperator(),
+                    new(NetworkBackend.Centres.CentreKind.Regional, centre.Value, null, null, null, null, [], [], null),
+                    none
+                )
+                .Succeeds();
         }
 
         var grain = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
-        await grain.Discover(
-                    Does(centres[0]),
-                    new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
-                    none
-                ).Succeeds();
+        await grain
+            .Discover(
+                Does(centres[0]),
+                new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
+                none
+            )
+            .Succeeds();
         await grain.Open(Does(centres[0]), none).Succeeds();
         NewResponse response = new(
             centres[0],

@@ -1,8 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Tests.Consultations;
 

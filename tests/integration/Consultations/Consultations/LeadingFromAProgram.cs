@@ -1,7 +1,6 @@
 using System.Text.Json;
 using NetworkBackend.Api.Consultations;
 using NetworkBackend.Consultations;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Consultations;
 
@@ -31,7 +30,9 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
 
     [Fact]
     public void every_response_action_has_an_api_operation() =>
-        Assert.All(Enum.GetValues<ResponseAction>(), it => Assert.NotEmpty(AllowedResponseOperations.OperationsFor(it)));
+        Assert.All(Enum.GetValues<ResponseAction>(), it =>
+            Assert.NotEmpty(AllowedResponseOperations.OperationsFor(it))
+        );
 
     [Fact]
     public async Task one_request_starts_signing_and_each_caller_sees_its_own_allowed_operations()
@@ -63,7 +64,9 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
 
     [Theory]
     [InlineData("Ring oss på 22 33 44 55."), InlineData("Skriv til kari@example.org.")]
-    public async Task a_draft_with_personal_data_reaches_no_party_until_a_person_confirms_and_signing_begins(string text)
+    public async Task a_draft_with_personal_data_reaches_no_party_until_a_person_confirms_and_signing_begins(
+        string text
+    )
     {
         var begun = await Begin(text).IsStatus(201);
         Assert.Equal("drafting", begun.Text("state"));
@@ -143,7 +146,8 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
                     centre = partyId,
                     reason = "Et navn",
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         Assert.False(await Shows($"{consultation}/submission", "\"text\""));
     }
 
@@ -178,7 +182,8 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     {
         var sections = (await leader.Get(Response)).Json.GetProperty("sections").EnumerateArray();
         var read = sections.Select(it => new { section = it.GetProperty("number"), hash = it.GetProperty("hash") });
-        return await leader.Put(
+        return await leader
+            .Put(
                 $"{Response}/verdicts/{centre}",
                 new
                 {
@@ -187,7 +192,8 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
                     except,
                     read,
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
     }
 
     private async Task<IEnumerable<string>> TasksOfParty()

@@ -1,22 +1,17 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.TestCaller;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>
-/// Centres edit, amend, sign, freeze, reopen and move the deadline of one response at the same time, at random but from a seed. The journal, read afterwards by
-/// a model that knows no decision, says what each of them had before its eyes.
+/// Centres edit, amend, sign, freeze, reopen and move the deadline of one response at the same time, at random but from
+/// a seed. The journal, read afterwards by a model that knows no decision, says what each of them had before its eyes.
 /// </summary>
 [Trait("Size", "rest")]
 public class ManyCentresAtOnce
@@ -188,12 +183,9 @@ public class ManyCentresAtOnce
         Assert.Null(await BeginSigning(there));
         foreach (var centre in centres)
         {
-            await there.Judge(
-                        Does(Leader(centre)),
-                        centre,
-                        Signs((await there.Response(Leader(centre), none)).Value!),
-                        none
-                    ).Succeeds();
+            await there
+                .Judge(Does(Leader(centre)), centre, Signs((await there.Response(Leader(centre), none)).Value!), none)
+                .Succeeds();
         }
 
         return (
@@ -226,26 +218,29 @@ public class ManyCentresAtOnce
         foreach (var centre in centres)
         {
             await grains
-                        .Centre(centre)
-                        .Put(
-                            Does(Caller.System),
-                            new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null),
-                            none
-                        ).Succeeds();
+                .Centre(centre)
+                .Put(
+                    Does(Caller.System),
+                    new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null),
+                    none
+                )
+                .Succeeds();
         }
 
         var there = grains.Consultation(id);
         var kbt = Leader(centres[0]);
-        await there.Discover(
-                    Does(kbt),
-                    new(
-                        centres[0],
-                        new("NOU", "Departementet", null, [], []),
-                        new(TestClock.Now.AddDays(200), null),
-                        PlanRule.Usual
-                    ),
-                    none
-                ).Succeeds();
+        await there
+            .Discover(
+                Does(kbt),
+                new(
+                    centres[0],
+                    new("NOU", "Departementet", null, [], []),
+                    new(TestClock.Now.AddDays(200), null),
+                    PlanRule.Usual
+                ),
+                none
+            )
+            .Succeeds();
         await there.Open(Does(kbt), none).Succeeds();
         NewResponse response = new(
             centres[0],

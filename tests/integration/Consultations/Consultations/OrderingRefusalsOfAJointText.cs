@@ -1,12 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Consultations.ConsultationRefusals;
 
 namespace NetworkBackend.Tests.Consultations;

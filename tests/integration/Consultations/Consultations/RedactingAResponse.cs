@@ -1,19 +1,17 @@
 using System.Text;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.TestCaller;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Consultations;
 
-/// <summary>Through the whole silo, on both databases: what was erased is nowhere, and everything else still works.</summary>
+/// <summary>
+/// Through the whole silo, on both databases: what was erased is nowhere, and everything else still works.
+/// </summary>
 [Trait("Size", "rest")]
 public class RedactingAResponse
 {

@@ -1,9 +1,11 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Tests.Consultations;
 
-/// <summary>What a response's history says happened, read by nothing but its events: which text stood where when somebody signed.</summary>
+/// <summary>
+/// What a response's history says happened, read by nothing but its events: which text stood where when somebody
+/// signed.
+/// </summary>
 internal sealed class ResponseModel
 {
     private readonly SortedDictionary<int, List<string>> _versions = [];

@@ -1,13 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.TestCaller;
 
@@ -140,11 +136,13 @@ public class SendingIt
         await Centres(silo.Grains);
         var grain = silo.Grains.Consultation(id);
         Moment deadline = new(due, null);
-        await grain.Discover(
-                    Does(kbt),
-                    new(kbt, new("NOU 2026: 1", "Departementet", null, [], []), deadline, new(0, 0, 0, [])),
-                    none
-                ).Succeeds();
+        await grain
+            .Discover(
+                Does(kbt),
+                new(kbt, new("NOU 2026: 1", "Departementet", null, [], []), deadline, new(0, 0, 0, [])),
+                none
+            )
+            .Succeeds();
         await grain.Open(Does(kbt), none).Succeeds();
         NewResponse response = new(
             kbt,
@@ -160,12 +158,9 @@ public class SendingIt
         Assert.True(signing.Succeeded);
         var read = signing.Value.Sections.Select(it => new ReadSection(it.Number, it.Hash)).ToArray();
         await grain.Judge(Does(varres), varres, new(Verdict.Sign, [], null, [.. read]), none).Succeeds();
-        await grain.Judge(
-                    Does(bikuben),
-                    bikuben,
-                    new(Verdict.Dissent, [], "Vi er helt uenige i dette.", []),
-                    none
-                ).Succeeds();
+        await grain
+            .Judge(Does(bikuben), bikuben, new(Verdict.Dissent, [], "Vi er helt uenige i dette.", []), none)
+            .Succeeds();
         clock.Now = due.AddSeconds(1);
         await Waiting.Until(async () => (await grain.Response(Editor(kbt), none)).Value!.ForSignersOnly);
 
@@ -298,11 +293,9 @@ public class SendingIt
         await Centres(grains);
         var grain = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
-        await grain.Discover(
-                    Does(kbt),
-                    new(kbt, profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
-                    none
-                ).Succeeds();
+        await grain
+            .Discover(Does(kbt), new(kbt, profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual), none)
+            .Succeeds();
         await grain.Open(Does(kbt), none).Succeeds();
         NewResponse response = new(
             kbt,
@@ -318,12 +311,9 @@ public class SendingIt
             .Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))
             .ToArray();
         await grain.Judge(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none).Succeeds();
-        await grain.Judge(
-                    Does(varres),
-                    varres,
-                    new(Verdict.SignExcept, [2], "Ikke denne delen.", [read[0]]),
-                    none
-                ).Succeeds();
+        await grain
+            .Judge(Does(varres), varres, new(Verdict.SignExcept, [2], "Ikke denne delen.", [read[0]]), none)
+            .Succeeds();
         Assert.Equal(
             ResponseState.Ready,
             (
@@ -344,22 +334,23 @@ public class SendingIt
         foreach (var centre in new[] { kbt, varres, bikuben, sagatun })
         {
             await grains
-                        .Centre(centre)
-                        .Put(
-                            new(Caller.System, $"centre-{centre}", ""),
-                            new(
-                                NetworkBackend.Centres.CentreKind.Regional,
-                                $"Senteret {centre}",
-                                null,
-                                null,
-                                null,
-                                null,
-                                [],
-                                [],
-                                null
-                            ),
-                            none
-                        ).Succeeds();
+                .Centre(centre)
+                .Put(
+                    new(Caller.System, $"centre-{centre}", ""),
+                    new(
+                        NetworkBackend.Centres.CentreKind.Regional,
+                        $"Senteret {centre}",
+                        null,
+                        null,
+                        null,
+                        null,
+                        [],
+                        [],
+                        null
+                    ),
+                    none
+                )
+                .Succeeds();
         }
     }
 

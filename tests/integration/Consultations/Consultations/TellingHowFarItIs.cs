@@ -1,8 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Consultations.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 

@@ -2,9 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Selections;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Silo.Storage.Schema;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Selections;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Consultations;
 
@@ -41,7 +39,8 @@ public sealed class UpgradingWithReservations
         var consultation = ExampleItems.Consultation(lead, "Ny lov", deadline: "2099-03-01T23:59");
         var response = $"{(await client.Post("/v1/consultations", consultation)).Header("Location")}/response";
         var sections = new[] { new { title = "Svar", text = "Vi støtter forslaget." } };
-        await client.Post(
+        await client
+            .Post(
                 response,
                 new
                 {
@@ -50,11 +49,13 @@ public sealed class UpgradingWithReservations
                     leadFinishes = true,
                     sections,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var read = new[] { new { section = 1, hash = (await client.Get($"{response}/sections/1")).Text("hash") } };
         foreach (var centre in centres)
         {
-            await client.Put(
+            await client
+                .Put(
                     $"{response}/verdicts/{centre}",
                     new
                     {
@@ -62,7 +63,8 @@ public sealed class UpgradingWithReservations
                         text = "Mer tid.",
                         read,
                     }
-                ).IsStatus(200);
+                )
+                .IsStatus(200);
         }
 
         await client.Put($"{response}/verdicts/{lead}", new { verdict = "sign", read }).IsStatus(200);

@@ -1,6 +1,5 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Consultations.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 

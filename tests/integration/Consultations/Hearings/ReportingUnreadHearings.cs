@@ -1,7 +1,6 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Hearings;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Hearings.Desk;
 using NetworkBackend.Tests.Monitoring;
 
@@ -30,7 +29,12 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
     [InlineData("/rss", "200 OK", "<html><title>Et øyeblikk</title></html>", "feed.not_a_feed")]
     [InlineData("/eksport/horinger", "429 Too Many Requests", "", "source.rate_limited")]
     [InlineData("/eksport/horinger", "200 OK", """{ "feil": "Stengt" }""", "feed.not_a_feed")]
-    public async Task a_failed_fetch_of_a_consultation_list_is_reported_with_its_url_and_code(string path, string head, string body, string code)
+    public async Task a_failed_fetch_of_a_consultation_list_is_reported_with_its_url_and_code(
+        string path,
+        string head,
+        string body,
+        string code
+    )
     {
         gateway.Government.Answers(path, head, Encoding.UTF8.GetBytes(body));
 

@@ -4,11 +4,9 @@ using NetworkBackend.Activities;
 using NetworkBackend.Api.Health;
 using NetworkBackend.Attention;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
@@ -97,7 +95,10 @@ public class DeliveringMail
 
         // All of them have seats, so each gets what the organisers write, and one reminder on the day before.
         post.Sent.Clear();
-        await later.Grains.Activity(id).SendMessage(new(Editor(Sagatun), "warm", ""), "Ta med varme klær", none).Succeeds();
+        await later
+            .Grains.Activity(id)
+            .SendMessage(new(Editor(Sagatun), "warm", ""), "Ta med varme klær", none)
+            .Succeeds();
         await Round(later);
         Assert.Equal(
             all,
@@ -189,7 +190,10 @@ public class DeliveringMail
         clock.Now = Starts.AddDays(-4);
         await Round(silo);
         ShapeChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
-        await silo.Grains.Activity(id).Reshape(new(Editor(Sagatun), "cancel", ""), null, cancelled, false, none).Succeeds();
+        await silo
+            .Grains.Activity(id)
+            .Reshape(new(Editor(Sagatun), "cancel", ""), null, cancelled, false, none)
+            .Succeeds();
         await Round(silo);
 
         clock.Now += TimeSpan.FromMinutes(20);
@@ -230,7 +234,10 @@ public class DeliveringMail
     [Theory, Trait("Size", "long")]
     [InlineData(true, (48 * 60) - 2), InlineData(true, 20)]
     [InlineData(false, 6), InlineData(false, 47 * 60)]
-    public async Task the_time_to_answer_a_seat_offer_begins_when_the_delayed_email_is_sent(bool isServerDown, int minutes)
+    public async Task the_time_to_answer_a_seat_offer_begins_when_the_delayed_email_is_sent(
+        bool isServerDown,
+        int minutes
+    )
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
         await using var silo = await Begin(database, seats: 1);
@@ -336,7 +343,11 @@ public class DeliveringMail
         await Round(silo);
         Assert.Equal(deadline, await OfferDeadline(silo));
         var mail = Assert.Single(post.Sent, it => it.RecipientAddress == Eva);
-        Assert.Contains($"Svar innen {MailDates.FormatTime(deadline, new("nb"))}.", mail.Text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"Svar innen {MailDates.FormatTime(deadline, new("nb"))}.",
+            mail.Text,
+            StringComparison.Ordinal
+        );
     }
 
     private static async Task<DateTimeOffset?> OfferDeadline(SiloHost silo) =>

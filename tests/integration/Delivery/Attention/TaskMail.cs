@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Attention;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Attention;
 

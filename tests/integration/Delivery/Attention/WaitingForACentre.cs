@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Sources;
 
 namespace NetworkBackend.Tests.Attention;
@@ -12,7 +11,9 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     public async Task an_invitation_to_co_publish_is_a_task_until_answered()
     {
         var owner = await Gateway.Centre();
-        var draft = await Gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(owner, "Åpen dag", invite: [Centre])).IsStatus(201);
+        var draft = await Gateway
+            .Operator.Post("/v1/updates", RunningGateway.Drafted(owner, "Åpen dag", invite: [Centre]))
+            .IsStatus(201);
         var update = draft.Text("id");
         Assert.Equal(("update.invited", "Åpen dag", update), Said(Assert.Single(await Waiting()), "update"));
 
@@ -26,7 +27,9 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     [Fact]
     public async Task drafts_held_items_and_failing_sources_are_listed_as_tasks_across_pages()
     {
-        var draft = await Editor.Post("/v1/updates", ExampleItems.Update(Centre, "Nytt tilbud", body: "Kommer snart.")).IsStatus(201);
+        var draft = await Editor
+            .Post("/v1/updates", ExampleItems.Update(Centre, "Nytt tilbud", body: "Kommer snart."))
+            .IsStatus(201);
         await Polled(await Registered(Feed(Item("1", "Kafé på torsdag", Story)), held: true));
         var broken = await Registered(null, "/broken");
         for (var i = 0; i < 3; i++)
@@ -57,7 +60,8 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
         foreach (var (title, days) in new[] { ("Senere", 20), ("Snart", 10) })
         {
             var starts = TestClock.Now.AddDays(days);
-            await Gateway.Operator.Post(
+            await Gateway
+                .Operator.Post(
                     "/v1/activities",
                     ExampleItems.Activity(
                         owner,
@@ -68,7 +72,8 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
                         seats: 10,
                         organisers: [Centre]
                     )
-                ).IsStatus(201);
+                )
+                .IsStatus(201);
         }
 
         Assert.Equal(["Snart", "Senere"], (await Waiting()).Select(it => it.GetProperty("title").GetString()));
@@ -76,10 +81,9 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
 
     [Fact]
     public async Task another_centre_gets_403_for_the_task_list() =>
-        await (await Gateway.KeyFor(await Gateway.Centre(), "leader")).Get($"/v1/centres/{Centre}/waiting").IsProblem(
-            403,
-            "notice.not_your_centre"
-        );
+        await (await Gateway.KeyFor(await Gateway.Centre(), "leader"))
+            .Get($"/v1/centres/{Centre}/waiting")
+            .IsProblem(403, "notice.not_your_centre");
 
     private async Task<IReadOnlyList<JsonElement>> Waiting() =>
         [.. (await Editor.Get($"/v1/centres/{Centre}/waiting")).IsStatus(200).Items];

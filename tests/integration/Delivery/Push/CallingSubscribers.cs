@@ -18,7 +18,11 @@ public class CallingSubscribers
         InlineData(410, false, true),
         InlineData(500, false, false)
     ]
-    public async Task a_websub_delivery_succeeds_with_2xx_and_the_subscriber_is_gone_with_410(int status, bool taken, bool gone)
+    public async Task a_websub_delivery_succeeds_with_2xx_and_the_subscriber_is_gone_with_410(
+        int status,
+        bool taken,
+        bool gone
+    )
     {
         await using var subscriber = await Subscriber.Start();
         subscriber.Takes = () => Task.FromResult(status);

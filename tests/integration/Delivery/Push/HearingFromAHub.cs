@@ -3,7 +3,6 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.WebUtilities;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Sources;
 
 namespace NetworkBackend.Tests.Push;
@@ -27,11 +26,13 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         await Editor.Post($"/v1/sources/{await Registered(topic)}/poll", null).IsStatus(200);
         var published = await RunningGateway.Published(Gateway.Operator, other, "Kafé på torsdag");
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på torsdag"]));
-        await Gateway.Operator.Patch(
+        await Gateway
+            .Operator.Patch(
                 $"/v1/updates/{published.Text("id")}",
                 new { texts = ExampleItems.InBokmal("Kafé på fredag", "Vi flytter den.") },
                 ("If-Match", published.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på fredag"]));
     }
 
@@ -74,7 +75,8 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         await Hub.Get(
                 Question(form, "subscribe", Topic)
                     .Replace(form["hub.callback"][^10..], "aaaaaaaaaa", StringComparison.Ordinal)
-            ).IsProblem(404, "hub.not_asked");
+            )
+            .IsProblem(404, "hub.not_asked");
         foreach (
             var address in new[]
             {
@@ -84,7 +86,8 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
             }
         )
         {
-            await Hub.Get($"{address}?hub.mode=subscribe&hub.topic={Uri.EscapeDataString(Topic)}&hub.challenge=x").IsProblem(404, "hub.not_asked");
+            await Hub.Get($"{address}?hub.mode=subscribe&hub.topic={Uri.EscapeDataString(Topic)}&hub.challenge=x")
+                .IsProblem(404, "hub.not_asked");
             await Hub.Send("POST", address, new StringContent("x")).IsProblem(410, "hub.unwanted");
         }
     }
@@ -130,7 +133,10 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
 
     [Theory]
     [InlineData("gzip", true), InlineData("gzip", false), InlineData("br", true)]
-    public async Task compressed_pushed_content_is_imported_whether_signed_before_or_after_compression(string coding, bool isSignedAsSent)
+    public async Task compressed_pushed_content_is_imported_whether_signed_before_or_after_compression(
+        string coding,
+        bool isSignedAsSent
+    )
     {
         var (_, form) = await Offered();
         await Hub.Get(Question(form, "subscribe", Topic));
@@ -153,7 +159,8 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
                 new Uri(form["hub.callback"]).AbsolutePath,
                 content,
                 ("X-Hub-Signature", Signature(form, isSignedAsSent ? sent.ToArray() : document))
-            ).IsStatus(204);
+            )
+            .IsStatus(204);
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på torsdag"]));
     }
 
@@ -212,10 +219,8 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         await Hub.Get(Question(form, "subscribe", Topic));
         var tag = (await Editor.Get($"/v1/sources/{source}")).Tag!;
         await Editor.Patch($"/v1/sources/{source}", new { stopped = true }, ("If-Match", tag)).IsStatus(200);
-        await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, new StringContent("x")).IsProblem(
-            410,
-            "hub.unwanted"
-        );
+        await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, new StringContent("x"))
+            .IsProblem(410, "hub.unwanted");
         await Hub.Get(Question(form, "subscribe", Topic)).IsProblem(404, "hub.not_asked");
     }
 
@@ -242,7 +247,8 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
                 new Uri(form["hub.callback"]).AbsolutePath,
                 content,
                 ("X-Hub-Signature", Signature(form, body))
-            ).IsStatus(204);
+            )
+            .IsStatus(204);
     }
 
     private static string Signature(Dictionary<string, string> form, byte[] body) =>

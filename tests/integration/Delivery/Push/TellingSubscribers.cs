@@ -1,8 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Push;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Push;
 
@@ -62,7 +60,9 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         there.IsStatus(200);
         await Has(3);
         var shown = await gateway.Public.Http.GetByteArrayAsync(Topic);
-        await gateway.Operator.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", there.Tag!)).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", there.Tag!))
+            .IsStatus(200);
         await Has(4);
         var had = _subscriber.Has.ToArray();
         Assert.Equal(
@@ -348,10 +348,15 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         InlineData("hub.lease_seconds", "a week", "hub.lease_invalid")
     ]
     [InlineData("hub.secret", "200", "hub.secret_too_long")]
-    public async Task an_invalid_mode_callback_lease_or_secret_gets_422_with_its_code(string field, string? value, string code) =>
-        await Sends(field, field == "hub.secret" ? new('x', 200) : value).IsProblem(422, code);
+    public async Task an_invalid_mode_callback_lease_or_secret_gets_422_with_its_code(
+        string field,
+        string? value,
+        string code
+    ) => await Sends(field, field == "hub.secret" ? new('x', 200) : value).IsProblem(422, code);
 
-    /// <summary>One that is there already may renew, one may leave, and who has another server is not concerned.</summary>
+    /// <summary>
+    /// One that is there already may renew, one may leave, and who has another server is not concerned.
+    /// </summary>
     [Fact]
     public async Task a_callback_host_over_its_subscription_limit_gets_429()
     {
@@ -452,7 +457,9 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         return await Asker.Send("POST", "/websub", content);
     }
 
-    /// <summary>Gives a server as many subscriptions as one may have, until this test is over. None of them is ever to be told.</summary>
+    /// <summary>
+    /// Gives a server as many subscriptions as one may have, until this test is over. None of them is ever to be told.
+    /// </summary>
     private Task Fill(string server)
     {
         var limit = (long)Subscriptions.MostOfOneServer;

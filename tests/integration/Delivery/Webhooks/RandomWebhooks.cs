@@ -1,18 +1,17 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Shared.Outbound;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Webhooks;
 
 /// <summary>
-/// Several centres change several times while servers fail as chance has it, the clock goes on, and the silo stops and starts. However that goes: each change
-/// is told to each, the first time in the order of its thing, and each time as the same message.
+/// Several centres change several times while servers fail as chance has it, the clock goes on, and the silo stops and
+/// starts. However that goes: each change is told to each, the first time in the order of its thing, and each time as
+/// the same message.
 /// </summary>
 public class RandomWebhooks
 {
@@ -20,7 +19,9 @@ public class RandomWebhooks
     private static readonly Caller system = Caller.System;
 
     [Theory, OnDatabases]
-    public async Task webhooks_get_every_change_in_order_per_resource_despite_random_failures_and_restarts(DatabaseKind kind)
+    public async Task webhooks_get_every_change_in_order_per_resource_despite_random_failures_and_restarts(
+        DatabaseKind kind
+    )
     {
         Random chance = new(Trials.Seed);
         await using var receiver = await Receiver.Start();
@@ -34,12 +35,13 @@ public class RandomWebhooks
             {
                 addresses.Add(receiver.Address());
                 await silo
-                            .Grains.Webhook(new($"whk-bbbbbbbbbbb{(char)('b' + i)}"))
-                            .Register(
-                                new(system, $"register-{i}", ""),
-                                new(null, addresses[i], [], "https://example.org/v1/changes"),
-                                none
-                            ).Succeeds();
+                    .Grains.Webhook(new($"whk-bbbbbbbbbbb{(char)('b' + i)}"))
+                    .Register(
+                        new(system, $"register-{i}", ""),
+                        new(null, addresses[i], [], "https://example.org/v1/changes"),
+                        none
+                    )
+                    .Succeeds();
             }
 
             receiver.Answers = _ => Task.FromResult(Chosen(chance));
@@ -57,12 +59,13 @@ public class RandomWebhooks
                     default:
                         var centre = $"centre-{chance.Next(4)}";
                         await silo
-                                    .Grains.Centre(new(centre))
-                                    .Put(
-                                        new(system, $"change-{step}", ""),
-                                        new(CentreKind.Regional, $"Navn {step}", null, null, null, null, [], [], null),
-                                        none
-                                    ).Succeeds();
+                            .Grains.Centre(new(centre))
+                            .Put(
+                                new(system, $"change-{step}", ""),
+                                new(CentreKind.Regional, $"Navn {step}", null, null, null, null, [], [], null),
+                                none
+                            )
+                            .Succeeds();
                         break;
                 }
             }

@@ -1,11 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Outbound;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Webhooks;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
@@ -36,7 +33,9 @@ public class TellingByTheSchedule
     ];
 
     [Theory, OnDatabases]
-    public async Task a_failing_delivery_is_tried_ten_times_on_schedule_and_then_the_webhook_is_disabled(DatabaseKind kind)
+    public async Task a_failing_delivery_is_tried_ten_times_on_schedule_and_then_the_webhook_is_disabled(
+        DatabaseKind kind
+    )
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(500);
@@ -291,27 +290,24 @@ public class TellingByTheSchedule
     {
         await Changes(silo, "Før");
         await silo
-                    .Grains.Webhook(id)
-                    .Register(
-                        new(editor, "register", ""),
-                        new(
-                            kbt,
-                            receiver.Address(),
-                            ["centre.changed", "centre.created"],
-                            "https://example.org/v1/changes"
-                        ),
-                        none
-                    ).Succeeds();
+            .Grains.Webhook(id)
+            .Register(
+                new(editor, "register", ""),
+                new(kbt, receiver.Address(), ["centre.changed", "centre.created"], "https://example.org/v1/changes"),
+                none
+            )
+            .Succeeds();
     }
 
     private static async Task Changes(SiloHost silo, string name, string centre = "kbt") =>
         await silo
-                    .Grains.Centre(new(centre))
-                    .Put(
-                        new(Caller.System, $"centre-{name}", ""),
-                        new(CentreKind.Regional, name, null, null, null, null, [], [], null),
-                        none
-                    ).Succeeds();
+            .Grains.Centre(new(centre))
+            .Put(
+                new(Caller.System, $"centre-{name}", ""),
+                new(CentreKind.Regional, name, null, null, null, null, [], [], null),
+                none
+            )
+            .Succeeds();
 
     private static async Task<DeliveryView> Only(SiloHost silo) =>
         (await All(silo)).SingleOrDefault()

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using NetworkBackend.Api.Webhooks;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Webhooks;
@@ -29,7 +28,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         var here = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
         var published = await RunningGateway.Published(_editor, _centre, "Kafé på torsdag");
         var id = published.Text("id");
-        await _editor.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!)).IsStatus(200);
+        await _editor
+            .Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))
+            .IsStatus(200);
         await Waiting.Until(() => Of(id).Length >= 2);
 
         var told = Of(id);
@@ -108,7 +109,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         }
     }
 
-    /// <summary>Whoever writes a receiver tries it with what the description and the guide for integrators have.</summary>
+    /// <summary>
+    /// Whoever writes a receiver tries it with what the description and the guide for integrators have.
+    /// </summary>
     [Fact]
     public void the_openapi_webhook_example_has_a_valid_signature_and_matches_the_guide()
     {
@@ -157,11 +160,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         await RunningGateway.Published(_editor, _centre, "Før");
         await Registered(types: ["update.withdrawn"]);
         var published = await RunningGateway.Published(_editor, _centre, "Etter");
-        await _editor.Post(
-                $"/v1/updates/{published.Text("id")}/withdraw",
-                new { reason = "feil" },
-                ("If-Match", published.Tag!)
-            ).IsStatus(200);
+        await _editor
+            .Post($"/v1/updates/{published.Text("id")}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))
+            .IsStatus(200);
         await Waiting.Until(() => Of(published.Text("id")).Length > 0);
         Assert.All(_receiver.Tried, it => Assert.Equal("update.withdrawn", it.Data.GetProperty("type").GetString()));
     }
@@ -180,11 +181,13 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
             );
         var there = await _editor.Get($"/v1/updates/{first}");
         there = await _editor.Post($"/v1/updates/{first}/publish", null, ("If-Match", there.Tag!)).IsStatus(200);
-        await _editor.Patch(
+        await _editor
+            .Patch(
                 $"/v1/updates/{first}",
                 new { texts = ExampleItems.InBokmal("Fremdeles den første", "") },
                 ("If-Match", there.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         var second = (await RunningGateway.Published(_editor, _centre, "Den andre")).Text("id");
         await Waiting.Until(() => Of(second).Length == 1);
         Assert.Empty(Of(first));
@@ -207,7 +210,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         var published = await RunningGateway.Published(_editor, _centre, "Feil");
         var id = published.Text("id");
         await Waiting.Until(() => _receiver.Tried.Any(it => it.Status == 400));
-        await _editor.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!)).IsStatus(200);
+        await _editor
+            .Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))
+            .IsStatus(200);
 
         await Waiting.Until(async () =>
             (await Deliveries(there)).All(it => it.GetProperty("state").GetString() != "pending") && Of(id).Length == 1
@@ -264,7 +269,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     public async Task a_rotation_signs_with_both_secrets_during_the_overlap_and_reads_show_no_secret()
     {
         var (there, before) = await Registered();
-        var rotated = await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again")).IsStatus(200);
+        var rotated = await _editor
+            .Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))
+            .IsStatus(200);
         var after = rotated.Text("secret");
         Assert.NotEqual(before, after);
         Assert.Equal(
@@ -282,10 +289,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         await _editor.Post($"{there}/test", null).IsStatus(200);
         var one = _receiver.Told.Last();
         Assert.Equal((0, 0, 1), (one.SignedWith(before), one.SignedWith(after), one.SignedWith(last)));
-        await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again")).IsProblem(
-            410,
-            "webhook.secret_gone"
-        );
+        await _editor
+            .Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))
+            .IsProblem(410, "webhook.secret_gone");
         Assert.False((await _editor.Get(there)).Json.TryGetProperty("secret", out _));
         Assert.All((await _editor.Get("/v1/webhooks")).Items, it => Assert.False(it.TryGetProperty("secret", out _)));
     }
@@ -308,9 +314,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
 
         // It is told again of what comes after it was enabled.
         _receiver.Answers = _ => Task.FromResult(204);
-        await _editor.Patch(there, new { disabled = false }, ("If-Match", (await _editor.Get(there)).Tag!)).IsStatus(
-            200
-        );
+        await _editor
+            .Patch(there, new { disabled = false }, ("If-Match", (await _editor.Get(there)).Tag!))
+            .IsStatus(200);
         var next = (await RunningGateway.Published(_editor, _centre, "Enda mer")).Text("id");
         await Waiting.Until(() => Of(next).Length == 1);
         Assert.DoesNotContain(_receiver.Tried.Skip(tried), it => it.Status == 410);
@@ -358,7 +364,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     public async Task an_invalid_webhook_url_gets_422_and_an_unknown_event_type_400(string address, string code)
     {
         await _editor.Post("/v1/webhooks", new { url = address }).IsProblem(422, code);
-        await _editor.Post("/v1/webhooks", new { url = _receiver.Address(), types = new[] { "update.nothing" } }).IsStatus(400);
+        await _editor
+            .Post("/v1/webhooks", new { url = _receiver.Address(), types = new[] { "update.nothing" } })
+            .IsStatus(400);
     }
 
     /// <summary>The request that made the last one is answered as before.</summary>
@@ -393,10 +401,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         }
 
         await other.Get($"/v1/webhooks?organisation={_centre}").IsProblem(403, "webhook.not_yours");
-        await other.Post("/v1/webhooks", new { url = _receiver.Address(), organisation = _centre }).IsProblem(
-            403,
-            "webhook.not_yours"
-        );
+        await other
+            .Post("/v1/webhooks", new { url = _receiver.Address(), organisation = _centre })
+            .IsProblem(403, "webhook.not_yours");
         foreach (var act in new[] { "rotate", "test" })
         {
             await other.Post($"{there}/{act}", null).IsProblem(404, "webhook.not_found");
@@ -429,14 +436,12 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         await _editor.Post($"{there}/replay", new { since = first[0].Seq }).IsStatus(200);
         await Waiting.Until(() => Of(ids[1]).Length == 3 && Of(ids[2]).Length == 2);
         Assert.Single(Of(ids[0]));
-        await _editor.Post($"{there}/replay", new { since = 9_000_000_000_000 }).IsProblem(
-            422,
-            "webhook.position_ahead"
-        );
-        await _editor.Post($"{there}/deliveries/chg-1-999999999/replay", null).IsProblem(
-            404,
-            "webhook.delivery_not_found"
-        );
+        await _editor
+            .Post($"{there}/replay", new { since = 9_000_000_000_000 })
+            .IsProblem(422, "webhook.position_ahead");
+        await _editor
+            .Post($"{there}/deliveries/chg-1-999999999/replay", null)
+            .IsProblem(404, "webhook.delivery_not_found");
     }
 
     [Fact]
@@ -478,7 +483,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
 
     private async Task<(string There, string Secret)> Registered(string? address = null, string[]? types = null)
     {
-        var reply = await _editor.Post("/v1/webhooks", new { url = address ?? _receiver.Address(), types = types ?? [] }).IsStatus(201);
+        var reply = await _editor
+            .Post("/v1/webhooks", new { url = address ?? _receiver.Address(), types = types ?? [] })
+            .IsStatus(201);
         return ($"/v1/webhooks/{reply.Text("id")}", reply.Text("secret"));
     }
 }

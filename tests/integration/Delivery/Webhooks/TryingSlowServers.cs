@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Gateway;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Webhooks;
 

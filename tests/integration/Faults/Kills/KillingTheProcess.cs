@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 
@@ -32,7 +31,10 @@ public class KillingTheProcess
         Trials.Note($"kill -9, {kind}: {rounds.Summary(Trials.Seed, kills)}");
     }
 
-    /// <summary>The check itself: a lost, a doubled and a strange update, and an answer that is not the first one, must not pass.</summary>
+    /// <summary>
+    /// The check itself: a lost, a doubled and a strange update, and an answer that is not the first one, must not
+    /// pass.
+    /// </summary>
     [Fact, Trait("Size", "long")]
     public async Task the_kill_tests_check_detects_a_deliberately_lost_update()
     {

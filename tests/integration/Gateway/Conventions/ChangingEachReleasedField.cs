@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Webhooks;
 
 namespace NetworkBackend.Tests.Gateway.Conventions;

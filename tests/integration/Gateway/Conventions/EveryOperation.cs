@@ -1,7 +1,6 @@
 using System.Text.Json;
 using NetworkBackend.Changes;
 using NetworkBackend.Tests.Gateway.Described;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Conventions;
 
@@ -9,7 +8,9 @@ namespace NetworkBackend.Tests.Gateway.Conventions;
 [Collection("gateway")]
 public class EveryOperation(RunningGateway gateway)
 {
-    /// <summary>These return one whole thing: a fixed vocabulary, a table with its sums, or the parts of one document.</summary>
+    /// <summary>
+    /// These return one whole thing: a fixed vocabulary, a table with its sums, or the parts of one document.
+    /// </summary>
     private static readonly string[] unpaged =
     [
         "listTopics",
@@ -64,7 +65,9 @@ public class EveryOperation(RunningGateway gateway)
     public Task every_period_filter_accepts_both_dates_and_times(string period) =>
         AssertAccepted(Reads.Where(it => Takes(it, "from") && it.Name != "getSectionDifference"), period); // that one compares two versions
 
-    /// <summary>Kiota accepts the media types that an operation describes, and here that is only the one of errors.</summary>
+    /// <summary>
+    /// Kiota accepts the media types that an operation describes, and here that is only the one of errors.
+    /// </summary>
     [Fact]
     public async Task an_operation_without_a_response_body_accepts_a_client_that_asks_only_for_problem_json()
     {
@@ -98,7 +101,9 @@ public class EveryOperation(RunningGateway gateway)
         Assert.True(operations.All(holds), string.Join(", ", operations.Where(it => !holds(it))));
     }
 
-    /// <summary>The query is read before anything is looked up, so the 404 for an id from an example counts as accepted.</summary>
+    /// <summary>
+    /// The query is read before anything is looked up, so the 404 for an id from an example counts as accepted.
+    /// </summary>
     private async Task AssertAccepted(IEnumerable<DescribedOperation> operations, string query)
     {
         Dictionary<string, int> statuses = [];

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 
 namespace NetworkBackend.Tests.Gateway.Conventions;

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Files;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Gateway.Conventions;

@@ -2,8 +2,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Callers;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Gateway.Walking;
 
 namespace NetworkBackend.Tests.Gateway.Conventions;
@@ -62,10 +60,8 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
             "true",
             (await Send(gateway.Operator, "PATCH", path, edited, headers)).IsStatus(200).Header("Idempotency-Replayed")
         );
-        await Send(gateway.Operator, "PATCH", path, edited, ("If-Match", read.Tag!)).IsProblem(
-            412,
-            "precondition.failed"
-        );
+        await Send(gateway.Operator, "PATCH", path, edited, ("If-Match", read.Tag!))
+            .IsProblem(412, "precondition.failed");
     }
 
     [Fact]
@@ -75,14 +71,9 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
         Task<Reply> Patch(string body) => Send(gateway.Operator, "PATCH", path, body, ("If-Match", read.Tag!));
 
         await Patch(Edit(read, "place", null)).IsProblem(422, "patch.null");
-        await Patch(Edit(read, "organisers", JsonNode.Parse("""[{ "id": "other" }]"""))).IsProblem(
-            400,
-            "body.invalid"
-        );
-        await Patch(Edit(read, "pools", JsonNode.Parse("""{ "physical": { "capasity": 30 } }"""))).IsProblem(
-            400,
-            "body.invalid"
-        );
+        await Patch(Edit(read, "organisers", JsonNode.Parse("""[{ "id": "other" }]"""))).IsProblem(400, "body.invalid");
+        await Patch(Edit(read, "pools", JsonNode.Parse("""{ "physical": { "capasity": 30 } }""")))
+            .IsProblem(400, "body.invalid");
         await Patch(Edit(read, "state", "cancelled")).IsProblem(400, "body.invalid");
         await Patch("""{ "state": "cancelled" }""").IsProblem(400, "body.invalid");
         await Patch("""{ "summary": null }""").IsProblem(422, "patch.null");
@@ -124,7 +115,8 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
 
     private async Task<(string Path, Reply Read)> ConfirmedActivity()
     {
-        var created = await gateway.Operator.Post(
+        var created = await gateway
+            .Operator.Post(
                 "/v1/activities",
                 ExampleItems.Activity(
                     await gateway.Centre(),
@@ -133,7 +125,8 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
                     seats: 20,
                     place: "Hamar"
                 )
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var path = $"/v1/activities/{created.Text("id")}";
         await gateway.Operator.Post($"{path}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
         return (path, await gateway.Operator.Get(path));

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Webhooks;
 
 namespace NetworkBackend.Tests.Gateway.Conventions;

@@ -5,7 +5,8 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Gateway.Described;
 
 /// <summary>
-/// The errors that the source declares: a status or a kind of refusal, a code and a text beside each other. Where a text has a value, its name stays in braces.
+/// The errors that the source declares: a status or a kind of refusal, a code and a text beside each other. Where a
+/// text has a value, its name stays in braces.
 /// </summary>
 internal static partial class Declared
 {
@@ -30,7 +31,8 @@ internal static partial class Declared
 
     private static int Status(Match match) =>
         match.Groups["status"] is { Success: true } status ? int.Parse(status.Value, null)
-        : match.Groups["kind"] is { Success: true } kind ? RefusalProblems.HttpStatusOf(Enum.Parse<Outcomes.RefusalKind>(kind.Value))
+        : match.Groups["kind"] is { Success: true } kind
+            ? RefusalProblems.HttpStatusOf(Enum.Parse<Outcomes.RefusalKind>(kind.Value))
         : 503;
 
     private static string Text(Match match) =>

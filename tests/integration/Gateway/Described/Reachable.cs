@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Tests.Architecture;
 using NetworkBackend.Waiting;
@@ -12,8 +9,9 @@ using NetworkBackend.Waiting;
 namespace NetworkBackend.Tests.Gateway.Described;
 
 /// <summary>
-/// Which problems a method can come to: those that it mentions, and those that what it calls mentions, in the gateway and in the grains. What is told to others
-/// after an answer is not followed, and neither is the journal, whose own refusals are those of every write.
+/// Which problems a method can come to: those that it mentions, and those that what it calls mentions, in the gateway
+/// and in the grains. What is told to others after an answer is not followed, and neither is the journal, whose own
+/// refusals are those of every write.
 /// </summary>
 internal sealed class Reachable
 {
@@ -33,8 +31,8 @@ internal sealed class Reachable
     ];
     private static readonly Type[] types = [.. ours.SelectMany(it => it.GetTypes())];
 
-    // What a grain does later by itself is answered to nobody, nor is what those say whom it tells; and what becomes of a refusal is no refusal.
-    // Only the desk sends an alternative text with another command.
+    // What a grain does later by itself is answered to nobody, nor is what those say whom it tells; and what becomes of
+    // a refusal is no refusal. Only the desk sends an alternative text with another command.
     private static readonly string[] left =
     [
         "DeadlineTimer",
@@ -48,7 +46,9 @@ internal sealed class Reachable
         "AuditVisibility",
     ];
 
-    /// <summary>Code in the grains that returns one of these has no way to pass on the refusals that it meets.</summary>
+    /// <summary>
+    /// Code in the grains that returns one of these has no way to pass on the refusals that it meets.
+    /// </summary>
     private static readonly Type[] resultsWithoutRefusal = [typeof(Task<bool>), typeof(Task<IEnumerable<WaitingTask>>)];
 
     private readonly Dictionary<Type, ImmutableArray<InterfaceMapping>> implementations = [];

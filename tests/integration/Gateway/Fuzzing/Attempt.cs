@@ -52,7 +52,10 @@ internal sealed class Attempt(string operation, string method, string target)
 
     public Framing Framing { get; set; }
 
-    /// <summary>True where something is in it that may keep it from being a request at all; then the server may answer with a bare status, or close.</summary>
+    /// <summary>
+    /// True where something is in it that may keep it from being a request at all; then the server may answer with a
+    /// bare status, or close.
+    /// </summary>
     public bool MayBeNone { get; set; }
 
     /// <summary>True where it may end before an answer has come.</summary>

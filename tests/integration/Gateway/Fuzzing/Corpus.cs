@@ -8,8 +8,8 @@ using NetworkBackend.Tests.Pictures;
 namespace NetworkBackend.Tests.Gateway.Fuzzing;
 
 /// <summary>
-/// Requests that are right, for every operation that the API's description has: with the addresses of things that are there, and with bodies as they were sent
-/// before, as the examples have them, or as their schemas let them be.
+/// Requests that are right, for every operation that the API's description has: with the addresses of things that are
+/// there, and with bodies as they were sent before, as the examples have them, or as their schemas let them be.
 /// </summary>
 internal sealed class Corpus
 {

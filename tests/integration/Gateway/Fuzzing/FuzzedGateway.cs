@@ -2,13 +2,12 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Api;
 using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Gateway.Fuzzing;
 
 /// <summary>
-/// A gateway with the demo network behind it, on either database, that is asked as often as it can answer and keeps what it logs as an error.
+/// A gateway with the demo network behind it, on either database, that is asked as often as it can answer and keeps
+/// what it logs as an error.
 /// </summary>
 public sealed class FuzzedGateway : RunningGateway
 {

@@ -1,17 +1,14 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using NetworkBackend.Callers;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Gateway.Walking;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Gateway.Fuzzing;
 
 /// <summary>
-/// Requests of every operation that there is, right ones and ones that are not: other types, sizes, texts, depths, fields, methods, codings and frames.
-/// Whatever comes, the answer comes soon, is a problem when it says no, is no failure, and tells nothing of what is behind it; and others are answered
-/// meanwhile.
+/// Requests of every operation that there is, right ones and ones that are not: other types, sizes, texts, depths,
+/// fields, methods, codings and frames. Whatever comes, the answer comes soon, is a problem when it says no, is no
+/// failure, and tells nothing of what is behind it; and others are answered meanwhile.
 /// </summary>
 [Trait("Size", "rest")]
 public class SendingAnything
@@ -150,8 +147,9 @@ public class SendingAnything
 
             await gateway.Public.Get("/v1/feeds/joint").WaitAsync(patience, CancellationToken.None).IsStatus(200);
             await gateway
-                    .Operator.Post("/v1/persons", new { name = "Kari" })
-                    .WaitAsync(patience, CancellationToken.None).IsStatus(201);
+                .Operator.Post("/v1/persons", new { name = "Kari" })
+                .WaitAsync(patience, CancellationToken.None)
+                .IsStatus(201);
             await Task.Delay(50, CancellationToken.None);
         }
     }

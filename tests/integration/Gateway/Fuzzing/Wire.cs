@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Fuzzing;
 
@@ -20,7 +19,8 @@ internal sealed class Wire(Uri address) : IDisposable
         var isNew = tcp is null;
         var replies = await Try(attempt, bytes, patience);
 
-        // A connection that stood open may end before the server has seen what comes next; clients ask once more then (RFC 9112, 9.3.1).
+        // A connection that stood open may end before the server has seen what comes next; clients ask once more then
+        // (RFC 9112, 9.3.1).
         return replies.Count == 0 && !isNew && !attempt.IsBroken ? await Try(attempt, bytes, patience) : replies;
     }
 

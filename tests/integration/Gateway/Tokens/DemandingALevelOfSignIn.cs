@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.Api.Http.Auth.Tokens;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Tokens;
 

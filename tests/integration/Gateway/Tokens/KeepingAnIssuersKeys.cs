@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.Api.Http.Auth.Tokens;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Gateway.Tokens;

@@ -2,9 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Tokens;
 
@@ -44,7 +42,9 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         await As(subject).Get("/v1/centres").IsProblem(403, "auth.not_linked");
 
         var (person, invited) = await Invited(centre, "editor");
-        var linked = await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
+        var linked = await invited
+            .Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })
+            .IsStatus(201);
         Assert.Equal("staff", linked.Json.GetProperty("identities")[0].GetProperty("issuer").GetString());
 
         var published = await RunningGateway.Published(As(subject), centre);
@@ -56,15 +56,16 @@ public class PresentingAPersonsToken(RunningGateway gateway)
                 .GetString()
         );
         await As(subject)
-                .Post(
-                    "/v1/keys",
-                    new
-                    {
-                        label = "l",
-                        organisation = centre,
-                        role = "reader",
-                    }
-                ).IsProblem(403, "key.not_leader");
+            .Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = centre,
+                    role = "reader",
+                }
+            )
+            .IsProblem(403, "key.not_leader");
     }
 
     [Fact]
@@ -96,27 +97,21 @@ public class PresentingAPersonsToken(RunningGateway gateway)
 
         await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(mine) }).IsStatus(201);
         await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(mine) }).IsStatus(201);
-        await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) }).IsProblem(
-            409,
-            "identity.exists"
-        );
-        await another.Post($"/v1/persons/{per}/identities", new { token = TokenOf(mine) }).IsProblem(
-            409,
-            "identity.taken"
-        );
-        await another.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) }).IsProblem(
-            404,
-            "person.not_found"
-        );
-        await gateway.Operator.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) }).IsProblem(
-            403,
-            "identity.not_oneself"
-        );
-        await invited.Post($"/v1/persons/{kari}/identities", new { token = "a.b.c" }).IsProblem(
-            422,
-            "identity.token"
-        );
-        await invited.Post(
+        await invited
+            .Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })
+            .IsProblem(409, "identity.exists");
+        await another
+            .Post($"/v1/persons/{per}/identities", new { token = TokenOf(mine) })
+            .IsProblem(409, "identity.taken");
+        await another
+            .Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })
+            .IsProblem(404, "person.not_found");
+        await gateway
+            .Operator.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })
+            .IsProblem(403, "identity.not_oneself");
+        await invited.Post($"/v1/persons/{kari}/identities", new { token = "a.b.c" }).IsProblem(422, "identity.token");
+        await invited
+            .Post(
                 $"/v1/persons/{kari}/identities",
                 new
                 {
@@ -129,7 +124,8 @@ public class PresentingAPersonsToken(RunningGateway gateway)
                         }
                     ),
                 }
-            ).IsProblem(422, "identity.not_a_person");
+            )
+            .IsProblem(422, "identity.not_a_person");
         await As(others).Get("/v1/centres").IsProblem(403, "auth.not_linked");
     }
 
@@ -152,8 +148,9 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         );
         await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(here) }).IsStatus(201);
         await gateway
-                .Public.With(again.Text("key"))
-                .Post($"/v1/persons/{kari}/identities", new { token = TokenOf(there) }).IsStatus(201);
+            .Public.With(again.Text("key"))
+            .Post($"/v1/persons/{kari}/identities", new { token = TokenOf(there) })
+            .IsStatus(201);
         await As(here).Get($"/v1/centres/{centre}/staff").IsStatus(200);
         await As(there).Get($"/v1/centres/{centre}/staff").IsStatus(200);
 
@@ -206,13 +203,10 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var subject = gateway.Name("subject");
         var (person, invited) = await Invited(here, "editor");
         await gateway.Operator.Put($"/v1/centres/{there}/staff/{person}", new { role = "leader" }).IsStatus(200);
-        await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsProblem(
-            403,
-            "person.acts_elsewhere"
-        );
-        await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(
-            201
-        );
+        await invited
+            .Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })
+            .IsProblem(403, "person.acts_elsewhere");
+        await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
 
         var problem = await As(subject).Get("/v1/centres").IsProblem(403, "auth.acting_for");
         Assert.Contains($"{here}, {there}", problem.Text("detail"), StringComparison.Ordinal);

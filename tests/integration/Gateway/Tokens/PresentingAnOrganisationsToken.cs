@@ -1,5 +1,4 @@
 using NetworkBackend.Api.Http.Auth.Tokens;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Tokens;
 
@@ -66,17 +65,21 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
         await With(Consumer(number)).Get($"/v1/centres/{member}/staff").IsStatus(200);
         await With(Consumer(number), audience: Audience).Get($"/v1/centres/{member}/staff").IsStatus(200);
         await With(new { Identifier = new { Authority = "iso6523-actorid-upis", ID = $"0192:{number}" } })
-                .Get($"/v1/centres/{member}/staff").IsStatus(200);
+            .Get($"/v1/centres/{member}/staff")
+            .IsStatus(200);
         await With(new { Identifier = new { Authority = "iso6523-actorid-upis", ID = $"9908:{number}" } })
-                .Get($"/v1/centres/{member}/staff").IsStatus(200);
+            .Get($"/v1/centres/{member}/staff")
+            .IsStatus(200);
         await With(Consumer(number), audience: "unspecified").Get($"/v1/centres/{member}/staff").IsStatus(200);
         await With(new { Authority = "iso6523-actorid-upis", id = $"0192:{number}" })
-                .Get($"/v1/centres/{member}/staff").IsStatus(200);
-        await With(Consumer(number)).Get($"/v1/centres/{await gateway.Centre()}/staff").IsProblem(
-            403,
-            "staff.not_yours"
-        );
-        await With(Consumer(number), "network:write").Post($"/v1/networks/{network}/applications", new { member }).IsProblem(403, "membership.not_leader");
+            .Get($"/v1/centres/{member}/staff")
+            .IsStatus(200);
+        await With(Consumer(number))
+            .Get($"/v1/centres/{await gateway.Centre()}/staff")
+            .IsProblem(403, "staff.not_yours");
+        await With(Consumer(number), "network:write")
+            .Post($"/v1/networks/{network}/applications", new { member })
+            .IsProblem(403, "membership.not_leader");
     }
 
     public static TheoryData<string> WrongConsumers() =>
@@ -97,10 +100,9 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
     [Theory]
     [MemberData(nameof(WrongConsumers))]
     public async Task a_token_with_an_invalid_consumer_claim_gets_401(string consumer) =>
-        await With(System.Text.Json.JsonDocument.Parse(consumer).RootElement).Get("/v1/centres").IsProblem(
-            401,
-            "auth.invalid_token"
-        );
+        await With(System.Text.Json.JsonDocument.Parse(consumer).RootElement)
+            .Get("/v1/centres")
+            .IsProblem(401, "auth.invalid_token");
 
     [Fact]
     public async Task a_token_without_a_known_scope_or_a_known_organisation_gets_403()
@@ -123,28 +125,30 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
         }
 
         await With(Consumer("123456785")).Get("/v1/centres").IsProblem(403, "auth.unknown_organisation");
-        await With(Consumer(number)).Get("/v1/centres", ("Acting-For", await gateway.Centre())).IsProblem(
-            403,
-            "auth.not_acting_there"
-        );
+        await With(Consumer(number))
+            .Get("/v1/centres", ("Acting-For", await gateway.Centre()))
+            .IsProblem(403, "auth.not_acting_there");
     }
 
     [Fact]
     public async Task an_organisations_token_is_limited_to_its_scopes()
     {
         var (member, number) = await Numbered();
-        await With(Consumer(number), "network:read").Post("/v1/updates", RunningGateway.Drafted(member)).IsProblem(
-            403,
-            "role.editor_required"
-        );
-        await With(Consumer(number), "network:updates.publish").Post("/v1/updates", RunningGateway.Drafted(member)).IsProblem(403, "auth.out_of_scope");
-        await With(Consumer(number), "network:updates.write").Post("/v1/updates", RunningGateway.Drafted(member)).IsProblem(422, "update.owner_not_a_centre");
+        await With(Consumer(number), "network:read")
+            .Post("/v1/updates", RunningGateway.Drafted(member))
+            .IsProblem(403, "role.editor_required");
+        await With(Consumer(number), "network:updates.publish")
+            .Post("/v1/updates", RunningGateway.Drafted(member))
+            .IsProblem(403, "auth.out_of_scope");
+        await With(Consumer(number), "network:updates.write")
+            .Post("/v1/updates", RunningGateway.Drafted(member))
+            .IsProblem(422, "update.owner_not_a_centre");
         await With(Consumer(number), "other:x network:read network:write")
-                .Post("/v1/updates", RunningGateway.Drafted(member)).IsProblem(422, "update.owner_not_a_centre");
-        await With(Consumer(number), "network:keys.write network:read").Get("/v1/keys").IsProblem(
-            403,
-            "key.not_leader"
-        );
+            .Post("/v1/updates", RunningGateway.Drafted(member))
+            .IsProblem(422, "update.owner_not_a_centre");
+        await With(Consumer(number), "network:keys.write network:read")
+            .Get("/v1/keys")
+            .IsProblem(403, "key.not_leader");
     }
 
     [Fact]

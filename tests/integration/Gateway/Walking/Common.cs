@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using NetworkBackend.Tests.Feeds.Syndication;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Walking;
 
@@ -18,16 +17,20 @@ internal sealed record Common(
 {
     private static readonly ConditionalWeakTable<RunningGateway, Task<Common>> made = [];
 
-    /// <summary>What nobody changes: a network with a member and a centre that coordinates it, and feeds with archives.</summary>
+    /// <summary>
+    /// What nobody changes: a network with a member and a centre that coordinates it, and feeds with archives.
+    /// </summary>
     public static Task<Common> In(RunningGateway gateway) => made.GetValue(gateway, Create);
 
     private static async Task<Common> Create(RunningGateway gateway)
     {
         var (network, centre) = (await gateway.Network(), await gateway.Centre());
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new { members = new[] { new { member = centre, role = "coordinator" } } }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         var open = await gateway.Operator.Post(
             "/v1/updates",
             new
@@ -50,11 +53,9 @@ internal sealed record Common(
         );
         foreach (var draft in new[] { open, inside })
         {
-            await gateway.Operator.Post(
-                    $"/v1/updates/{draft.IsStatus(201).Text("id")}/publish",
-                    null,
-                    ("If-Match", draft.Tag!)
-                ).IsStatus(200);
+            await gateway
+                .Operator.Post($"/v1/updates/{draft.IsStatus(201).Text("id")}/publish", null, ("If-Match", draft.Tag!))
+                .IsStatus(200);
         }
 
         foreach (
@@ -68,10 +69,9 @@ internal sealed record Common(
         {
             for (var i = 0; i < 51; i++)
             {
-                await gateway.Operator.Put(
-                        $"/v1/feeds/{feed}/pins/{update.Text("id")}",
-                        new { until = "2099-01-01T09:00" }
-                    ).IsStatus(200);
+                await gateway
+                    .Operator.Put($"/v1/feeds/{feed}/pins/{update.Text("id")}", new { until = "2099-01-01T09:00" })
+                    .IsStatus(200);
                 await gateway.Operator.Delete($"/v1/feeds/{feed}/pins/{update.Text("id")}").IsStatus(204);
             }
         }

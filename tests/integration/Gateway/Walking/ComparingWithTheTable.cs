@@ -1,9 +1,10 @@
 using NetworkBackend.Api;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Walking;
 
-/// <summary>Every kind of caller asks everything there is, of its own and of others, and is answered as the table says.</summary>
+/// <summary>
+/// Every kind of caller asks everything there is, of its own and of others, and is answered as the table says.
+/// </summary>
 [Collection("walking")]
 [Trait("Size", "rest")]
 public class ComparingWithTheTable(RunningGateway gateway)

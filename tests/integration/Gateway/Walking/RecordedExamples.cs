@@ -3,13 +3,13 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Gateway.Described;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Walking;
 
 /// <summary>
-/// What is sent and answered in a story, as examples for the API's description: the fullest body of each operation, and the fullest answer of each record. What
-/// differs from run to run, such as ids and times, is always the same here, and lists are short.
+/// What is sent and answered in a story, as examples for the API's description: the fullest body of each operation, and
+/// the fullest answer of each record. What differs from run to run, such as ids and times, is always the same here, and
+/// lists are short.
 /// </summary>
 internal sealed partial class RecordedExamples(Description description)
 {
@@ -22,7 +22,10 @@ internal sealed partial class RecordedExamples(Description description)
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>What stands instead of the values that <see cref="Changing"/> finds, by group, in the order in which they appear in an example.</summary>
+    /// <summary>
+    /// What stands instead of the values that <see cref="Changing"/> finds, by group, in the order in which they appear
+    /// in an example.
+    /// </summary>
     private static readonly Dictionary<string, string[]> instead = new(StringComparer.Ordinal)
     {
         ["id"] = ["k3v9x2m7q4w8", "q4w8k3v9x2m7", "x2m7q4w8k3v9", "m7q4w8k3v9x2"],

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Activities;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Walking;
 
@@ -256,11 +255,12 @@ internal sealed partial class Story
             .Json.GetProperty("codes");
         var answers = new[] { new { key = "useful", value = 4 }, new { key = "travel", value = 1 } };
         await Post($"{there}/evaluation/answers", new { code = codes[0], answers });
-        await gateway.Public.Post($"{there}/evaluation/answers", new { code = codes[1], answers = answers[..1] }).IsStatus(200);
-        await participant.Post(
-                $"{there}/evaluation/answers",
-                new { answers = new[] { new { key = "useful", value = 4 } } }
-            ).IsStatus(200);
+        await gateway
+            .Public.Post($"{there}/evaluation/answers", new { code = codes[1], answers = answers[..1] })
+            .IsStatus(200);
+        await participant
+            .Post($"{there}/evaluation/answers", new { answers = new[] { new { key = "useful", value = 4 } } })
+            .IsStatus(200);
         await Post($"{there}/evaluation/close");
         await Post($"{there}/evaluation/redactions", new { reason = NameThere });
     }

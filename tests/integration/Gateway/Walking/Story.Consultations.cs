@@ -60,7 +60,8 @@ internal sealed partial class Story
         await Get($"{response}/amendments/1");
         await Get($"{response}/amendments?state=open");
         await Post($"{response}/amendments/1/accept");
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"{response}/sections/1/amendments",
                 new
                 {
@@ -69,7 +70,8 @@ internal sealed partial class Story
                     to = 2,
                     replacement = "Alle",
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         await Post($"{response}/amendments/2/reject", new { reason = "Det har vi sagt i neste avsnitt" });
         await Post($"{response}/sections/1/comments", new { text = "Skal vi nevne tallene fra i fjor?" });
         await Get($"{response}/sections/1/comments");
@@ -128,7 +130,8 @@ internal sealed partial class Story
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         object[] sections = [new { title = "Tilskudd", text = "Vi ber om to år." }];
         await leader.Post($"{there}/open", null).IsStatus(200);
-        await leader.Post(
+        await leader
+            .Post(
                 response,
                 new
                 {
@@ -137,8 +140,10 @@ internal sealed partial class Story
                     quorum,
                     sections,
                 }
-            ).IsStatus(201);
-        await leader.Post(
+            )
+            .IsStatus(201);
+        await leader
+            .Post(
                 $"{response}/sections/1/amendments",
                 new
                 {
@@ -147,12 +152,15 @@ internal sealed partial class Story
                     to = 12,
                     replacement = "fem",
                 }
-            ).IsStatus(201);
-        await leader.Put(
+            )
+            .IsStatus(201);
+        await leader
+            .Put(
                 $"{response}/sections/1",
                 new { title = "Tilskudd", text = "Vi ber om tre år." },
                 ("If-Match", "\"1\"")
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await Post($"{response}/amendments/1/renew", new { basedOn = 2 });
         await walker.Step(owner, "PUT", $"{response}/centres/{invited}");
         await walker.Step(owner, "DELETE", $"{response}/centres/{invited}");
@@ -195,7 +203,8 @@ internal sealed partial class Story
         var there = await Opened();
         var response = $"{there}/response";
         object[] sections = [new { title = "Innledning", text = "Ring oss på 22 33 44 55." }];
-        await leader.Post(
+        await leader
+            .Post(
                 response,
                 new
                 {
@@ -204,14 +213,14 @@ internal sealed partial class Story
                     quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
                     sections,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         await leader.Post($"{response}/freeze", null).IsStatus(200);
         await leader.Post($"{response}/signing", null).IsStatus(200);
         var hash = (await leader.Get($"{response}/sections/1")).Text("hash");
-        await leader.Put(
-                $"{response}/verdicts/{owner}",
-                new { verdict = "sign", read = new[] { new { section = 1, hash } } }
-            ).IsStatus(200);
+        await leader
+            .Put($"{response}/verdicts/{owner}", new { verdict = "sign", read = new[] { new { section = 1, hash } } })
+            .IsStatus(200);
         var finding = (await leader.Get($"{response}/findings?confirmed=false"))
             .Items.Single()
             .GetProperty("id")

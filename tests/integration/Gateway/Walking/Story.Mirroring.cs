@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Gateway.Walking;
 
 /// <summary>A centre's website sends an old post, and deletes it.</summary>

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Gateway.Walking;
 
 /// <summary>A self-help group from its first evening to its last one.</summary>

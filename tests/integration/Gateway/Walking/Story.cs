@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using NetworkBackend.Tests.Files;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Sources;
 using NetworkBackend.Tests.Sources.Fetching;
@@ -87,7 +86,8 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Post($"/v1/centres/{ended}/reopen", null, ended, $"/v1/centres/{ended}");
         await OpenDoors();
         var coordinating = new { members = new[] { new { member = owner, role = "coordinator" } } };
-        await gateway.Operator.Patch(
+        await gateway
+            .Operator.Patch(
                 $"/v1/networks/{network}",
                 new
                 {
@@ -96,7 +96,8 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                     to = "2099-01-01",
                 },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await gateway.Operator.Put($"/v1/networks/{network}/members:sync", coordinating).IsStatus(200);
         await Put(
             $"/v1/networks/{network}",
@@ -112,9 +113,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         );
 
         // Several stories share a server, and only the operator may repeat a name.
-        await gateway.Operator.Patch($"/v1/members/{member}", new { name = "Oslo kommune" }, IfMatch.Any).IsStatus(
-            200
-        );
+        await gateway.Operator.Patch($"/v1/members/{member}", new { name = "Oslo kommune" }, IfMatch.Any).IsStatus(200);
         await Put(
             $"/v1/members/{member}",
             new
@@ -136,15 +135,19 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             $"/v1/members/{member}"
         );
         var (page, national) = (gateway.Name("side"), gateway.Name("nasjonalt"));
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{national}",
                 new { kind = "national", name = national },
                 ("If-None-Match", "*")
-            ).IsStatus(201);
-        await gateway.Operator.Put(
+            )
+            .IsStatus(201);
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{national}/members:sync",
                 new { members = new[] { new { member = owner, role = "coordinator" } } }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         var about = new
         {
             language = "nb",
@@ -161,7 +164,8 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Get($"/v1/pages/{page}");
         await Delete($"/v1/pages/{page}");
         var picture = (await Post($"/v1/pictures?owner={owner}&alt=Et+b%C3%A5l", Drawings.Png(8, 6))).Text("id");
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/centres/{owner}",
                 new
                 {
@@ -170,7 +174,8 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                     picture,
                 },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await Get($"/v1/pictures/{picture}");
         await Get($"/pictures/{picture}-480.jpg");
         await Patch($"/v1/pictures/{picture}", new { alt = "Fem mennesker rundt et bål" }, "*");
@@ -248,7 +253,9 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                 pools = new { digital = new { } },
             }
         );
-        await gateway.Operator.Post($"/v1/activities/{fair.IsStatus(201).Text("id")}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/activities/{fair.IsStatus(201).Text("id")}/confirm", null, IfMatch.Any)
+            .IsStatus(200);
         await Post(
             $"/v1/networks/{network}/activities/{fair.Text("id")}/remove",
             new { reason = "Dette handler ikke om recovery." }
@@ -545,11 +552,13 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             )
         );
         var own = await RunningGateway.Published(gateway.Operator, owner, story);
-        await gateway.Operator.Patch(
+        await gateway
+            .Operator.Patch(
                 $"/v1/updates/{own.Text("id")}",
                 new { texts = ExampleItems.InBokmal("Torsdagskafé", story) },
                 ("If-Match", own.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         var source = await Post(
             $"/v1/centres/{owner}/sources",
             new

@@ -1,8 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using NetworkBackend.Callers;
 using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
 
@@ -41,7 +39,8 @@ public class TheExamples
                 await Common.In(gateway)
             ).Walk();
 
-            // What the story has not: health, the day of a membership, which only operators say, and what another hub sends.
+            // What the story has not: health, the day of a membership, which only operators say, and what another hub
+            // sends.
             examples.Keep("getLive", null, await gateway.Public.Get("/health/live"));
             examples.Keep("acceptMembership", new { since = "2026-01-01" });
             examples.Keep("hearHub", "<rss version='2.0'>…</rss>");
@@ -53,7 +52,9 @@ public class TheExamples
         }
     }
 
-    /// <summary>A gateway on which it is a Monday morning, so that the same doors are open whenever this runs.</summary>
+    /// <summary>
+    /// A gateway on which it is a Monday morning, so that the same doors are open whenever this runs.
+    /// </summary>
     private sealed class AnotherDay : RunningGateway
     {
         protected override void Add(IServiceCollection services) =>

@@ -1,8 +1,6 @@
 using System.Globalization;
 using System.Text;
 using NetworkBackend.Api.Http.Auth;
-using NetworkBackend.Callers;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Gateway.Walking;

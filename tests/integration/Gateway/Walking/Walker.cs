@@ -1,7 +1,5 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Api.Http.Auth;
-using NetworkBackend.Callers;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Walking;
 
@@ -24,8 +22,8 @@ internal sealed record Walking(Role Role, bool IsOwn)
 }
 
 /// <summary>
-/// Goes through a story as one kind of caller: tries each step, and holds what comes of it against the table. What such a caller may not do is then done by
-/// somebody who may, so that the story goes on.
+/// Goes through a story as one kind of caller: tries each step, and holds what comes of it against the table. What such
+/// a caller may not do is then done by somebody who may, so that the story goes on.
 /// </summary>
 internal sealed partial class Walker(
     RunningGateway gateway,
@@ -57,7 +55,9 @@ internal sealed partial class Walker(
     /// <param name="method">How.</param>
     /// <param name="path">What.</param>
     /// <param name="body">What is sent.</param>
-    /// <param name="tagOf">Where the version is read that this is based on; <c>*</c> for any, <c>new</c> to create.</param>
+    /// <param name="tagOf">
+    /// Where the version is read that this is based on; <c>*</c> for any, <c>new</c> to create.
+    /// </param>
     /// <param name="self">Who does it for themself; operators do what nobody else does.</param>
     public async Task<Reply> Step(
         string own,

@@ -1,7 +1,5 @@
 using NetworkBackend.Files;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Files;
 
@@ -14,8 +12,9 @@ public class AttachingFiles(RunningGateway gateway)
     private const string Inside = "Kvitveisbedet er for 01019012480";
 
     [Theory, OnDatabases]
-    public Task attaching_a_file_keeps_the_typed_text_checks_personal_data_and_gives_a_permanent_url(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, Share);
+    public Task attaching_a_file_keeps_the_typed_text_checks_personal_data_and_gives_a_permanent_url(
+        DatabaseKind kind
+    ) => GatewayOnDatabase.Run(kind, gateway, Share);
 
     [Theory, OnDatabases]
     public Task a_pdfs_author_is_shown_before_publishing_and_its_comments_are_not_searchable(DatabaseKind kind) =>

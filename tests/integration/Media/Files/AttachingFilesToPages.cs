@@ -1,6 +1,5 @@
 using System.Text;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Files;
 
@@ -118,15 +117,19 @@ public class AttachingFilesToPages(RunningGateway gateway)
     private async Task<string> Coordinator()
     {
         var (centre, national) = (await gateway.Centre(), gateway.Name("nasjonalt"));
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{national}",
                 new { kind = "national", name = national },
                 ("If-None-Match", "*")
-            ).IsStatus(201);
-        await gateway.Operator.Put(
+            )
+            .IsStatus(201);
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{national}/members:sync",
                 new { members = new[] { new { member = centre, role = "coordinator" } } }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         return centre;
     }
 

@@ -1,7 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
 using NetworkBackend.Pages;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Updates;
@@ -10,7 +8,9 @@ using static NetworkBackend.Tests.Files.KeepingFiles;
 
 namespace NetworkBackend.Tests.Files;
 
-/// <summary>A report with two versions and a file of a page: shared, and then the old version and that of the page erased.</summary>
+/// <summary>
+/// A report with two versions and a file of a page: shared, and then the old version and that of the page erased.
+/// </summary>
 internal static class ErasedFiles
 {
     private const string Old = "Forglemmegei";
@@ -32,11 +32,13 @@ internal static class ErasedFiles
         UpdateDraft draft = new(Sagatun, new([text], [], [], []), []) { Files = [old], Publish = true };
         await silo.Grains.Update(update).Draft(By("files-draft"), draft, default).Succeeds();
         await silo
-                    .Grains.Update(update)
-                    .Revise(By("files-new"), new(null, null, null, null, null) { Files = [newest] }, default).Succeeds();
+            .Grains.Update(update)
+            .Revise(By("files-new"), new(null, null, null, null, null) { Files = [newest] }, default)
+            .Succeeds();
         await silo
-                    .Grains.Page(page)
-                    .Revise(new(Caller.System, "files-page", ""), new([text], [ofPage]), default).Succeeds();
+            .Grains.Page(page)
+            .Revise(new(Caller.System, "files-page", ""), new([text], [ofPage]), default)
+            .Succeeds();
         Assert.Equal(page.Value, Assert.Single(await Found(silo, OfPage)));
     }
 

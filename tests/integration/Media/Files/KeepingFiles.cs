@@ -1,18 +1,18 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Files;
 
-/// <summary>Files are where the rest of an installation is: in its backups, its migration and its erasures, on either database.</summary>
+/// <summary>
+/// Files are where the rest of an installation is: in its backups, its migration and its erasures, on either database.
+/// </summary>
 [Trait("Size", "rest")]
 public class KeepingFiles
 {
@@ -31,16 +31,17 @@ public class KeepingFiles
         {
             first = await Store(silo, "fil-oooooooooooo", Secret, content);
             await silo
-                        .Grains.Update(update)
-                        .Draft(
-                            By("draft"),
-                            new(Sagatun, new([new("nb", "Rapport", "Les.")], [], [], []), [])
-                            {
-                                Files = [first],
-                                Publish = true,
-                            },
-                            none
-                        ).Succeeds();
+                .Grains.Update(update)
+                .Draft(
+                    By("draft"),
+                    new(Sagatun, new([new("nb", "Rapport", "Les.")], [], [], []), [])
+                    {
+                        Files = [first],
+                        Publish = true,
+                    },
+                    none
+                )
+                .Succeeds();
             await BackupCommands.CreateBackup(Settings(database), backup, withSecrets: true, _ => { });
             second = await Store(silo, "fil-tttttttttttt", "Hestehov", content[..10], first);
             Assert.NotEmpty(await EveryTable.With(silo.Get<IDatabase>(), Secret));

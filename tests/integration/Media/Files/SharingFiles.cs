@@ -1,6 +1,5 @@
 using System.Text;
 using NetworkBackend.Files;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Files;
 
@@ -27,11 +26,13 @@ public class SharingFiles(RunningGateway gateway)
             last = Papers.Pdf($"Utgave {number}");
             file = await Upload(centre, last, $"rapport-{number}.pdf", $"&replaces={file.Text("id")}");
             Assert.Equal(first, (await gateway.Public.Get(exact)).IsStatus(200).Body);
-            update = await gateway.Operator.Patch(
+            update = await gateway
+                .Operator.Patch(
                     $"/v1/updates/{update.Text("id")}",
                     new { files = new[] { file.Text("id") } },
                     ("If-Match", update.Tag!)
-                ).IsStatus(200);
+                )
+                .IsStatus(200);
         }
 
         var now = await gateway.Public.Get(printed).IsStatus(200);
@@ -61,11 +62,13 @@ public class SharingFiles(RunningGateway gateway)
         var update = await Publish(centre, old.Text("id"));
         var corrected = await Upload(centre, Papers.Pdf("En deltaker"), "rapport.pdf", $"&replaces={old.Text("id")}");
 
-        update = await gateway.Operator.Patch(
+        update = await gateway
+            .Operator.Patch(
                 $"/v1/updates/{update.Text("id")}",
                 new { files = new[] { corrected.Text("id") }, eraseOldFiles = true },
                 ("If-Match", update.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
 
         await gateway.Public.Get(old.Text("versionUrl")).IsProblem(404, "file.not_found");
         Assert.Contains(
@@ -92,7 +95,9 @@ public class SharingFiles(RunningGateway gateway)
         var update = await Draft(centre, pdf.Text("id"), word.Text("id"));
         Assert.Empty((await gateway.Public.Get("/v1/search?q=fl%C3%B8yelsblomst")).Items);
 
-        await gateway.Operator.Post($"/v1/updates/{update.Text("id")}/publish", null, ("If-Match", update.Tag!)).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{update.Text("id")}/publish", null, ("If-Match", update.Tag!))
+            .IsStatus(200);
 
         foreach (var wanted in new[] { "fløyelsblomst", "tungvektsperler" })
         {
@@ -105,25 +110,17 @@ public class SharingFiles(RunningGateway gateway)
     public async Task an_empty_oversized_or_mistyped_file_is_refused_with_its_problem_code()
     {
         var centre = await gateway.Centre();
-        await Send(centre, "<html><script>alert(1)</script>%PDF-"u8.ToArray(), "rapport.pdf").IsProblem(
-            422,
-            "file.other_kind"
-        );
+        await Send(centre, "<html><script>alert(1)</script>%PDF-"u8.ToArray(), "rapport.pdf")
+            .IsProblem(422, "file.other_kind");
         await Send(centre, [], "rapport.pdf").IsProblem(422, "file.empty");
         await Send(centre, Papers.Pdf("Hei"), "rapport.exe").IsProblem(422, "file.unknown_kind");
-        await Send(centre, new byte[FileIntake.Largest + 1], "rapport.pdf", "", ("Expect", "100-continue")).IsProblem(
-            413,
-            "file.too_large"
-        );
-        await Send(centre, Papers.Pdf("Hei"), "rapport.pdf", "&replaces=fil-aaaaaaaaaaaa").IsProblem(
-            422,
-            "file.nothing_to_replace"
-        );
-        await (await gateway.KeyFor(centre, "reader")).Send(
-                "POST",
-                $"/v1/files?owner={centre}&name=a.pdf",
-                Body(Papers.Pdf("Hei"))
-            ).IsProblem(403, "file.not_editor");
+        await Send(centre, new byte[FileIntake.Largest + 1], "rapport.pdf", "", ("Expect", "100-continue"))
+            .IsProblem(413, "file.too_large");
+        await Send(centre, Papers.Pdf("Hei"), "rapport.pdf", "&replaces=fil-aaaaaaaaaaaa")
+            .IsProblem(422, "file.nothing_to_replace");
+        await (await gateway.KeyFor(centre, "reader"))
+            .Send("POST", $"/v1/files?owner={centre}&name=a.pdf", Body(Papers.Pdf("Hei")))
+            .IsProblem(403, "file.not_editor");
     }
 
     [Fact]
@@ -150,11 +147,9 @@ public class SharingFiles(RunningGateway gateway)
             (await gateway.Public.Get(file.Text("url"), ("Range", $"bytes=0-{long.MaxValue}"))).IsStatus(206).Body
         );
         await gateway.Public.Get(file.Text("url"), ("Range", "bytes=100-"), ("If-Match", whole.Tag!)).IsStatus(206);
-        await gateway.Public.Get(
-                file.Text("url"),
-                ("Range", "bytes=100-"),
-                ("If-Match", "\"of-an-earlier-version\"")
-            ).IsStatus(412);
+        await gateway
+            .Public.Get(file.Text("url"), ("Range", "bytes=100-"), ("If-Match", "\"of-an-earlier-version\""))
+            .IsStatus(412);
         await gateway.Public.Get(file.Text("url"), ("If-None-Match", whole.Tag!)).IsStatus(304);
         Assert.Contains("sandbox", whole.Header("Content-Security-Policy"), StringComparison.Ordinal);
         Assert.Equal("nosniff", whole.Header("X-Content-Type-Options"));
@@ -228,7 +223,8 @@ public class SharingFiles(RunningGateway gateway)
     public async Task a_podcasts_audio_is_an_enclosure_in_rss_atom_and_json_feeds()
     {
         var centre = await gateway.Centre();
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -247,7 +243,8 @@ public class SharingFiles(RunningGateway gateway)
                         },
                     },
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         async Task<string> Feed(string format) =>
             Encoding.UTF8.GetString((await gateway.Public.Get($"/feeds/centres/{centre}.{format}")).IsStatus(200).Body);
 
@@ -286,7 +283,8 @@ public class SharingFiles(RunningGateway gateway)
         await Send(centre, file, name, more).IsStatus(201);
 
     private async Task<Reply> Draft(string owner, params string[] files) =>
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -294,11 +292,14 @@ public class SharingFiles(RunningGateway gateway)
                     texts = ExampleItems.InBokmal("Ny rapport", "Les den."),
                     files,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
     private async Task<Reply> Publish(string owner, params string[] files)
     {
         var draft = await Draft(owner, files);
-        return await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
+        return await gateway
+            .Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+            .IsStatus(200);
     }
 }

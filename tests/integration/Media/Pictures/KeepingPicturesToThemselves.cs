@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Pictures;
 
 /// <summary>A picture is public only while something public shows it.</summary>
@@ -13,9 +11,9 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         await Draft(centre, picture);
         var end = await gateway.Public.ToTheEnd("/v1/changes");
 
-        await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "En deltaker på gruppemøte" }).IsStatus(
-            200
-        );
+        await gateway
+            .Operator.Patch($"/v1/pictures/{picture}", new { alt = "En deltaker på gruppemøte" })
+            .IsStatus(200);
 
         Assert.DoesNotContain((await gateway.Public.Get(end)).Items, it => it.GetProperty("id").GetString() == picture);
         foreach (var by in new[] { gateway.Public, await gateway.KeyFor(await gateway.Centre(), "leader") })
@@ -51,11 +49,9 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         Assert.Equal(304, (await gateway.Public.Get(File(picture), ("If-None-Match", shown.Tag!))).Status);
         await Profile(centre, picture);
 
-        await gateway.Operator.Patch(
-                $"/v1/updates/{update.Text("id")}",
-                new { picture = "" },
-                ("If-Match", update.Tag!)
-            ).IsStatus(200);
+        await gateway
+            .Operator.Patch($"/v1/updates/{update.Text("id")}", new { picture = "" }, ("If-Match", update.Tag!))
+            .IsStatus(200);
         await gateway.Public.Get(File(picture)).IsStatus(200);
         await Profile(centre, "");
 
@@ -67,7 +63,8 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     public async Task an_activitys_picture_becomes_public_when_the_activity_is_confirmed()
     {
         var (centre, picture) = await Uploaded();
-        var activity = await gateway.Operator.Post(
+        var activity = await gateway
+            .Operator.Post(
                 "/v1/activities",
                 ExampleItems.Activity(
                     centre,
@@ -79,14 +76,17 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
                     place: "Oslo",
                     picture: picture
                 )
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         await gateway.Public.Get(File(picture)).IsStatus(404);
 
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"/v1/activities/{activity.Text("id")}/confirm",
                 new { announce = false },
                 ("If-Match", activity.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
 
         await gateway.Public.Get(File(picture)).IsStatus(200);
     }
@@ -151,10 +151,9 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         var (centre, picture) = await Uploaded();
         var (one, _) = (await Publish(await Draft(centre, picture)), await Publish(await Draft(centre, picture)));
 
-        await gateway.Operator.Post(
-                $"/v1/updates/{one.Text("id")}/redactions",
-                new { revision = 1, reason = "Et navn" }
-            ).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{one.Text("id")}/redactions", new { revision = 1, reason = "Et navn" })
+            .IsStatus(200);
 
         await gateway.Public.Get(File(picture)).IsStatus(200);
     }
@@ -166,12 +165,15 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         var (network, other) = (await gateway.Network(), await gateway.Centre());
         foreach (var member in new[] { centre, other })
         {
-            await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member, role = "member" }).IsStatus(201);
+            await gateway
+                .Operator.Post($"/v1/networks/{network}/invitations", new { member, role = "member" })
+                .IsStatus(201);
             await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/accept", null).IsStatus(200);
         }
 
         await Publish(
-            await gateway.Operator.Post(
+            await gateway
+                .Operator.Post(
                     "/v1/updates",
                     new
                     {
@@ -181,7 +183,8 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
                         audience = "members",
                         networks = new[] { network },
                     }
-                ).IsStatus(201)
+                )
+                .IsStatus(201)
         );
         var end = await gateway.Public.ToTheEnd("/v1/changes");
 
@@ -221,7 +224,8 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     }
 
     private async Task<Reply> Draft(string owner, string picture, string[]? inviteCentres = null) =>
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -230,13 +234,17 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
                     picture,
                     inviteCentres = inviteCentres ?? [],
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
     private async Task<Reply> Publish(Reply draft) =>
-        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+            .IsStatus(200);
 
     private async Task Profile(string centre, string picture) =>
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/centres/{centre}",
                 new
                 {
@@ -245,5 +253,6 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
                     picture,
                 },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
 }

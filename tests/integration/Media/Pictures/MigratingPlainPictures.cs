@@ -5,7 +5,6 @@ using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Silo.Storage.Schema;
 using NetworkBackend.Tests.Requests;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Pictures;
 
@@ -17,7 +16,9 @@ public class MigratingPlainPictures
     private static readonly PictureFile large = new(Width: 1600, Height: 1067, [.. "Forglemmegei i stort"u8]);
 
     [Theory, OnDatabases]
-    public async Task the_encryption_migration_keeps_every_size_after_a_failure_and_leaves_no_plain_bytes(DatabaseKind kind)
+    public async Task the_encryption_migration_keeps_every_size_after_a_failure_and_leaves_no_plain_bytes(
+        DatabaseKind kind
+    )
     {
         await using var fresh = await Databases.Empty(kind);
         await using (var database = OpenStorage.Reach(fresh.Options))
@@ -28,7 +29,9 @@ public class MigratingPlainPictures
             await StorePlain(database);
             Migrations migrations = new(database, scripts, TestClock.Provider);
 
-            await Assert.ThrowsAnyAsync<Exception>(() => migrations.ApplyMissing(_ => throw new InvalidOperationException()));
+            await Assert.ThrowsAnyAsync<Exception>(() =>
+                migrations.ApplyMissing(_ => throw new InvalidOperationException())
+            );
             await migrations.ApplyMissing();
         }
 

@@ -1,8 +1,6 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Pictures;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
 
@@ -39,9 +37,7 @@ public class RememberingWhatShowsAPicture
             )
         );
         Assert.Equal(PictureAudience.Staff, await Audience());
-        await Task.WhenAll(
-            items.Select(async (it, i) => await it.Publish(By($"publish-{i}"), none).Succeeds())
-        );
+        await Task.WhenAll(items.Select(async (it, i) => await it.Publish(By($"publish-{i}"), none).Succeeds()));
         Assert.Equal(PictureAudience.Everybody, await Audience());
         await there.Describe(By("describe"), new("En deltaker"), none).Succeeds();
         Assert.Equal("picture.described", await LastChange(silo));

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using NetworkBackend.Tests.Gateway.Conventions;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Pictures;
 
@@ -22,7 +21,12 @@ public sealed class SendingBackPictures(RunningGateway gateway)
     [InlineData("AB", "A", "BA", "BA")]
     [InlineData("AB", "A", "B", "B")]
     [InlineData("AB", "C", "B", null)]
-    public async Task the_changed_one_of_picture_and_pictures_wins_and_resending_changes_nothing(string stored, string lead, string list, string? expected)
+    public async Task the_changed_one_of_picture_and_pictures_wins_and_resending_changes_nothing(
+        string stored,
+        string lead,
+        string list,
+        string? expected
+    )
     {
         foreach (var method in new[] { "PUT", "PATCH" })
         {

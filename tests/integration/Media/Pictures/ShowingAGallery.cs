@@ -1,8 +1,6 @@
 using System.Text;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Pictures;
 
@@ -48,9 +46,9 @@ public class ShowingAGallery(RunningGateway gateway)
                 Assert.Matches($"(?s)^(?!.*({ids[0]}|Rettet0)).*Rettet1.*Rettet2", await Body(on, output));
             }
 
-            await on.Operator.Post($"{path}/redactions", new { revision = 2, reason = "Navn" }, IfMatch.Any).IsStatus(
-                200
-            );
+            await on
+                .Operator.Post($"{path}/redactions", new { revision = 2, reason = "Navn" }, IfMatch.Any)
+                .IsStatus(200);
             await on.Operator.Get($"/v1/pictures/{ids[2]}").IsStatus(404);
             var tables = await EveryTable.Contents((IDatabase)on.Services.GetService(typeof(IDatabase))!);
             Assert.All(tables, it => Assert.DoesNotMatch("Navngitt0|Rettet[012]", it.Text));
@@ -66,7 +64,8 @@ public class ShowingAGallery(RunningGateway gateway)
         Assert.Equal(1, same.Json.GetProperty("revision").GetInt32());
         var reordered = Captioned([ids[1], ids[0]], "B");
         await Patch(new { pictures = reordered, picture = ids[2] }).IsProblem(422, "update.pictures_ambiguous");
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -75,7 +74,8 @@ public class ShowingAGallery(RunningGateway gateway)
                     pictures = reordered,
                     picture = ids[2],
                 }
-            ).IsStatus(400);
+            )
+            .IsStatus(400);
         Assert.Equal(["", "B1", "B2"], Captions(await Patch(new { picture = await Upload(gateway, centre) })));
         Assert.Equal(["B1", "B2"], Captions(await Patch(new { picture = "" })));
         Assert.Equal(

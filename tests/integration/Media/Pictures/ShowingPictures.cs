@@ -1,5 +1,4 @@
 using System.Text;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Pictures;
 
@@ -76,11 +75,9 @@ public class ShowingPictures(RunningGateway gateway)
             ("If-Match", update.Tag!)
         );
         Assert.Equal((other, 2), (replaced.Text("picture"), replaced.Json.GetProperty("revision").GetInt32()));
-        var without = await gateway.Operator.Patch(
-                $"/v1/updates/{update.Text("id")}",
-                new { picture = "" },
-                ("If-Match", replaced.Tag!)
-            ).IsStatus(200);
+        var without = await gateway
+            .Operator.Patch($"/v1/updates/{update.Text("id")}", new { picture = "" }, ("If-Match", replaced.Tag!))
+            .IsStatus(200);
         Assert.False(without.Json.TryGetProperty("picture", out _));
     }
 
@@ -141,7 +138,8 @@ public class ShowingPictures(RunningGateway gateway)
         );
         var redactions = $"/v1/updates/{update.Text("id")}/redactions";
 
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 redactions,
                 new
                 {
@@ -149,9 +147,11 @@ public class ShowingPictures(RunningGateway gateway)
                     languages = new[] { "nb" },
                     reason = "Et navn",
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await gateway.Public.Get($"/v1/pictures/{picture}").IsStatus(200);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 redactions,
                 new
                 {
@@ -159,7 +159,8 @@ public class ShowingPictures(RunningGateway gateway)
                     languages = new[] { "nn" },
                     reason = "Et navn",
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await gateway.Public.Get($"/v1/pictures/{picture}").IsStatus(404);
     }
 
@@ -203,7 +204,8 @@ public class ShowingPictures(RunningGateway gateway)
     {
         var (_, picture) = await Uploaded("Ett");
         var other = await gateway.Centre();
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 "/v1/updates",
                 new
                 {
@@ -211,8 +213,10 @@ public class ShowingPictures(RunningGateway gateway)
                     texts = Texts(),
                     picture,
                 }
-            ).IsProblem(422, "update.no_such_picture");
-        await gateway.Operator.Put(
+            )
+            .IsProblem(422, "update.no_such_picture");
+        await gateway
+            .Operator.Put(
                 $"/v1/centres/{other}",
                 new
                 {
@@ -221,7 +225,8 @@ public class ShowingPictures(RunningGateway gateway)
                     picture,
                 },
                 IfMatch.Any
-            ).IsProblem(422, "centre.no_such_picture");
+            )
+            .IsProblem(422, "centre.no_such_picture");
     }
 
     [Fact]
@@ -229,20 +234,17 @@ public class ShowingPictures(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         await Send($"/v1/pictures?owner={centre}", Drawings.Png(8, 6), "image/png").IsProblem(400, "query.invalid");
-        await Send($"/v1/pictures?owner={centre}&alt=", Encoding.UTF8.GetBytes("Hei"), "image/jpeg").IsProblem(
-            422,
-            "picture.unreadable"
-        );
-        await Send($"/v1/pictures?owner={centre}&alt=", Drawings.Png(8, 6), "text/plain").IsProblem(
-            415,
-            "body.media_type"
-        );
+        await Send($"/v1/pictures?owner={centre}&alt=", Encoding.UTF8.GetBytes("Hei"), "image/jpeg")
+            .IsProblem(422, "picture.unreadable");
+        await Send($"/v1/pictures?owner={centre}&alt=", Drawings.Png(8, 6), "text/plain")
+            .IsProblem(415, "body.media_type");
         await Send(
                 $"/v1/pictures?owner={centre}&alt=",
                 new byte[16 * 1024 * 1024],
                 "image/jpeg",
                 ("Expect", "100-continue")
-            ).IsProblem(413, "body.too_large");
+            )
+            .IsProblem(413, "body.too_large");
     }
 
     private static object[] Texts() => ExampleItems.InBokmal("Rundt bålet", "Vi møttes.");
@@ -258,7 +260,8 @@ public class ShowingPictures(RunningGateway gateway)
                 $"/v1/pictures?owner={centre}&alt={Uri.EscapeDataString(alt)}&focusY=40",
                 Drawings.Jpeg(1000, 200),
                 "image/jpeg"
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
     private Task<Reply> Send(string path, byte[] file, string type, params (string, string)[] headers)
     {
@@ -268,7 +271,9 @@ public class ShowingPictures(RunningGateway gateway)
     }
 
     private async Task<Reply> Publish(Reply draft) =>
-        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+            .IsStatus(200);
 
     private async Task<string> Body(string address) =>
         Encoding.UTF8.GetString((await gateway.Public.Get(address, browser)).IsStatus(200).Body);

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Feeds;
@@ -90,7 +87,9 @@ public class BringingInWhatIsOld
         List<FeedEntry> all = [];
         for (
             ImmutableArray<FeedEntry> page;
-            !(page = await entries.ListOlderEntries(feed, all.Count == 0 ? long.MaxValue : all[^1].Place, limit, none)).IsEmpty;
+            !(
+                page = await entries.ListOlderEntries(feed, all.Count == 0 ? long.MaxValue : all[^1].Place, limit, none)
+            ).IsEmpty;
 
         )
         {

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Feeds;
 
@@ -109,17 +108,15 @@ public class PinningInAFeed(RunningGateway gateway)
         await reader.Put(pin, later).IsProblem(403, "role.editor_required");
         await editor.Put($"/v1/feeds/all/pins/{updates[0]}", later).IsProblem(403, "feed.not_operator");
         await editor.Put($"/v1/feeds/topics/hope/pins/{updates[0]}", later).IsProblem(403, "feed.not_operator");
-        await (await gateway.KeyFor(centre, "editor", "updates.write")).Put(pin, later).IsProblem(
-            403,
-            "auth.out_of_scope"
-        );
+        await (await gateway.KeyFor(centre, "editor", "updates.write"))
+            .Put(pin, later)
+            .IsProblem(403, "auth.out_of_scope");
         Assert.Equal(200, (await (await gateway.KeyFor(centre, "editor", "feeds.pin")).Put(pin, later)).Status);
         Assert.Equal(204, (await gateway.Operator.Delete(pin)).Status);
         await editor.Put($"/v1/feeds/centres/nobody/pins/{updates[0]}", later).IsProblem(404, "feed.not_found");
-        await gateway.Operator.Put($"/v1/feeds/centres/nobody/pins/{updates[0]}", later).IsProblem(
-            404,
-            "feed.not_found"
-        );
+        await gateway
+            .Operator.Put($"/v1/feeds/centres/nobody/pins/{updates[0]}", later)
+            .IsProblem(404, "feed.not_found");
         await gateway.Operator.Put($"/v1/feeds/nothing/pins/{updates[0]}", later).IsProblem(404, "feed.not_found");
         await editor.Put($"/v1/feeds/centres/{centre}/pins/x", later).IsProblem(400, "id.invalid");
     }
@@ -149,17 +146,13 @@ public class PinningInAFeed(RunningGateway gateway)
         await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
         var feed = $"/v1/feeds/networks/{network}/members";
         var pin = $"{feed}/pins/{draft.Text("id")}";
-        await (await gateway.KeyFor(await gateway.Centre(), "leader")).Put(pin, later).IsProblem(
-            404,
-            "feed.not_found"
-        );
+        await (await gateway.KeyFor(await gateway.Centre(), "leader")).Put(pin, later).IsProblem(404, "feed.not_found");
         await colleague.Put(pin, later).IsProblem(403, "feed.not_yours");
         Assert.Equal(200, (await editor.Put(pin, later)).Status);
         Assert.Single(Pins(await colleague.Get(feed)));
-        await editor.Put($"/v1/feeds/networks/{network}/pins/{draft.Text("id")}", later).IsProblem(
-            404,
-            "feed.no_entry"
-        );
+        await editor
+            .Put($"/v1/feeds/networks/{network}/pins/{draft.Text("id")}", later)
+            .IsProblem(404, "feed.no_entry");
     }
 
     [Theory]
@@ -187,11 +180,9 @@ public class PinningInAFeed(RunningGateway gateway)
 
         await editor.Put($"{feed}/pins/{updates[10]}", later).IsProblem(409, "feed.too_many_pins");
         Assert.Equal(updates.Take(10).Reverse(), Pins(await gateway.Public.Get(feed)).Select(it => it.Update));
-        await editor.Put(
-                $"{feed}/pins/{updates[3]}",
-                new { until = "2099-08-01T09:00" },
-                ("Idempotency-Key", "\"once\"")
-            ).IsProblem(422, "idempotency.mismatch");
+        await editor
+            .Put($"{feed}/pins/{updates[3]}", new { until = "2099-08-01T09:00" }, ("Idempotency-Key", "\"once\""))
+            .IsProblem(422, "idempotency.mismatch");
         Assert.Equal(200, (await editor.Put($"{feed}/pins/{updates[3]}", new { until = "2099-08-01T09:00" })).Status);
         Assert.Equal(
             "true",

@@ -1,15 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Feeds;
 
 /// <summary>
-/// What comes, changes, goes, is pinned, is taken off and ends, at random but from a seed, several at once, held against a small model: what is read is
-/// what was recorded, and nothing is recorded that may not be.
+/// What comes, changes, goes, is pinned, is taken off and ends, at random but from a seed, several at once, held
+/// against a small model: what is read is what was recorded, and nothing is recorded that may not be.
 /// </summary>
 [Trait("Size", "long")]
 public sealed class RandomPins
@@ -46,7 +42,9 @@ public sealed class RandomPins
         for (var step = 0; step < Steps; step++)
         {
             await Task.WhenAll(Enumerable.Range(0, 1 + random.Next(4)).Select(_ => story.Do(step)));
-            foreach (var recorded in await storage.Events.Read(FeedEntries.StreamNameOf(feed), model.Version, 1000, none))
+            foreach (
+                var recorded in await storage.Events.Read(FeedEntries.StreamNameOf(feed), model.Version, 1000, none)
+            )
             {
                 model.Take(EventJson<FeedEvent>.Read(recorded.Type, recorded.Payload), recorded.Version, recorded.At);
             }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Feeds;
 
@@ -58,7 +57,9 @@ public class ReadingTheWall(RunningGateway gateway)
             }
         );
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
-        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer = "accept" }).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer = "accept" })
+            .IsStatus(200);
         foreach (var (query, title) in new[] { ("", "Norsk"), ("?lang=en", "English"), ("?lang=lettlest", "Norsk") })
         {
             var wall = await gateway.Public.Get($"/v1/wall{query}");

@@ -1,5 +1,4 @@
 using System.Text;
-using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 
 namespace NetworkBackend.Tests.Feeds;
@@ -93,7 +92,9 @@ public class SelectingNews(RunningGateway gateway)
             "/v1/updates",
             ExampleItems.Update(owner, "Sammen", body: "", inviteCentres: [other])
         );
-        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+            .IsStatus(200);
         await IsJoint(false);
         await Answer("accept").IsStatus(200);
         await IsJoint(true);

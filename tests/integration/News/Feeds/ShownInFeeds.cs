@@ -1,15 +1,15 @@
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Appending;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Feeds;
 
 internal static class ShownInFeeds
 {
-    /// <summary>Has a feed show an update as it is at a version, or no more, whatever the journal has of the update.</summary>
+    /// <summary>
+    /// Has a feed show an update as it is at a version, or no more, whatever the journal has of the update.
+    /// </summary>
     public static async Task Shows(
         this OpenStorage storage,
         FeedId feed,

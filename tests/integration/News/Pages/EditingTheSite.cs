@@ -1,6 +1,4 @@
 using System.Text;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Pages;
 
@@ -40,10 +38,9 @@ public class EditingTheSite(RunningGateway gateway)
     public async Task a_centre_that_does_not_coordinate_the_national_network_gets_403_for_site_pages()
     {
         var editor = await gateway.KeyFor(await gateway.Centre(), "leader");
-        await editor.Put($"/v1/pages/{gateway.Name("side")}", Said("Om", ""), ("If-None-Match", "*")).IsProblem(
-            403,
-            "page.not_editor"
-        );
+        await editor
+            .Put($"/v1/pages/{gateway.Name("side")}", Said("Om", ""), ("If-None-Match", "*"))
+            .IsProblem(403, "page.not_editor");
     }
 
     private static object Said(string title, string body) => new { texts = ExampleItems.InBokmal(title, body) };

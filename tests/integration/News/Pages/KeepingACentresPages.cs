@@ -1,9 +1,5 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Pages;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Pages;
 
@@ -19,8 +15,9 @@ public class KeepingACentresPages
         PageId page = new("sagatun-kontakt");
         Command command = new(Caller.System, "bring", "");
         await silo
-                    .Grains.Page(page)
-                    .Bring(command, sagatun, [new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], default).Succeeds();
+            .Grains.Page(page)
+            .Bring(command, sagatun, [new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], default)
+            .Succeeds();
         await silo.Get<IEventStore>()
             .Write(
                 [

@@ -3,12 +3,13 @@ using System.Text;
 using System.Text.Json;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.PersonalData.Desk;
 
 namespace NetworkBackend.Tests.Recommendations;
 
-/// <summary>A centre's users have evaluated a service. The report has recommendations, and the service answers them.</summary>
+/// <summary>
+/// A centre's users have evaluated a service. The report has recommendations, and the service answers them.
+/// </summary>
 [Collection("desk")]
 public class AnsweringAReport(RunningGateway gateway)
 {

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Sources;
 
@@ -53,9 +52,7 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
                 .TryGetProperty("link", out _)
         );
 
-        await Editor.Post($"/v1/updates/{imported}/redactions", new { revision = 1, reason = "Et navn" }).IsStatus(
-            200
-        );
+        await Editor.Post($"/v1/updates/{imported}/redactions", new { revision = 1, reason = "Et navn" }).IsStatus(200);
 
         var left = (await Gateway.Public.Get($"/v1/updates/{imported}")).Json.GetProperty("imported");
         Assert.True(
@@ -105,10 +102,9 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
             .GetProperty("update")
             .GetString();
         await Editor.Delete($"/v1/centres/{Centre}/merge-proposals/{imported}/{own}").IsStatus(204);
-        await Editor.Delete($"/v1/centres/{Centre}/merge-proposals/{own}/{imported}").IsProblem(
-            404,
-            "proposal.not_found"
-        );
+        await Editor
+            .Delete($"/v1/centres/{Centre}/merge-proposals/{own}/{imported}")
+            .IsProblem(404, "proposal.not_found");
         await Polled(source);
         Assert.Empty((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items);
         Assert.Equal(2, (await Listed()).Count);
@@ -119,20 +115,21 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     {
         var (one, other) = (await Own("En", "Den ene."), await Own("To", "Den andre."));
         var update = await Editor.Get($"/v1/updates/{one}");
-        await Editor.Post($"/v1/updates/{one}/merge", new { into = other }, ("If-Match", update.Tag!)).IsProblem(
-            409,
-            "update.not_imported"
-        );
+        await Editor
+            .Post($"/v1/updates/{one}/merge", new { into = other }, ("If-Match", update.Tag!))
+            .IsProblem(409, "update.not_imported");
         await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
         var imported = await Editor.Get($"/v1/updates/{(await Listed()).Single(it => it != one && it != other)}");
         var foreign = await RunningGateway.Published(
             await Gateway.KeyFor(await Gateway.Centre() is var centre ? centre : "", "editor"),
             centre
         );
-        await Editor.Post(
+        await Editor
+            .Post(
                 $"/v1/updates/{imported.Text("id")}/merge",
                 new { into = foreign.Text("id") },
                 ("If-Match", imported.Tag!)
-            ).IsProblem(422, "update.no_twin");
+            )
+            .IsProblem(422, "update.no_twin");
     }
 }

@@ -1,5 +1,4 @@
 using System.Text;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Sources;
 
@@ -55,9 +54,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
         Assert.Equal("source.gone", stopped.Text("reason"));
         await Editor.Post($"/v1/sources/{source}/poll", null).IsProblem(409, "source.is_stopped");
         Serve(Feed(Item("1", "Kafé", Story)));
-        await Editor.Patch($"/v1/sources/{source}", new { stopped = false }, ("If-Match", stopped.Tag!)).IsStatus(
-            200
-        );
+        await Editor.Patch($"/v1/sources/{source}", new { stopped = false }, ("If-Match", stopped.Tag!)).IsStatus(200);
         Assert.Equal("healthy", (await Polled(source)).Text("state"));
     }
 
@@ -122,16 +119,18 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     {
         await Registered(Feed(""));
         await Editor.Post($"/v1/centres/{Centre}/sources", Body("/feed")).IsProblem(409, "source.address_taken");
-        await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "ftp://example.org/feed", label = "x" }).IsProblem(422, "source.not_http");
-        await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "example.org/feed", label = "x" }).IsProblem(422, "source.not_http");
-        await Editor.Post(
-                $"/v1/centres/{Centre}/sources",
-                new { address = "https://a:b@example.org/feed", label = "x" }
-            ).IsProblem(422, "source.with_password");
-        await Gateway.Operator.Post($"/v1/centres/{Gateway.Name("nobody")}/sources", Body("/x")).IsProblem(
-            422,
-            "source.not_a_centre"
-        );
+        await Editor
+            .Post($"/v1/centres/{Centre}/sources", new { address = "ftp://example.org/feed", label = "x" })
+            .IsProblem(422, "source.not_http");
+        await Editor
+            .Post($"/v1/centres/{Centre}/sources", new { address = "example.org/feed", label = "x" })
+            .IsProblem(422, "source.not_http");
+        await Editor
+            .Post($"/v1/centres/{Centre}/sources", new { address = "https://a:b@example.org/feed", label = "x" })
+            .IsProblem(422, "source.with_password");
+        await Gateway
+            .Operator.Post($"/v1/centres/{Gateway.Name("nobody")}/sources", Body("/x"))
+            .IsProblem(422, "source.not_a_centre");
     }
 
     [Fact]

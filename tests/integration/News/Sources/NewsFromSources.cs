@@ -4,12 +4,12 @@ using NetworkBackend.Intake;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Sources;
 using NetworkBackend.Sources.Recognising;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Sources;
 
 /// <summary>
-/// What tests of imported news have in common: feeds that a server on this machine has, and sources that are registered and polled through the API.
+/// What tests of imported news have in common: feeds that a server on this machine has, and sources that are registered
+/// and polled through the API.
 /// </summary>
 public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSources(gateway)
 {
@@ -31,7 +31,9 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
         Item(path, title, text)
             .Replace("</item>", $"<guid isPermaLink=\"false\">{id}</guid></item>", StringComparison.Ordinal);
 
-    /// <summary>Takes the items of a feed in as release 0.1.0 did: with its keys, its Markdown, and nothing kept of them.</summary>
+    /// <summary>
+    /// Takes the items of a feed in as release 0.1.0 did: with its keys, its Markdown, and nothing kept of them.
+    /// </summary>
     private protected async Task TakenByAnEarlierRelease(string source, string feed, params string[] bodies)
     {
         SourceId id = new(source);

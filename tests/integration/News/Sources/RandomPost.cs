@@ -2,7 +2,6 @@ using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Intake;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Sources;
 
@@ -18,7 +17,9 @@ internal enum PostStep
     Withdraw,
 }
 
-/// <summary>An imported post that its website and the staff change in turn. Every fourth begins as a held draft.</summary>
+/// <summary>
+/// An imported post that its website and the staff change in turn. Every fourth begins as a held draft.
+/// </summary>
 internal sealed class RandomPost(RunningGateway gateway, string centre, int number)
 {
     private readonly List<PostStep> history = [];
@@ -51,7 +52,9 @@ internal sealed class RandomPost(RunningGateway gateway, string centre, int numb
             IsHeld: number % 4 == 3
         );
         await gateway.Services.GetRequiredService<IGrainFactory>().Intake(new(centre)).Take(item, default);
-        var known = await gateway.Services.GetRequiredService<KnownItems>().UpdateIdsByKey(new(centre), item.Keys, default);
+        var known = await gateway
+            .Services.GetRequiredService<KnownItems>()
+            .UpdateIdsByKey(new(centre), item.Keys, default);
         id = known.Values.Single().Value;
     }
 

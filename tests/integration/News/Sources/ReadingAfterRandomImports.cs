@@ -1,12 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Silo.Storage.Schema;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Restores;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Sources;
@@ -43,7 +40,10 @@ public sealed class ReadingAfterRandomImports
         var database = gateway.Services.GetRequiredService<IDatabase>();
         await Run(database, Damage);
         Assert.NotEqual(rows, await NewsRows(gateway));
-        await Run(database, MigrationScript.LoadEmbedded(database.Dialect).Single(it => it.Name == "missing-variants").Sql);
+        await Run(
+            database,
+            MigrationScript.LoadEmbedded(database.Dialect).Single(it => it.Name == "missing-variants").Sql
+        );
         Assert.Equal(rows, await NewsRows(gateway));
 
         await gateway.Services.GetRequiredService<ReadModelRebuild>().Rebuild(default);

@@ -1,13 +1,14 @@
 using System.Net;
 using System.Net.Sockets;
 using NetworkBackend.Tests.Gateway;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Sources;
 
 public sealed class ReadingSlowServers(CrowdedGateway gateway) : IClassFixture<CrowdedGateway>
 {
-    /// <summary>More than the gateway works on at once wait for a server that takes the connection and says nothing.</summary>
+    /// <summary>
+    /// More than the gateway works on at once wait for a server that takes the connection and says nothing.
+    /// </summary>
     [Fact]
     public async Task hanging_polls_of_a_slow_source_do_not_block_other_requests()
     {

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Sources;
 
@@ -171,11 +170,13 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         var revised = await Editor.Get($"/v1/updates/{id}");
         Assert.Equal((2, "Vi har dessverre stengt."), (revised.Json.GetProperty("revision").GetInt32(), Body(revised)));
 
-        await Editor.Patch(
+        await Editor
+            .Patch(
                 $"/v1/updates/{id}",
                 new { texts = ExampleItems.InBokmal("Kafé", "Vi flytter.") },
                 ("If-Match", revised.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         Serve(Feed(Item("1", "Kafé", "Vi har åpent igjen.")));
         await Polled(source);
         Assert.Equal("Vi flytter.", Body(await Editor.Get($"/v1/updates/{id}")));
@@ -346,9 +347,9 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         await Polled(source);
         Assert.Equal([id], await Listed());
         var update = await Editor.Get($"/v1/updates/{id}");
-        await Editor.Post($"/v1/updates/{id}/withdraw", new { reason = "Feil." }, ("If-Match", update.Tag!)).IsStatus(
-            200
-        );
+        await Editor
+            .Post($"/v1/updates/{id}/withdraw", new { reason = "Feil." }, ("If-Match", update.Tag!))
+            .IsStatus(200);
         Serve(Feed(Item("1", "Kafé", $"{Story} Endret.")));
         await Polled(source);
         await Polled(await Registered(Feed(Item("2", "Kafé!", $"{Story} 🎶")), "/other"));
@@ -378,11 +379,13 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         var other = await Gateway.Centre();
         await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
         var update = await Editor.Get($"/v1/updates/{Assert.Single(await Listed())}");
-        await Editor.Patch(
+        await Editor
+            .Patch(
                 $"/v1/updates/{update.Text("id")}",
                 new { inviteCentres = new[] { other } },
                 ("If-Match", update.Tag!)
-            ).IsProblem(409, "update.imported_not_joint");
+            )
+            .IsProblem(409, "update.imported_not_joint");
         Assert.DoesNotContain((await Gateway.Public.Get("/v1/feeds/joint?limit=100")).Items, it =>
             it.GetProperty("update").GetString() == update.Text("id")
         );

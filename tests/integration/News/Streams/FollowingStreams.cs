@@ -1,6 +1,5 @@
 using System.Text.Json;
 using NetworkBackend.Keys;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Streams;
 
@@ -19,17 +18,21 @@ public sealed class FollowingStreams(RunningGateway gateway)
         var published = await RunningGateway.Published(gateway.Operator, centre, "Kafé på torsdag");
         var id = published.Text("id");
         await reader.Count(1);
-        await gateway.Operator.Patch(
+        await gateway
+            .Operator.Patch(
                 $"/v1/updates/{id}",
                 new { texts = ExampleItems.InBokmal("Kafé på fredag", "Vi flytter.") },
                 ("If-Match", published.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await reader.Count(2);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"/v1/updates/{id}/withdraw",
                 new { reason = "feil" },
                 ("If-Match", (await gateway.Operator.Get($"/v1/updates/{id}")).Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await reader.Count(3);
         Assert.Equal(
             [("entry", "Kafé på torsdag", 1), ("entry", "Kafé på fredag", 2), ("gone", null, 0)],
@@ -59,11 +62,13 @@ public sealed class FollowingStreams(RunningGateway gateway)
         var before = other.LastId;
         var published = await RunningGateway.Published(gateway.Operator, centre, "Angret");
         await other.Count(1);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"/v1/updates/{published.Text("id")}/withdraw",
                 new { reason = "feil" },
                 ("If-Match", published.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await other.Count(2);
         await using var reader = await EventReader.Begin(Http, $"/v1/feeds/centres/{centre}/stream", before);
         await reader.Count(1);
@@ -90,11 +95,13 @@ public sealed class FollowingStreams(RunningGateway gateway)
             "/v1/changes/stream?types=update.published,update.withdrawn"
         );
         var published = await RunningGateway.Published(gateway.Operator, centre);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"/v1/updates/{published.Text("id")}/withdraw",
                 new { reason = "feil" },
                 ("If-Match", published.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await reader.Until("update.withdrawn", it => it.GetProperty("id").GetString() == published.Text("id"));
         var told = reader.Has.Where(it => it.Data.GetProperty("id").GetString() == published.Text("id")).ToArray();
         Assert.Equal(
@@ -191,7 +198,8 @@ public sealed class FollowingStreams(RunningGateway gateway)
     public async Task a_members_only_stream_gives_outsiders_404_and_ends_when_the_member_leaves()
     {
         var (network, member) = (await gateway.Network(), await gateway.Centre());
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new
                 {
@@ -205,7 +213,8 @@ public sealed class FollowingStreams(RunningGateway gateway)
                         },
                     },
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await gateway.Public.Get($"/v1/feeds/networks/{network}/members/stream").IsProblem(404, "feed.not_found");
         var key = (await gateway.KeyFor(member, "editor")).Key;
         await using var reader = await EventReader.Begin(
@@ -217,10 +226,13 @@ public sealed class FollowingStreams(RunningGateway gateway)
             "/v1/updates",
             ExampleItems.Update(member, "Innad", body: "", audience: "members", networks: [network])
         );
-        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+            .IsStatus(200);
         await reader.Count(1);
         Assert.Equal("Innad", reader.Has.Single().Data.GetProperty("title").GetString());
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new
                 {
@@ -234,14 +246,17 @@ public sealed class FollowingStreams(RunningGateway gateway)
                         },
                     },
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/leave", null).IsStatus(200);
         var later = await gateway.Operator.Get($"/v1/updates/{draft.Text("id")}");
-        await gateway.Operator.Patch(
+        await gateway
+            .Operator.Patch(
                 $"/v1/updates/{draft.Text("id")}",
                 new { texts = ExampleItems.InBokmal("Ikke lenger", "") },
                 ("If-Match", later.Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await reader.Over();
         Assert.Single(reader.Has);
     }
@@ -250,10 +265,12 @@ public sealed class FollowingStreams(RunningGateway gateway)
     public async Task a_members_only_stream_ends_without_further_events_when_its_key_is_revoked()
     {
         var (network, member) = (await gateway.Network(), await gateway.Centre());
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new { members = new[] { new { member, role = "member" } } }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         var key = (await gateway.KeyFor(member, "reader")).Key!;
         await using var reader = await EventReader.Begin(
             Http,
@@ -265,7 +282,9 @@ public sealed class FollowingStreams(RunningGateway gateway)
             "/v1/updates",
             ExampleItems.Update(member, "Innad", body: "", audience: "members", networks: [network])
         );
-        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+            .IsStatus(200);
         await reader.Over();
         Assert.Empty(reader.Has);
     }

@@ -3,12 +3,12 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Streams;
 
 /// <summary>
-/// A gateway that waits for nobody long. What the system and the server keep for a client who is slow is small here, so that a test need not send megabytes.
+/// A gateway that waits for nobody long. What the system and the server keep for a client who is slow is small here, so
+/// that a test need not send megabytes.
 /// </summary>
 public class ImpatientGateway : RunningGateway
 {
@@ -35,7 +35,9 @@ public class ImpatientGateway : RunningGateway
         });
     }
 
-    /// <summary>Somebody who asks for something and takes no more of it than the system does without asking them.</summary>
+    /// <summary>
+    /// Somebody who asks for something and takes no more of it than the system does without asking them.
+    /// </summary>
     internal async Task<Socket> Asks(string path, string fields = "")
     {
         Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)

@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api.Streams;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Streams;
 
@@ -12,7 +11,10 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
 {
     private StreamLimiter Readers => gateway.Services.GetRequiredService<StreamLimiter>();
 
-    /// <summary>It takes nothing while the news comes, is cut off, and has each of them once when it comes back with the last that was whole.</summary>
+    /// <summary>
+    /// It takes nothing while the news comes, is cut off, and has each of them once when it comes back with the last
+    /// that was whole.
+    /// </summary>
     [Fact]
     public async Task a_stalled_stream_client_is_disconnected_and_loses_no_event_on_reconnecting()
     {
@@ -86,7 +88,8 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
         var begun = await lines.ReadLineAsync();
         await RunningGateway.Published(gateway.Operator, await gateway.Centre());
 
-        // Longer than a slow one is waited for. Nothing of it was for this reader, who yet goes on from later than it began.
+        // Longer than a slow one is waited for. Nothing of it was for this reader, who yet goes on from later than it
+        // began.
         List<string> said = [];
         while (said.Count(it => it == ":") < 25 || said[^2] == begun)
         {

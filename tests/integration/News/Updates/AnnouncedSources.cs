@@ -1,5 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Updates;
 
@@ -49,7 +48,8 @@ internal static class AnnouncedSources
         object[] sections = [new { title = "Frist", text = "Vi ber om fire uker." }];
         string[] centres = signer == lead ? [] : [signer];
         await on.Operator.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
-        await on.Operator.Post(
+        await on
+            .Operator.Post(
                 path,
                 new
                 {
@@ -58,7 +58,8 @@ internal static class AnnouncedSources
                     quorum,
                     sections,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         await on.Operator.Post($"{path}/freeze", null).IsStatus(200);
         await on.Operator.Post($"{path}/signing", null).IsStatus(200);
         object[] read = [new { section = 1, hash = (await on.Operator.Get($"{path}/sections/1")).Text("hash") }];

@@ -1,12 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Sources;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Sources;
 using NetworkBackend.Updates;
 

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Updates;
 
 /// <summary>A mirror sends drafts, and several ids with one address and one date.</summary>

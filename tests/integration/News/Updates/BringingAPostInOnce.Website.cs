@@ -3,12 +3,10 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Files;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Site;
 using NetworkBackend.Tests.Sources;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Updates;
 

@@ -1,8 +1,6 @@
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Sources;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Updates;
 
@@ -84,7 +82,10 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Theory, InlineData("Felles tur", false), InlineData("Andre ord", true)]
-    public async Task a_mirror_does_not_duplicate_overwrite_or_delete_an_update_written_by_staff(string title, bool hasAddress)
+    public async Task a_mirror_does_not_duplicate_overwrite_or_delete_an_update_written_by_staff(
+        string title,
+        bool hasAddress
+    )
     {
         var originalUrl = hasAddress ? AddressOf("1") : null;
         await Editor.Post(
@@ -207,12 +208,15 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [PostgresFact]
-    public Task posts_from_several_import_routes_are_deduplicated_on_postgres() => GatewayOnDatabase.Run(DatabaseKind.Postgres, Gateway, async own =>
+    public Task posts_from_several_import_routes_are_deduplicated_on_postgres() =>
+        GatewayOnDatabase.Run(DatabaseKind.Postgres, Gateway, async own =>
         {
             string[] orders = ["SWM", "SMW", "WSM", "WMS", "MSW", "MWS"];
             foreach (var order in orders.Take(Trials.Size(1, orders.Length, orders.Length)))
             {
-                await Run(it => it.source_import_and_mirror_in_any_order_list_each_post_once_and_keep_staff_edits(order));
+                await Run(it =>
+                    it.source_import_and_mirror_in_any_order_list_each_post_once_and_keep_staff_edits(order)
+                );
             }
 
             await Run(it => it.a_withdrawn_post_with_a_shared_url_is_not_reimported_in_other_markup());

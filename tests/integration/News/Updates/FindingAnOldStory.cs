@@ -1,7 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Updates;

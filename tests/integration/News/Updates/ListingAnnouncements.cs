@@ -1,9 +1,7 @@
 using System.Text;
 using NetworkBackend.Activities;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Networks;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Updates.AnnouncedSources;
 
 namespace NetworkBackend.Tests.Updates;
@@ -13,7 +11,8 @@ namespace NetworkBackend.Tests.Updates;
 public class ListingAnnouncements(RunningGateway gateway)
 {
     [Theory, OnDatabases, Trait("Size", "rest")]
-    public Task many_activity_announcements_do_not_push_a_story_off_the_news_pages(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
+    public Task many_activity_announcements_do_not_push_a_story_off_the_news_pages(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var network = await SmallNetwork.Start(on);
             var owner = network.Centre;

@@ -2,12 +2,10 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Files;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Keys.Desk;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Selections;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Updates;
 
@@ -62,7 +60,10 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [InlineData("withdraw", true)]
     [InlineData("redact", false)]
     [InlineData("redact", true)]
-    public async Task the_mirror_is_ignored_after_staff_edit_withdraw_or_redact_the_post(string action, bool isDeletedFirst)
+    public async Task the_mirror_is_ignored_after_staff_edit_withdraw_or_redact_the_post(
+        string action,
+        bool isDeletedFirst
+    )
     {
         var update = (await Send("Tur")).Header("Location")!;
         if (isDeletedFirst)
@@ -104,10 +105,9 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal("ignored", reverted.Text("result"));
         Assert.Equal(slug, Assert.Single((await program.Get(Posts)).Items).GetProperty("externalId").GetString());
 
-        await program.Post(
-                $"/v1/updates/{reverted.Text("id")}/redactions",
-                new { revision = 2, reason = "Etter ønske" }
-            ).IsStatus(200);
+        await program
+            .Post($"/v1/updates/{reverted.Text("id")}/redactions", new { revision = 2, reason = "Etter ønske" })
+            .IsStatus(200);
         await Send("Så", slug);
 
         var tables = await EveryTable.Contents(gateway.Services.GetRequiredService<IDatabase>());
@@ -116,13 +116,16 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 
     /// <summary>These reach all of the SQL.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public Task mirroring_region_renaming_and_key_rotation_work_on_each_database(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async own =>
+    public Task mirroring_region_renaming_and_key_rotation_work_on_each_database(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async own =>
         {
             MirroringAWebsite tests = new(own);
             await tests.InitializeAsync();
             await tests.redacting_a_mirrored_post_also_erases_its_external_id_and_original_url();
             await tests.a_mirrored_post_is_created_once_and_can_be_corrected_deleted_and_reinstated();
-            await new KeepingAnAddress(own).an_old_region_name_still_selects_the_renamed_region_until_a_centre_reuses_the_name();
+            await new KeepingAnAddress(
+                own
+            ).an_old_region_name_still_selects_the_renamed_region_until_a_centre_reuses_the_name();
             await new ConnectingAProgram(own).idempotency_keys_survive_two_key_rotations_and_revocation_is_immediate();
         });
 
@@ -170,7 +173,9 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 
         await gateway.Operator.Post(consent, new { answer = "withdraw" }).IsStatus(200);
         await gateway.Operator.Post(consent, new { answer = "accept" }).IsProblem(409, "update.is_withdrawn");
-        await gateway.Operator.Post($"/v1/networks/{network}/updates/{id}/remove", new { reason = "Utenfor" }).IsStatus(204);
+        await gateway
+            .Operator.Post($"/v1/networks/{network}/updates/{id}/remove", new { reason = "Utenfor" })
+            .IsStatus(204);
         Assert.Empty(await Titles());
         await program.Put($"{Posts}/17", post);
 
@@ -209,8 +214,10 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [InlineData("2021-05-17 12:00:00", "2021-05-17T10:00:00")]
     [InlineData("2021-05-17T12:00:00+0100", "2021-05-17T11:00:00")]
     [InlineData("17.05.2021", "must be a date, e.g. 2021-05-17")]
-    public async Task common_website_date_formats_are_parsed_and_others_get_a_format_hint(string date, string expected) =>
-        Assert.Contains(expected, (await Send("Tur", date: date)).Json.GetRawText(), StringComparison.Ordinal);
+    public async Task common_website_date_formats_are_parsed_and_others_get_a_format_hint(
+        string date,
+        string expected
+    ) => Assert.Contains(expected, (await Send("Tur", date: date)).Json.GetRawText(), StringComparison.Ordinal);
 
     [Fact]
     public async Task a_mirror_without_the_publish_scope_gets_403_and_can_only_save_drafts()
@@ -310,14 +317,12 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal(["I dag", "Lang tur"], await Titles());
         await editor.Follow("Vis på nettstedet");
         Assert.Matches("(?s)mai.2021.*avisa.example", editor.Text);
-        await program.Patch(update, new { originalDate = "2021-10-31T02:30" }, IfMatch.Any).IsProblem(
-            409,
-            "update.original_date_fixed"
-        );
-        await program.Patch(update, new { originalUrl = "javascript:x" }, IfMatch.Any).IsProblem(
-            422,
-            "update.original_url"
-        );
+        await program
+            .Patch(update, new { originalDate = "2021-10-31T02:30" }, IfMatch.Any)
+            .IsProblem(409, "update.original_date_fixed");
+        await program
+            .Patch(update, new { originalUrl = "javascript:x" }, IfMatch.Any)
+            .IsProblem(422, "update.original_url");
     }
 
     private static object[] Texts(string title) => ExampleItems.InBokmal(title, "Tekst.");

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Updates;
 
 [Collection("gateway")]
@@ -43,10 +41,9 @@ public class PostingInANetwork(RunningGateway gateway)
             ("If-Match", open.Tag!)
         );
         Assert.Equal(200, closed.Status);
-        await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsProblem(
-            409,
-            "network.closed"
-        );
+        await editor
+            .Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+            .IsProblem(409, "network.closed");
         await editor.Post("/v1/updates", In(network, centre)).IsProblem(409, "network.closed");
     }
 

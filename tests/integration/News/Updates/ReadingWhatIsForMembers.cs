@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Updates;
 
 [Collection("gateway")]
@@ -47,18 +45,13 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
             await who.Get($"/v1/feeds/networks/{network}/members").IsProblem(404, "feed.not_found");
         }
 
-        await stranger.Patch(there, new { tags = new[] { "x" } }, ("If-Match", mine.Tag!)).IsProblem(
-            404,
-            "update.not_found"
-        );
-        await stranger.Post($"{there}/withdraw", new { reason = "r" }, ("If-Match", "\"99\"")).IsProblem(
-            404,
-            "update.not_found"
-        );
-        await stranger.Post($"{there}/consents/{owner}", new { answer = "accept" }).IsProblem(
-            404,
-            "update.not_found"
-        );
+        await stranger
+            .Patch(there, new { tags = new[] { "x" } }, ("If-Match", mine.Tag!))
+            .IsProblem(404, "update.not_found");
+        await stranger
+            .Post($"{there}/withdraw", new { reason = "r" }, ("If-Match", "\"99\""))
+            .IsProblem(404, "update.not_found");
+        await stranger.Post($"{there}/consents/{owner}", new { answer = "accept" }).IsProblem(404, "update.not_found");
     }
 
     [Fact]
@@ -156,10 +149,9 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         var editor = await gateway.KeyFor(owner, "editor");
         await Join(network, owner);
         await Join(other, owner);
-        await editor.Post("/v1/updates", ExampleItems.Update(owner, body: "", audience: "members")).IsProblem(
-            422,
-            "update.members_of_nothing"
-        );
+        await editor
+            .Post("/v1/updates", ExampleItems.Update(owner, body: "", audience: "members"))
+            .IsProblem(422, "update.members_of_nothing");
 
         var draft = await editor.Post("/v1/updates", For(network, owner, "members"));
         var there = $"/v1/updates/{draft.Text("id")}";
@@ -170,27 +162,23 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
             new { audience = "members", networks = new[] { network, other } },
             ("If-Match", open.Tag!)
         );
-        await editor.Patch(there, new { networks = Array.Empty<string>() }, ("If-Match", shut.Tag!)).IsProblem(
-            422,
-            "update.members_of_nothing"
-        );
+        await editor
+            .Patch(there, new { networks = Array.Empty<string>() }, ("If-Match", shut.Tag!))
+            .IsProblem(422, "update.members_of_nothing");
         var inviting = await editor.Patch(there, new { inviteCentres = new[] { asked } }, ("If-Match", shut.Tag!));
-        await editor.Patch(there, new { audience = "public" }, ("If-Match", inviting.Tag!)).IsProblem(
-            409,
-            "update.audience_fixed"
-        );
+        await editor
+            .Patch(there, new { audience = "public" }, ("If-Match", inviting.Tag!))
+            .IsProblem(409, "update.audience_fixed");
         var published = await editor.Post($"{there}/publish", null, ("If-Match", inviting.Tag!));
-        await editor.Patch(there, new { audience = "public" }, ("If-Match", published.Tag!)).IsProblem(
-            409,
-            "update.audience_fixed"
-        );
+        await editor
+            .Patch(there, new { audience = "public" }, ("If-Match", published.Tag!))
+            .IsProblem(409, "update.audience_fixed");
         var fewer = await editor.Patch(there, new { networks = new[] { other } }, ("If-Match", published.Tag!));
         Assert.Equal(200, fewer.Status);
         Assert.Empty((await editor.Get($"/v1/feeds/networks/{network}/members")).Items);
-        await editor.Patch(there, new { networks = new[] { network, other } }, ("If-Match", fewer.Tag!)).IsProblem(
-            409,
-            "update.audience_fixed"
-        );
+        await editor
+            .Patch(there, new { networks = new[] { network, other } }, ("If-Match", fewer.Tag!))
+            .IsProblem(409, "update.audience_fixed");
     }
 
     /// <summary>All that they are shown, with every tag, as one text.</summary>

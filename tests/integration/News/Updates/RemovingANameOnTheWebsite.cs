@@ -3,15 +3,15 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Site;
 using NetworkBackend.Tests.Sources;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Updates;
 
-/// <summary>A centre takes a name out of a post on its own website, which a source, a mirror or an import has copied.</summary>
+/// <summary>
+/// A centre takes a name out of a post on its own website, which a source, a mirror or an import has copied.
+/// </summary>
 public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFromSources(gateway)
 {
     private const string Anonymous = "deltakeren";

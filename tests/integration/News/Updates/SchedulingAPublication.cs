@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Updates;
 
@@ -21,10 +20,9 @@ public class SchedulingAPublication(RunningGateway gateway)
             ("If-Match", draft.Tag!)
         );
         Assert.Equal("2099-12-01T04:00:00+00:00", moved.Text("publishAt"));
-        await editor.Put($"{there}/schedule", new { publishAt = "2099-12-02T09:00" }).IsProblem(
-            428,
-            "precondition.required"
-        );
+        await editor
+            .Put($"{there}/schedule", new { publishAt = "2099-12-02T09:00" })
+            .IsProblem(428, "precondition.required");
         Assert.Equal(
             "2099-12-01T04:00:00+00:00",
             Assert.Single((await editor.Get($"/v1/updates?owner={owner}")).Items).GetProperty("publishAt").GetString()
@@ -40,13 +38,16 @@ public class SchedulingAPublication(RunningGateway gateway)
     [InlineData("2020-01-01T09:00", 422, "update.schedule_past")]
     [InlineData("i morgen", 400, "body.invalid")]
     [InlineData("2099-02-30T09:00", 400, "body.invalid")]
-    public async Task an_invalid_ambiguous_or_past_publication_time_is_refused(string publishAt, int status, string code)
+    public async Task an_invalid_ambiguous_or_past_publication_time_is_refused(
+        string publishAt,
+        int status,
+        string code
+    )
     {
         var owner = await gateway.Centre();
-        await (await gateway.KeyFor(owner, "editor")).Post("/v1/updates", Later(owner, publishAt)).IsProblem(
-            status,
-            code
-        );
+        await (await gateway.KeyFor(owner, "editor"))
+            .Post("/v1/updates", Later(owner, publishAt))
+            .IsProblem(status, code);
     }
 
     [Fact]
@@ -54,16 +55,17 @@ public class SchedulingAPublication(RunningGateway gateway)
     {
         var owner = await gateway.Centre();
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
-        await writer.Post("/v1/updates", Later(owner, "2099-07-01T09:00")).IsProblem(
-            403,
-            "update.schedule_out_of_scope"
-        );
+        await writer
+            .Post("/v1/updates", Later(owner, "2099-07-01T09:00"))
+            .IsProblem(403, "update.schedule_out_of_scope");
         var draft = await RunningGateway.Draft(writer, owner);
-        await writer.Put(
+        await writer
+            .Put(
                 $"/v1/updates/{draft.Text("id")}/schedule",
                 new { publishAt = "2099-07-01T09:00" },
                 ("If-Match", draft.Tag!)
-            ).IsProblem(403, "auth.out_of_scope");
+            )
+            .IsProblem(403, "auth.out_of_scope");
     }
 
     private static object Later(string owner, string publishAt) =>

@@ -1,13 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Centres;

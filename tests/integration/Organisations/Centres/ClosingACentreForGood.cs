@@ -1,6 +1,5 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.Centres;
@@ -113,9 +112,9 @@ public class ClosingACentreForGood(RunningGateway gateway)
         );
 
         // What it has can be changed and left.
-        await editor.Patch(invitedTo, new { organisers = new[] { closed }, welcome = "Anne" }, IfMatch.Any).IsStatus(
-            200
-        );
+        await editor
+            .Patch(invitedTo, new { organisers = new[] { closed }, welcome = "Anne" }, IfMatch.Any)
+            .IsStatus(200);
         await former.Post($"{invitedTo}/organisers/{closed}/leave", null).IsStatus(200);
         await former.Post($"{news}/consents/{closed}", new { answer = "decline" }).IsStatus(200);
     }
@@ -183,11 +182,13 @@ public class ClosingACentreForGood(RunningGateway gateway)
             .Text("id");
         await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
         await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any).IsStatus(409);
-        await editor.Post(
+        await editor
+            .Post(
                 $"/v1/activities/{activity}/shape",
                 new { to = "cancelled", reason = "Senteret legges ned" },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any).IsStatus(200);
         Assert.Equal(
             "centre.closed",

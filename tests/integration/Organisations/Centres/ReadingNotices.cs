@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Tests.Storage;
 using Arranging = NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
@@ -87,28 +83,33 @@ public class ReadingNotices
         foreach (var centre in new[] { sagatun, kbt })
         {
             await grains
-                        .Centre(centre)
-                        .Put(
-                            new(Caller.System, $"centre-{centre}", ""),
-                            new(CentreKind.Regional, $"Senteret {centre}", null, null, null, null, [], [], null),
-                            none
-                        ).Succeeds();
+                .Centre(centre)
+                .Put(
+                    new(Caller.System, $"centre-{centre}", ""),
+                    new(CentreKind.Regional, $"Senteret {centre}", null, null, null, null, [], [], null),
+                    none
+                )
+                .Succeeds();
         }
 
         var (now, there, answer) = (TestClock.Now, grains.Activity(activity), grains.Consultation(hearing));
         ActivityTime time = new(new(now.AddDays(100), null), new(now.AddDays(100).AddHours(7), null), null);
-        await answer.Discover(
-                    Does(sagatun),
-                    new(
-                        sagatun,
-                        new("NOU 2026: 1", "Departementet", null, [], []),
-                        new(now.AddDays(200), null),
-                        PlanRule.Usual
-                    ),
-                    none
-                ).Succeeds();
+        await answer
+            .Discover(
+                Does(sagatun),
+                new(
+                    sagatun,
+                    new("NOU 2026: 1", "Departementet", null, [], []),
+                    new(now.AddDays(200), null),
+                    PlanRule.Usual
+                ),
+                none
+            )
+            .Succeeds();
         await answer.Open(Does(sagatun), none).Succeeds();
-        await there.Propose(Does(sagatun), Arranging.Conference with { Organisers = [kbt], Time = time }, none).Succeeds();
+        await there
+            .Propose(Does(sagatun), Arranging.Conference with { Organisers = [kbt], Time = time }, none)
+            .Succeeds();
         NewResponse response = new(
             sagatun,
             [kbt],

@@ -3,7 +3,6 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Auth.Tokens;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Keys;
 
@@ -37,10 +36,10 @@ public class GuessingKeys : IAsyncLifetime
         await Guess();
         for (var i = 0; i < 10; i++)
         {
-            await gateway.Public.With($"rbs_aaaaaaaaaa{i}a_bbbbbbbbbbbb").Get("/v1/topics").IsProblem(
-                429,
-                "rate.limited"
-            );
+            await gateway
+                .Public.With($"rbs_aaaaaaaaaa{i}a_bbbbbbbbbbbb")
+                .Get("/v1/topics")
+                .IsProblem(429, "rate.limited");
         }
 
         Assert.DoesNotContain(gateway.LookedUp, it => it.Contains("aaaaaaaaaa", StringComparison.Ordinal));
@@ -101,10 +100,10 @@ public class GuessingKeys : IAsyncLifetime
     {
         for (var i = 0; i < 3; i++)
         {
-            await gateway.Public.With($"rbs_cccccccccc{i}c_bbbbbbbbbbbb").Get("/v1/topics").IsProblem(
-                401,
-                "auth.invalid_key"
-            );
+            await gateway
+                .Public.With($"rbs_cccccccccc{i}c_bbbbbbbbbbbb")
+                .Get("/v1/topics")
+                .IsProblem(401, "auth.invalid_key");
         }
     }
 }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Keys;
 
@@ -9,7 +8,8 @@ public class KeepingKeysToPeople(RunningGateway gateway)
     [Fact]
     public async Task a_personal_operator_key_needs_an_existing_person_and_ends_with_their_erasure()
     {
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 "/v1/keys",
                 new
                 {
@@ -17,7 +17,8 @@ public class KeepingKeysToPeople(RunningGateway gateway)
                     role = "operator",
                     person = "per-aaaaaaaaaaaaaaaaaaaaaaaa",
                 }
-            ).IsProblem(422, "key.unknown_person");
+            )
+            .IsProblem(422, "key.unknown_person");
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
         var key = await gateway.Operator.Post(
             "/v1/keys",
@@ -35,7 +36,8 @@ public class KeepingKeysToPeople(RunningGateway gateway)
         Assert.Equal(200, (await gateway.Operator.Post($"/v1/persons/{person}/erase", null)).Status);
 
         await client.Get("/v1/audit?limit=1").IsProblem(401, "auth.invalid_key");
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 "/v1/keys",
                 new
                 {
@@ -43,7 +45,8 @@ public class KeepingKeysToPeople(RunningGateway gateway)
                     role = "operator",
                     person,
                 }
-            ).IsProblem(422, "key.unknown_person");
+            )
+            .IsProblem(422, "key.unknown_person");
     }
 
     [Fact]

@@ -1,11 +1,8 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Keys;
@@ -53,7 +50,10 @@ public class LabellingAKey
     /// <summary>A key of the person, and the one that it was rotated to.</summary>
     private static async Task Issue(SiloHost silo)
     {
-        await silo.Grains.Person(person).Register(new(Caller.System, "register", ""), new("Kari", null), none).Succeeds();
+        await silo
+            .Grains.Person(person)
+            .Register(new(Caller.System, "register", ""), new("Kari", null), none)
+            .Succeeds();
         await silo.Grains.Person(person).Grant(new(Caller.System, "grant", ""), kbt, Role.Editor, none).Succeeds();
         KeyRequest request = new("Ragnhilds PC", kbt, Role.Editor, person, [], null);
         var issued = await silo

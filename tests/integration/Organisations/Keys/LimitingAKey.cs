@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Keys;
 
@@ -11,7 +10,8 @@ public class LimitingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var issued = await leader.Post(
+        var issued = await leader
+            .Post(
                 "/v1/keys",
                 new
                 {
@@ -20,7 +20,8 @@ public class LimitingAKey(RunningGateway gateway)
                     role = "leader",
                     scopes = Array.Empty<string>(),
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var key = gateway.Public.With(issued.Text("key"));
 
         await key.Post("/v1/updates", RunningGateway.Drafted(centre)).IsProblem(403, "auth.out_of_scope");
@@ -42,7 +43,8 @@ public class LimitingAKey(RunningGateway gateway)
     public async Task a_key_issued_without_a_scope_list_is_not_limited()
     {
         var centre = await gateway.Centre();
-        var issued = await gateway.Operator.Post(
+        var issued = await gateway
+            .Operator.Post(
                 "/v1/keys",
                 new
                 {
@@ -50,7 +52,8 @@ public class LimitingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "editor",
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         Assert.Equal(
             ("[]", JsonValueKind.False),
             (issued.Json.GetProperty("scopes").GetRawText(), issued.Json.GetProperty("limited").ValueKind)
@@ -63,7 +66,8 @@ public class LimitingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var issuer = await gateway.KeyFor(centre, "leader", "keys.write");
-        await issuer.Post(
+        await issuer
+            .Post(
                 "/v1/keys",
                 new
                 {
@@ -71,8 +75,10 @@ public class LimitingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "leader",
                 }
-            ).IsProblem(403, "key.beyond_scopes");
-        var nothing = await issuer.Post(
+            )
+            .IsProblem(403, "key.beyond_scopes");
+        var nothing = await issuer
+            .Post(
                 "/v1/keys",
                 new
                 {
@@ -81,7 +87,8 @@ public class LimitingAKey(RunningGateway gateway)
                     role = "leader",
                     scopes = Array.Empty<string>(),
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
         var next = await gateway.Operator.Post($"/v1/keys/{nothing.Text("id")}/rotate", null).IsStatus(201);
 

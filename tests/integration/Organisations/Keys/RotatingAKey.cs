@@ -1,9 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Keys;
 
@@ -36,7 +32,9 @@ public class RotatingAKey(RunningGateway gateway)
         Assert.Equal(KeyRefusals.NotFound, Rotate(ApiKey.None, Caller.System).Refusal);
     }
 
-    /// <summary>A leader can make a key for a colleague. With it they would take over what the colleague's own key shows.</summary>
+    /// <summary>
+    /// A leader can make a key for a colleague. With it they would take over what the colleague's own key shows.
+    /// </summary>
     [Fact]
     public void a_personal_key_cannot_be_rotated_with_another_key_of_the_same_person()
     {
@@ -72,7 +70,8 @@ public class RotatingAKey(RunningGateway gateway)
     public async Task rotation_issues_a_new_key_with_the_same_label_role_and_scopes()
     {
         var centre = await gateway.Centre();
-        var first = await gateway.Operator.Post(
+        var first = await gateway
+            .Operator.Post(
                 "/v1/keys",
                 new
                 {
@@ -81,9 +80,15 @@ public class RotatingAKey(RunningGateway gateway)
                     role = "editor",
                     scopes = new[] { "updates.write", "keys.rotate" },
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var old = gateway.Public.With(first.Text("key"));
-        var second = await old.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "turn")).IsStatus(201);
+        var second = await old.Post(
+                $"/v1/keys/{first.Text("id")}/rotate",
+                new { overlapHours = 1 },
+                ("Idempotency-Key", "turn")
+            )
+            .IsStatus(201);
         var fresh = gateway.Public.With(second.Text("key"));
 
         Assert.NotEqual(first.Text("key"), second.Text("key"));
@@ -123,7 +128,8 @@ public class RotatingAKey(RunningGateway gateway)
     public async Task rotation_without_overlap_invalidates_the_old_key_immediately()
     {
         var centre = await gateway.Centre();
-        var first = await gateway.Operator.Post(
+        var first = await gateway
+            .Operator.Post(
                 "/v1/keys",
                 new
                 {
@@ -131,8 +137,11 @@ public class RotatingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "reader",
                 }
-            ).IsStatus(201);
-        var second = await gateway.Operator.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 0 }).IsStatus(201);
+            )
+            .IsStatus(201);
+        var second = await gateway
+            .Operator.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 0 })
+            .IsStatus(201);
         await gateway.Public.With(first.Text("key")).Get("/v1/centres").IsProblem(401, "auth.invalid_key");
         await gateway.Public.With(second.Text("key")).Get("/v1/centres").IsStatus(200);
         await gateway.Operator.Post($"/v1/keys/{first.Text("id")}/rotate", null).IsProblem(409, "key.ended");
@@ -143,7 +152,8 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var first = await leader.Post(
+        var first = await leader
+            .Post(
                 "/v1/keys",
                 new
                 {
@@ -151,7 +161,8 @@ public class RotatingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "reader",
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var replies = await Task.WhenAll(
             Enumerable.Range(0, 8).Select(_ => leader.Post($"/v1/keys/{first.Text("id")}/rotate", null))
         );
@@ -179,7 +190,8 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var taken = await leader.Post(
+        var taken = await leader
+            .Post(
                 "/v1/keys",
                 new
                 {
@@ -187,7 +199,8 @@ public class RotatingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "reader",
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         List<Reply> had = [taken];
         var thief = Task.Run(async () =>
         {
@@ -214,7 +227,8 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var first = await leader.Post(
+        var first = await leader
+            .Post(
                 "/v1/keys",
                 new
                 {
@@ -222,7 +236,8 @@ public class RotatingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "reader",
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var second = await leader.Post($"/v1/keys/{first.Text("id")}/rotate", null).IsStatus(201);
         await leader.Delete($"/v1/keys/{first.Text("id")}").IsStatus(204);
         await gateway.Public.With(first.Text("key")).Get("/v1/centres").IsProblem(401, "auth.invalid_key");
@@ -234,7 +249,8 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var issued = await leader.Post(
+        var issued = await leader
+            .Post(
                 "/v1/keys",
                 new
                 {
@@ -242,7 +258,8 @@ public class RotatingAKey(RunningGateway gateway)
                     organisation = centre,
                     role = "reader",
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
         async Task<System.Text.Json.JsonElement> Listed() =>
             (await leader.Get("/v1/keys"))

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Networks;
 
@@ -25,10 +24,7 @@ public class BelongingToANetwork(RunningGateway gateway)
         await gateway.Operator.Patch(network.Path, new { to = "2020-01-01" }, IfMatch.Any).IsStatus(200);
 
         await network.Municipality.Post("/v1/activities", seminar).IsStatus(201);
-        await network.Coordinator.Post("/v1/updates", network.Update(network.Centre)).IsProblem(
-            409,
-            "network.closed"
-        );
+        await network.Coordinator.Post("/v1/updates", network.Update(network.Centre)).IsProblem(409, "network.closed");
         var ofCentre = ExampleItems.Seminar(network.Centre, network.Id);
         await network.Coordinator.Post("/v1/activities", ofCentre).IsProblem(403, "network.not_a_member");
         using var editor = await Visitor.For(gateway, network.Member);
@@ -38,7 +34,9 @@ public class BelongingToANetwork(RunningGateway gateway)
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task minutes_and_copies_of_an_activity_inherit_the_network_only_while_the_owner_is_a_member(bool belongs)
+    public async Task minutes_and_copies_of_an_activity_inherit_the_network_only_while_the_owner_is_a_member(
+        bool belongs
+    )
     {
         var network = await SmallNetwork.Start(gateway);
         var centre = network.Coordinator;
@@ -89,7 +87,10 @@ public class BelongingToANetwork(RunningGateway gateway)
     }
 
     [Theory, InlineData("applications", "applied"), InlineData("invitations", "invited")]
-    public async Task a_pending_membership_is_visible_only_to_the_organisation_and_the_coordinator(string requests, string state)
+    public async Task a_pending_membership_is_visible_only_to_the_organisation_and_the_coordinator(
+        string requests,
+        string state
+    )
     {
         var network = await SmallNetwork.Start(gateway);
         var member = await gateway.Member();

@@ -1,10 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Consultations.Desk;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Restores;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Networks;
@@ -171,17 +168,24 @@ public class NamingOthers(RunningGateway gateway)
     }
 
     [PostgresFact, Trait("Size", "long")]
-    public Task the_rules_for_naming_networks_and_showing_memberships_hold_on_postgres() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
+    public Task the_rules_for_naming_networks_and_showing_memberships_hold_on_postgres() =>
+        GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
         {
             foreach (var name in ways.Keys.Where(it => ways[it].Named == Named.Network))
             {
-                await new NamingOthers(other).every_item_type_needs_membership_to_name_a_network_and_a_removal_is_final(name);
+                await new NamingOthers(other).every_item_type_needs_membership_to_name_a_network_and_a_removal_is_final(
+                    name
+                );
             }
 
-            await new BelongingToANetwork(other).a_rejected_application_is_visible_only_to_the_applicant_and_the_coordinator();
+            await new BelongingToANetwork(
+                other
+            ).a_rejected_application_is_visible_only_to_the_applicant_and_the_coordinator();
             await new BelongingToANetwork(other).a_former_member_with_a_new_application_is_still_shown_as_left();
             await new BelongingToANetwork(other).a_centre_cannot_take_the_name_of_a_member_or_a_network();
-            await new CorrectingAnOpEd(other).a_printed_op_ed_can_get_a_network_and_have_its_headline_erased_everywhere();
+            await new CorrectingAnOpEd(
+                other
+            ).a_printed_op_ed_can_get_a_network_and_have_its_headline_erased_everywhere();
         });
 
     private static Func<string, object> Partner(string role) => id => new { partners = new[] { new { id, role } } };
@@ -209,9 +213,9 @@ public class NamingOthers(RunningGateway gateway)
         await item.Leader.Delete($"{item.Path}/response/centres/{item.NamedId}").IsStatus(204);
 
     private static async Task Remove(Item item) =>
-        await item.Leader.Post($"{item.Network.Path}/{item.Kind}/{item.Id}/remove", new { reason = Reason }).IsStatus(
-            204
-        );
+        await item
+            .Leader.Post($"{item.Network.Path}/{item.Kind}/{item.Id}/remove", new { reason = Reason })
+            .IsStatus(204);
 
     private static async Task Name(Way way, Item item)
     {
@@ -222,9 +226,9 @@ public class NamingOthers(RunningGateway gateway)
         }
 
         await item.Editor.Put($"{item.Path}/response/centres/{item.NamedId}", new { }).IsStatus(200);
-        await item.Editor.Put($"{item.Path}/response/speakers", new { speakers = new[] { item.NamedId } }).IsStatus(
-            200
-        );
+        await item
+            .Editor.Put($"{item.Path}/response/speakers", new { speakers = new[] { item.NamedId } })
+            .IsStatus(200);
     }
 
     private static async Task Join(Item item)

@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Networks;
 
@@ -12,9 +11,9 @@ public class OrganisingAsAMember(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var id = await Open(network, network.Coordinator, network.Centre);
         var path = $"/v1/activities/{id}";
-        await network.Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, IfMatch.Any).IsStatus(
-            200
-        );
+        await network
+            .Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, IfMatch.Any)
+            .IsStatus(200);
         await SmallNetwork.Expect(gateway, network.Member, isListed: false, path, $"/aktiviteter/{id}");
         using var member = await Visitor.For(gateway, network.Member);
 
@@ -75,10 +74,9 @@ public class OrganisingAsAMember(RunningGateway gateway)
         );
         var path = $"/v1/activities/{id}";
         Assert.Single((await network.Municipality.Get($"{path}/registrations")).Items);
-        await network.Municipality.Patch(path, new { network = network.Id }, IfMatch.Any).IsProblem(
-            409,
-            "network.removed"
-        );
+        await network
+            .Municipality.Patch(path, new { network = network.Id }, IfMatch.Any)
+            .IsProblem(409, "network.removed");
         var renamed = await network.Municipality.Patch(path, new { title = "Messe" }, IfMatch.Any).IsStatus(200);
         Assert.Equal(
             ("member", 0),
@@ -108,10 +106,9 @@ public class OrganisingAsAMember(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway, membersPublish: false);
 
-        await network.Municipality.Post("/v1/activities", Seminar(network, network.Member)).IsProblem(
-            403,
-            "activity.needs_network"
-        );
+        await network
+            .Municipality.Post("/v1/activities", Seminar(network, network.Member))
+            .IsProblem(403, "activity.needs_network");
     }
 
     [Fact]
@@ -166,7 +163,9 @@ public class OrganisingAsAMember(RunningGateway gateway)
         var id = (await client.Post("/v1/activities", Seminar(network, owner))).IsStatus(201).Text("id");
         await client.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         await client.Post($"/v1/activities/{id}/open", null, IfMatch.Any).IsStatus(200);
-        await client.Post($"/v1/activities/{id}/registrations", new { mode = "physical", name = "Deltaker En" }).IsStatus(201);
+        await client
+            .Post($"/v1/activities/{id}/registrations", new { mode = "physical", name = "Deltaker En" })
+            .IsStatus(201);
         return id;
     }
 }

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Networks;
 
 [Collection("gateway")]
@@ -13,21 +11,18 @@ public class PublishingAsAMember(RunningGateway gateway)
         var path = $"/v1/updates/{id}";
 
         await network.Coordinator.Patch(network.Path, new { membersPublish = false }, IfMatch.Any).IsStatus(200);
-        await network.Municipality.Post("/v1/updates", network.Update(network.Member)).IsProblem(
-            403,
-            "network.centres_only"
-        );
+        await network
+            .Municipality.Post("/v1/updates", network.Update(network.Member))
+            .IsProblem(403, "network.centres_only");
         await network.Municipality.Post($"{network.Path}/members/{network.Member}/leave", null).IsStatus(200);
-        await network.Municipality.Post("/v1/updates", network.Update(network.Member)).IsProblem(
-            403,
-            "update.not_a_member"
-        );
+        await network
+            .Municipality.Post("/v1/updates", network.Update(network.Member))
+            .IsProblem(403, "update.not_a_member");
 
         await network.Municipality.Patch(path, new { tags = new[] { "rettet" } }, IfMatch.Any).IsStatus(200);
-        await network.Municipality.Patch(path, new { networks = Array.Empty<string>() }, IfMatch.Any).IsProblem(
-            422,
-            "update.owner_not_a_centre"
-        );
+        await network
+            .Municipality.Patch(path, new { networks = Array.Empty<string>() }, IfMatch.Any)
+            .IsProblem(422, "update.owner_not_a_centre");
         await Expect(id, isListed: true, $"/v1/feeds/networks/{network.Id}");
     }
 
@@ -61,11 +56,9 @@ public class PublishingAsAMember(RunningGateway gateway)
         await Expect(id, isListed: false, common);
         await Expect(id, isListed: true, own);
 
-        await network.Municipality.Patch(
-                $"/v1/updates/{id}",
-                new { inviteCentres = new[] { network.Centre } },
-                IfMatch.Any
-            ).IsStatus(200);
+        await network
+            .Municipality.Patch($"/v1/updates/{id}", new { inviteCentres = new[] { network.Centre } }, IfMatch.Any)
+            .IsStatus(200);
         await network.Coordinator.Post(consent, new { answer = "accept" }).IsStatus(200);
         await Expect(id, isListed: true, [.. common, .. own]);
         await Expect(id, isListed: false, "/v1/feeds/joint", $"/v1/feeds/joint?network={network.Id}");
@@ -81,13 +74,12 @@ public class PublishingAsAMember(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var path =
             $"/v1/updates/{(await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).Text("id")}";
-        await network.Coordinator.Patch(path, new { inviteMembers = new[] { "ingen" } }, IfMatch.Any).IsProblem(
-            422,
-            "member.unknown"
-        );
-        await network.Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, IfMatch.Any).IsStatus(
-            200
-        );
+        await network
+            .Coordinator.Patch(path, new { inviteMembers = new[] { "ingen" } }, IfMatch.Any)
+            .IsProblem(422, "member.unknown");
+        await network
+            .Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, IfMatch.Any)
+            .IsStatus(200);
         Assert.Empty((await gateway.Public.Get(path)).Json.GetProperty("members").EnumerateArray());
         await network.Municipality.Post($"{path}/consents/{network.Member}", new { answer = "accept" }).IsStatus(200);
         await Publish(network);
@@ -105,7 +97,11 @@ public class PublishingAsAMember(RunningGateway gateway)
     [InlineData(true, "public", "withdrawn")]
     [InlineData(false, "members", "withdrawn")]
     [InlineData(false, "public", "published")]
-    public async Task the_coordinator_can_permanently_remove_an_update_from_the_network(bool isOfMember, string audience, string state)
+    public async Task the_coordinator_can_permanently_remove_an_update_from_the_network(
+        bool isOfMember,
+        string audience,
+        string state
+    )
     {
         var network = await SmallNetwork.Start(gateway);
         var (owner, client) = isOfMember
@@ -127,10 +123,9 @@ public class PublishingAsAMember(RunningGateway gateway)
             it.GetProperty("type").GetString() == "network.removed"
         );
         await Expect(id, isListed: false, $"/v1/feeds/networks/{network.Id}", $"/v1/feeds/all?network={network.Id}");
-        await client.Patch($"/v1/updates/{id}", new { networks = new[] { network.Id } }, IfMatch.Any).IsProblem(
-            409,
-            "network.removed"
-        );
+        await client
+            .Patch($"/v1/updates/{id}", new { networks = new[] { network.Id } }, IfMatch.Any)
+            .IsProblem(409, "network.removed");
     }
 
     private static async Task<string> Publish(SmallNetwork network) =>

@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Networks;
 
@@ -30,18 +29,15 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
         string[] lists = [$"/nettverk/{network.Id}", $"/v1/agenda?network={network.Id}"];
         await SmallNetwork.Expect(gateway, id, isListed: true, lists);
         await SmallNetwork.Expect(gateway, "agenda.ics", isListed: false, lists[0]);
-        await network.Municipality.Post($"{network.Path}/offerings/{id}/remove", new { reason = Reason }).IsStatus(
-            403
-        );
+        await network.Municipality.Post($"{network.Path}/offerings/{id}/remove", new { reason = Reason }).IsStatus(403);
 
         await Remove(leader, network, id);
 
         await SmallNetwork.Expect(gateway, id, isListed: false, lists);
         var path = $"/v1/offerings/{id}";
-        await network.Coordinator.Patch(path, new { shownIn = new[] { network.Id } }, IfMatch.Any).IsProblem(
-            409,
-            "network.removed"
-        );
+        await network
+            .Coordinator.Patch(path, new { shownIn = new[] { network.Id } }, IfMatch.Any)
+            .IsProblem(409, "network.removed");
         await network.Coordinator.Patch(path, new { price = "20 kr" }, IfMatch.Any).IsStatus(200);
         await Acknowledge(leader, network);
     }
@@ -62,7 +58,9 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
         using var leader = await Visitor.For(gateway, network.Centre, "leader");
 
         await Remove(leader, network, id);
-        await network.Coordinator.Post($"{network.Path}/consultations/{id}/remove", new { reason = "Igjen" }).IsStatus(204);
+        await network
+            .Coordinator.Post($"{network.Path}/consultations/{id}/remove", new { reason = "Igjen" })
+            .IsStatus(204);
 
         await Tests.Waiting.Until(async () => !await IsAnnounced());
         await SmallNetwork.Expect(gateway, "Fylkesplan", isListed: false, lists);
@@ -120,7 +118,8 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
                     quorum,
                     sections,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         await lead.Post($"{response}/freeze", null).IsStatus(200);
         await lead.Post($"{response}/signing", null).IsStatus(200);
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Networks;
 
@@ -90,11 +89,9 @@ public class ReportingOnANetwork(RunningGateway gateway)
             await Publish(await Draft()),
             await Publish(await Draft())
         );
-        await gateway.Operator.Post(
-                $"/v1/updates/{third.Text("id")}/withdraw",
-                new { reason = "r" },
-                ("If-Match", third.Tag!)
-            ).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/updates/{third.Text("id")}/withdraw", new { reason = "r" }, ("If-Match", third.Tag!))
+            .IsStatus(200);
 
         var updates = (await gateway.Public.Get($"/v1/networks/{network}/report")).Json.GetProperty("updates");
 
@@ -177,10 +174,9 @@ public class ReportingOnANetwork(RunningGateway gateway)
         Assert.Equal("", await Of("role=supporter"));
         var page = await gateway.Public.Get($"/v1/networks/{network}/members?state=active&limit=1");
         var cursor = page.Json.GetProperty("next").GetString()!;
-        await gateway.Public.Get(cursor.Replace("state=active", "state=left", StringComparison.Ordinal)).IsProblem(
-            400,
-            "cursor.invalid"
-        );
+        await gateway
+            .Public.Get(cursor.Replace("state=active", "state=left", StringComparison.Ordinal))
+            .IsProblem(400, "cursor.invalid");
         await gateway.Public.Get($"/v1/networks/{network}/members?state=gone").IsProblem(400, "query.invalid");
     }
 

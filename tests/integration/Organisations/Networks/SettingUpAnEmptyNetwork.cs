@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Networks;
 

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Networks;
 
 /// <summary>A network that a centre has started and a member has joined, with a leader's key for each.</summary>
@@ -20,7 +18,8 @@ internal sealed record SmallNetwork(string Id, string Centre, Client Coordinator
             member,
             await gateway.KeyFor(member, "leader")
         );
-        await network.Coordinator.Put(
+        await network
+            .Coordinator.Put(
                 network.Path,
                 new
                 {
@@ -29,7 +28,8 @@ internal sealed record SmallNetwork(string Id, string Centre, Client Coordinator
                     membersPublish,
                 },
                 IsNew
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         await network.Coordinator.Post($"{network.Path}/invitations", new { member }).IsStatus(201);
         await network.Municipality.Post($"{network.Path}/members/{member}/accept", null).IsStatus(200);
         return network;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Networks;
 
@@ -87,10 +86,9 @@ public class SynchronisingMembers(RunningGateway gateway)
             }
         )
         {
-            await client.Put(At(network), List((member, "observer", null))).IsProblem(
-                403,
-                "membership.not_coordinator"
-            );
+            await client
+                .Put(At(network), List((member, "observer", null)))
+                .IsProblem(403, "membership.not_coordinator");
         }
     }
 
@@ -102,28 +100,28 @@ public class SynchronisingMembers(RunningGateway gateway)
         Assert.Equal(
             ["$.members[1].member", "$.members[2].member"],
             Paths(
-                await leader.Put(
+                await leader
+                    .Put(
                         At(network),
                         List((member, "member", null), ("nobody-1", "member", null), ("nobody-2", "member", null))
-                    ).IsProblem(422, "membership.no_organisation")
+                    )
+                    .IsProblem(422, "membership.no_organisation")
             )
         );
         Assert.Equal(
             ["$.members[1].member"],
             Paths(
-                await leader.Put(At(network), List((member, "member", null), (member, "observer", null))).IsProblem(
-                    422,
-                    "membership.listed_twice"
-                )
+                await leader
+                    .Put(At(network), List((member, "member", null), (member, "observer", null)))
+                    .IsProblem(422, "membership.listed_twice")
             )
         );
         Assert.Equal(
             ["$.members[0].since"],
             Paths(
-                await leader.Put(At(network), List((member, "member", "2018-01-01"))).IsProblem(
-                    403,
-                    "membership.since_not_allowed"
-                )
+                await leader
+                    .Put(At(network), List((member, "member", "2018-01-01")))
+                    .IsProblem(403, "membership.since_not_allowed")
             )
         );
         Assert.Equal(
@@ -134,16 +132,17 @@ public class SynchronisingMembers(RunningGateway gateway)
         Assert.Equal(
             ["$.members"],
             Paths(
-                await leader.Put(
+                await leader
+                    .Put(
                         At(network),
                         List([.. Enumerable.Range(0, 1001).Select(it => ($"m-{it}", "member", (string?)null))])
-                    ).IsProblem(400, "body.invalid")
+                    )
+                    .IsProblem(400, "body.invalid")
             )
         );
-        await leader.Put(At(network), List((member, "member", null)), ("If-Match", "\"7\"")).IsProblem(
-            412,
-            "precondition.failed"
-        );
+        await leader
+            .Put(At(network), List((member, "member", null)), ("If-Match", "\"7\""))
+            .IsProblem(412, "precondition.failed");
         await leader.Put(At("nowhere"), List((member, "member", null))).IsProblem(404, "network.not_found");
         Assert.Equal([centre], (await Members(network)).Select(it => it.GetProperty("member").GetString()));
     }

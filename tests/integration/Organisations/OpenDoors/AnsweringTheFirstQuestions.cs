@@ -1,7 +1,5 @@
 using NetworkBackend.Tests.Agendas;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Selections;
-using NetworkBackend.Tests.Storage;
 using SetClock = NetworkBackend.Tests.Silo.SetClock;
 
 namespace NetworkBackend.Tests.OpenDoors;
@@ -103,7 +101,8 @@ public class AnsweringTheFirstQuestions
     }
 
     private static async Task AddCafe(RunningGateway gateway, string centre) =>
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 "/v1/offerings",
                 new
                 {
@@ -124,7 +123,8 @@ public class AnsweringTheFirstQuestions
                     },
                     texts = ExampleItems.InBokmal("Kafé", ""),
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
     private static async Task<string[]> Top(RunningGateway gateway, string centre)
     {

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.OpenDoors;
 
 [Collection("gateway")]
@@ -59,7 +57,8 @@ public class AskingFromAPlace(RunningGateway gateway)
 
         async Task<IEnumerable<string?>> TasksWith(string address)
         {
-            await gateway.Operator.Put(
+            await gateway
+                .Operator.Put(
                     $"/v1/centres/{centre}",
                     new
                     {
@@ -68,7 +67,8 @@ public class AskingFromAPlace(RunningGateway gateway)
                         contact = new { address },
                     },
                     IfMatch.Any
-                ).IsStatus(200);
+                )
+                .IsStatus(200);
             return (await editor.Get($"/v1/centres/{centre}/waiting")).Items.Select(it =>
                 it.GetProperty("type").GetString()
             );

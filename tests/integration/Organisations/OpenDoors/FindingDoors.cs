@@ -1,8 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Weekly;
 using SetClock = NetworkBackend.Tests.Silo.SetClock;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
@@ -29,8 +26,9 @@ public class FindingDoors
             [new(new(2026, 3, 9), null, [], Reason: "Planleggingsdag")]
         );
         await silo
-                    .Grains.Hours(hamar)
-                    .Put(Do("w"), new(week, Visits.WalkIn, FirstVisit: "Bare kom", Checked: new(2026, 2, 27)), none).Succeeds();
+            .Grains.Hours(hamar)
+            .Put(Do("w"), new(week, Visits.WalkIn, FirstVisit: "Bare kom", Checked: new(2026, 2, 27)), none)
+            .Succeeds();
 
         var doors = await silo.Grains.DoorQueries.Now(monday, none);
         Assert.Equal(

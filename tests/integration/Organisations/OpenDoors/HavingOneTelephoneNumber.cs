@@ -1,10 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.OpenDoors;
@@ -25,7 +22,9 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     {
         var centre = await NewCentre();
         var editor = await gateway.KeyFor(centre, "editor");
-        var written = await editor.Put(HoursOf(centre), new { visits = "walk-in", telephone = Second }, create).IsStatus(201);
+        var written = await editor
+            .Put(HoursOf(centre), new { visits = "walk-in", telephone = Second }, create)
+            .IsStatus(201);
         Assert.Equal((Second, Second), await Numbers(centre));
 
         // The centre's message about this change makes no new version.
@@ -45,10 +44,11 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     {
         var centre = await NewCentre();
         var key = ("Idempotency-Key", gateway.Name("key"));
-        await gateway.Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = First }, create).IsStatus(
-            201
-        );
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = First }, create)
+            .IsStatus(201);
+        await gateway
+            .Operator.Put(
                 HoursOf(centre),
                 new
                 {
@@ -57,27 +57,20 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
                     @checked = "2099-01-01",
                 },
                 IfMatch.Any
-            ).IsStatus(422);
-        await gateway.Operator.Put(
-                HoursOf(centre),
-                new { visits = "walk-in", telephone = new string('9', 41) },
-                IfMatch.Any
-            ).IsStatus(400);
+            )
+            .IsStatus(422);
+        await gateway
+            .Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = new string('9', 41) }, IfMatch.Any)
+            .IsStatus(400);
         Assert.Equal((First, First), await Numbers(centre));
 
-        await gateway.Operator.Put(
-                HoursOf(centre),
-                new { visits = "ring-first", telephone = First },
-                IfMatch.Any,
-                key
-            ).IsStatus(200);
+        await gateway
+            .Operator.Put(HoursOf(centre), new { visits = "ring-first", telephone = First }, IfMatch.Any, key)
+            .IsStatus(200);
         await PutCentre(centre, Third, IfMatch.Any);
-        await gateway.Operator.Put(
-                HoursOf(centre),
-                new { visits = "ring-first", telephone = First },
-                IfMatch.Any,
-                key
-            ).IsStatus(200);
+        await gateway
+            .Operator.Put(HoursOf(centre), new { visits = "ring-first", telephone = First }, IfMatch.Any, key)
+            .IsStatus(200);
         Assert.Equal((Third, Third), await Numbers(centre));
     }
 
@@ -99,7 +92,9 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     public async Task two_different_stored_phone_numbers_stay_until_staff_choose_one(string right)
     {
         var centre = await CentreWithTwo();
-        await gateway.Operator.Put(HoursOf(centre), (await gateway.Public.Get(HoursOf(centre))).Json, IfMatch.Any).IsStatus(200);
+        await gateway
+            .Operator.Put(HoursOf(centre), (await gateway.Public.Get(HoursOf(centre))).Json, IfMatch.Any)
+            .IsStatus(200);
         await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first" }, IfMatch.Any).IsStatus(200);
         await PutCentre(centre, First, IfMatch.Any);
         using var kari = await Visitor.For(gateway, centre);
@@ -204,9 +199,9 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
             name = centre,
             contact = new { telephone, openingHours = "Stengt på mandager" },
         };
-        await gateway.Operator.Put($"/v1/centres/{centre}", body, precondition).IsStatus(
-            precondition == create ? 201 : 200
-        );
+        await gateway
+            .Operator.Put($"/v1/centres/{centre}", body, precondition)
+            .IsStatus(precondition == create ? 201 : 200);
     }
 
     private async Task<(string? InCentre, string? InHours)> Numbers(string centre) =>

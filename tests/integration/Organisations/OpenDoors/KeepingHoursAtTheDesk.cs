@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.OpenDoors;
 
@@ -65,7 +64,8 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     public async Task saving_the_form_keeps_opening_times_beyond_the_daily_rows()
     {
         var centre = await gateway.Centre();
-        await gateway.Operator.Send(
+        await gateway
+            .Operator.Send(
                 "PUT",
                 $"/v1/centres/{centre}/hours",
                 Client.Raw(
@@ -77,7 +77,8 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
                     """
                 ),
                 ("If-None-Match", "*")
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         var before = await Times(centre);
         using var person = await Visitor.For(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");

@@ -1,6 +1,5 @@
 using NetworkBackend.Tests.Agendas;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.OpenDoors;
 

@@ -3,8 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.OpenDoors;
 
@@ -30,7 +28,8 @@ public class WritingOpeningHours(RunningGateway gateway)
         var centre = await gateway.Centre();
         await gateway.Public.Get($"/v1/centres/{centre}/hours").IsProblem(404, "hours.not_found");
         var editor = await gateway.KeyFor(centre, "editor");
-        var written = await editor.Put(
+        var written = await editor
+            .Put(
                 $"/v1/centres/{centre}/hours",
                 new
                 {
@@ -48,15 +47,15 @@ public class WritingOpeningHours(RunningGateway gateway)
                     },
                 },
                 create
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
         var read = await gateway.Public.Get($"/v1/centres/{centre}/hours");
         Assert.Equal(written.Tag, read.Tag);
         Assert.Equal("Stengt i jula", read.Json.GetProperty("exceptions")[0].GetProperty("reason").GetString());
-        await editor.Put($"/v1/centres/{centre}/hours", read.Json, ("If-Match", "\"9\"")).IsProblem(
-            412,
-            "precondition.failed"
-        );
+        await editor
+            .Put($"/v1/centres/{centre}/hours", read.Json, ("If-Match", "\"9\""))
+            .IsProblem(412, "precondition.failed");
         Assert.Equal(
             read.Tag,
             (await editor.Put($"/v1/centres/{centre}/hours", read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag
@@ -102,15 +101,12 @@ public class WritingOpeningHours(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var other = await gateway.KeyFor(await gateway.Centre(), "leader");
-        await other.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in" }, create).IsProblem(
-            403,
-            "hours.not_editor"
-        );
-        await gateway.Operator.Put(
-                $"/v1/centres/{gateway.Name("nobody")}/hours",
-                new { visits = "walk-in" },
-                create
-            ).IsProblem(404, "centre.not_found");
+        await other
+            .Put($"/v1/centres/{centre}/hours", new { visits = "walk-in" }, create)
+            .IsProblem(403, "hours.not_editor");
+        await gateway
+            .Operator.Put($"/v1/centres/{gateway.Name("nobody")}/hours", new { visits = "walk-in" }, create)
+            .IsProblem(404, "centre.not_found");
     }
 
     /// <summary>Programs from before the hours replace a centre as a whole.</summary>
@@ -135,7 +131,8 @@ public class WritingOpeningHours(RunningGateway gateway)
             read.Tag,
             (await gateway.Operator.Put($"/v1/centres/{centre}", read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag
         );
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/centres/{centre}",
                 new
                 {
@@ -144,7 +141,8 @@ public class WritingOpeningHours(RunningGateway gateway)
                     contact = new { },
                 },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         Assert.Equal(
             "08:00",
             (await gateway.Public.Get($"/v1/centres/{centre}/hours"))

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Persons;
 
 /// <summary>What a leader can do with the id of somebody else's colleague, which every joint response shows.</summary>
@@ -13,14 +11,16 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         var (person, key) = await Colleague(centre);
         var stranger = await gateway.KeyFor(other, "leader");
 
-        var refused = await stranger.Put($"/v1/centres/{other}/staff/{person}", new { role = "reader" }).IsProblem(
-            404,
-            "person.not_found"
-        );
+        var refused = await stranger
+            .Put($"/v1/centres/{other}/staff/{person}", new { role = "reader" })
+            .IsProblem(404, "person.not_found");
         Assert.Contains("ask the operator", refused.Text("detail"), StringComparison.Ordinal);
-        var nobody = await stranger.Put($"/v1/centres/{other}/staff/per-{new string('a', 32)}", new { role = "reader" }).IsProblem(404, "person.not_found");
+        var nobody = await stranger
+            .Put($"/v1/centres/{other}/staff/per-{new string('a', 32)}", new { role = "reader" })
+            .IsProblem(404, "person.not_found");
         Assert.Equal(nobody.Text("detail"), refused.Text("detail"));
-        await stranger.Post(
+        await stranger
+            .Post(
                 "/v1/keys",
                 new
                 {
@@ -29,12 +29,15 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
                     role = "reader",
                     person,
                 }
-            ).IsProblem(409, "key.beyond_person");
+            )
+            .IsProblem(409, "key.beyond_person");
         await stranger.Get($"/v1/persons/{person}").IsProblem(404, "person.not_found");
         await key.Get($"/v1/persons/{person}").IsStatus(200);
     }
 
-    /// <summary>The operator gave the second role. The leaders there make keys and links for the person, but do not become them.</summary>
+    /// <summary>
+    /// The operator gave the second role. The leaders there make keys and links for the person, but do not become them.
+    /// </summary>
     [Fact]
     public async Task one_organisations_key_cannot_manage_the_account_of_a_person_with_roles_in_two()
     {
@@ -58,15 +61,13 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         {
             await client.Get($"/v1/persons/{person}").IsProblem(403, "person.acts_elsewhere");
             await client.Get($"/v1/persons/{person}/export").IsProblem(403, "person.acts_elsewhere");
-            await client.Patch($"/v1/persons/{person}", new { email = "x@senteret.example" }).IsProblem(
-                403,
-                "person.acts_elsewhere"
-            );
+            await client
+                .Patch($"/v1/persons/{person}", new { email = "x@senteret.example" })
+                .IsProblem(403, "person.acts_elsewhere");
             await client.Post($"/v1/persons/{person}/erase", null).IsProblem(403, "person.acts_elsewhere");
-            await client.Post($"/v1/persons/{person}/identities", new { token }).IsProblem(
-                403,
-                "person.acts_elsewhere"
-            );
+            await client
+                .Post($"/v1/persons/{person}/identities", new { token })
+                .IsProblem(403, "person.acts_elsewhere");
         }
 
         var seen = (await (await gateway.KeyFor(centre, "leader")).Get($"/v1/persons/{person}"))
@@ -85,7 +86,8 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var (person, key) = await Colleague(centre);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 "/v1/keys",
                 new
                 {
@@ -93,14 +95,14 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
                     role = "operator",
                     person,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
         await key.Post($"/v1/persons/{person}/erase", null).IsProblem(403, "person.acts_elsewhere");
         var leader = await gateway.KeyFor(centre, "leader");
-        await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "leader" }).IsProblem(
-            403,
-            "staff.needs_operator"
-        );
+        await leader
+            .Put($"/v1/centres/{centre}/staff/{person}", new { role = "leader" })
+            .IsProblem(403, "staff.needs_operator");
         await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" }).IsStatus(200);
     }
 
@@ -116,10 +118,9 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
 
         await former.Get($"/v1/persons/{person}").IsProblem(404, "person.not_found");
         await former.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(404, "person.not_found");
-        await former.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" }).IsProblem(
-            404,
-            "person.not_found"
-        );
+        await former
+            .Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" })
+            .IsProblem(404, "person.not_found");
         await former.Delete($"/v1/centres/{other}/staff/{person}").IsProblem(403, "staff.not_leader");
     }
 

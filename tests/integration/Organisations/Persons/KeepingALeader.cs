@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Persons;
 
 [Collection("gateway")]
@@ -24,10 +22,9 @@ public class KeepingALeader(RunningGateway gateway)
         var replies = await Task.WhenAll(leaders.Select(it => gateway.Operator.Delete($"{it}?keepLeader=true")));
         Assert.Single(replies, it => it.Status != 204).IsProblem(409, "staff.last_leader");
         var last = $"{staff}/{Assert.Single((await gateway.Operator.Get(staff)).Items).GetProperty("person")}";
-        await gateway.Operator.Put($"{last}?keepLeader=true", new { role = "editor" }).IsProblem(
-            409,
-            "staff.last_leader"
-        );
+        await gateway
+            .Operator.Put($"{last}?keepLeader=true", new { role = "editor" })
+            .IsProblem(409, "staff.last_leader");
         await gateway.Operator.Put($"{last}?keepLeader=true", new { role = "leader" }).IsStatus(200);
         await gateway.Operator.Delete(last).IsStatus(204);
     }

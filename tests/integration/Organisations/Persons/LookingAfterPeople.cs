@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Persons;
 
@@ -32,10 +31,7 @@ public class LookingAfterPeople(RunningGateway gateway)
         var leader = await gateway.KeyFor(centre, "leader");
         Assert.Equal("Kari Nordmann", (await key.Get($"/v1/persons/{person}")).Text("name"));
         Assert.Equal("Kari Nordmann", (await leader.Get($"/v1/persons/{person}")).Text("name"));
-        await (await gateway.KeyFor(centre, "editor")).Get($"/v1/persons/{person}").IsProblem(
-            404,
-            "person.not_found"
-        );
+        await (await gateway.KeyFor(centre, "editor")).Get($"/v1/persons/{person}").IsProblem(404, "person.not_found");
     }
 
     [Fact]
@@ -58,10 +54,9 @@ public class LookingAfterPeople(RunningGateway gateway)
             items.Select(it => it.GetProperty("type").GetString())
         );
         Assert.Equal($"update/u:{draft.Text("id")}", items[0].GetProperty("of").GetString());
-        await (await gateway.KeyFor(centre, "leader")).Get($"/v1/persons/{person}/export").IsProblem(
-            403,
-            "person.not_oneself"
-        );
+        await (await gateway.KeyFor(centre, "leader"))
+            .Get($"/v1/persons/{person}/export")
+            .IsProblem(403, "person.not_oneself");
     }
 
     [Fact]
@@ -69,10 +64,9 @@ public class LookingAfterPeople(RunningGateway gateway)
     {
         var (centre, person, key) = await Editor();
         var published = await RunningGateway.Published(key, centre);
-        await (await gateway.KeyFor(centre, "leader")).Post($"/v1/persons/{person}/erase", null).IsProblem(
-            403,
-            "person.not_oneself"
-        );
+        await (await gateway.KeyFor(centre, "leader"))
+            .Post($"/v1/persons/{person}/erase", null)
+            .IsProblem(403, "person.not_oneself");
 
         var erased = await key.Post($"/v1/persons/{person}/erase", null);
         Assert.Equal((200, JsonValueKind.Null), (erased.Status, erased.Json.GetProperty("name").ValueKind));
@@ -89,10 +83,9 @@ public class LookingAfterPeople(RunningGateway gateway)
         Assert.Empty((await gateway.Operator.Get($"/v1/centres/{centre}/staff")).Items);
         Assert.Equal(200, (await gateway.Public.Get($"/v1/updates/{published.Text("id")}")).Status);
         Assert.Equal(200, (await gateway.Operator.Post($"/v1/persons/{person}/erase", null)).Status);
-        await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" }).IsProblem(
-            409,
-            "person.erased"
-        );
+        await gateway
+            .Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })
+            .IsProblem(409, "person.erased");
     }
 
     [Fact]
@@ -115,7 +108,9 @@ public class LookingAfterPeople(RunningGateway gateway)
         await leader.Patch($"/v1/persons/{person}", new { email = "kari" }).IsProblem(422, "person.email");
         await stranger.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(404, "person.not_found");
 
-        await gateway.Operator.Put($"/v1/centres/{await gateway.Centre()}/staff/{person}", new { role = "reader" }).IsStatus(200);
+        await gateway
+            .Operator.Put($"/v1/centres/{await gateway.Centre()}/staff/{person}", new { role = "reader" })
+            .IsStatus(200);
         await leader.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(403, "person.not_oneself");
         await key.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(403, "person.acts_elsewhere");
         await gateway.Operator.Patch($"/v1/persons/{person}", new { name = "Kari Nordmann" }).IsStatus(200);
@@ -127,7 +122,9 @@ public class LookingAfterPeople(RunningGateway gateway)
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Feil Person" })).Text("id");
-        await (await gateway.KeyFor(await gateway.Centre(), "leader")).Post($"/v1/persons/{person}/erase", null).IsProblem(404, "person.not_found");
+        await (await gateway.KeyFor(await gateway.Centre(), "leader"))
+            .Post($"/v1/persons/{person}/erase", null)
+            .IsProblem(404, "person.not_found");
         Assert.Equal(
             JsonValueKind.Null,
             (await leader.Post($"/v1/persons/{person}/erase", null)).IsStatus(200).Json.GetProperty("name").ValueKind

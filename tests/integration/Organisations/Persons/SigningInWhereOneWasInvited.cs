@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Silo.Storage.Schema;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Persons;
 
@@ -37,8 +34,9 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
             }
         );
         await gateway
-                .Public.With(invitation.IsStatus(201).Text("key"))
-                .Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
+            .Public.With(invitation.IsStatus(201).Text("key"))
+            .Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })
+            .IsStatus(201);
     }
 
     private async Task<string> Colleague(string centre)
@@ -61,19 +59,17 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
         {
             await As(subject).Get($"/v1/centres/{first}/staff").IsStatus(200);
             await As(subject).Get($"/v1/centres/{second}/staff").IsProblem(403, "staff.not_yours");
-            await As(subject).Get($"/v1/centres/{second}/staff", ("Acting-For", second)).IsProblem(
-                403,
-                "auth.not_acting_there"
-            );
+            await As(subject)
+                .Get($"/v1/centres/{second}/staff", ("Acting-For", second))
+                .IsProblem(403, "auth.not_acting_there");
         }
 
         await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(hers) }).IsStatus(201);
         await As(hers).Get($"/v1/centres/{second}/staff", ("Acting-For", second)).IsStatus(200);
         await As(hers).Get($"/v1/centres/{first}/staff", ("Acting-For", first)).IsStatus(200);
-        await As(leaders).Get($"/v1/centres/{second}/staff", ("Acting-For", second)).IsProblem(
-            403,
-            "auth.not_acting_there"
-        );
+        await As(leaders)
+            .Get($"/v1/centres/{second}/staff", ("Acting-For", second))
+            .IsProblem(403, "auth.not_acting_there");
     }
 
     [Fact]

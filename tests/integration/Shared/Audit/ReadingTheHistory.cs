@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Audit;
 
@@ -119,10 +118,9 @@ public class ReadingTheHistory(RunningGateway gateway)
         await (await gateway.KeyFor(owner, "editor")).Get("/v1/audit").IsProblem(403, "audit.not_leader");
         await (await gateway.KeyFor(owner, "reader")).Get("/v1/audit").IsProblem(403, "audit.not_leader");
         await gateway.Public.Get("/v1/audit").IsProblem(401, "auth.required");
-        await (await gateway.KeyFor(owner, "leader", "updates.write")).Get("/v1/audit").IsProblem(
-            403,
-            "auth.out_of_scope"
-        );
+        await (await gateway.KeyFor(owner, "leader", "updates.write"))
+            .Get("/v1/audit")
+            .IsProblem(403, "auth.out_of_scope");
     }
 
     [Fact]
@@ -244,10 +242,9 @@ public class ReadingTheHistory(RunningGateway gateway)
         var next = (await gateway.Operator.Get($"/v1/audit?organisation={owner}&limit=1")).Text("next");
 
         Assert.Equal(200, (await gateway.Operator.Get(next)).Status);
-        await gateway.Operator.Get(next.Replace(owner, "another", StringComparison.Ordinal)).IsProblem(
-            400,
-            "cursor.invalid"
-        );
+        await gateway
+            .Operator.Get(next.Replace(owner, "another", StringComparison.Ordinal))
+            .IsProblem(400, "cursor.invalid");
         await gateway.Operator.Get("/v1/audit?organisation=Not%20One").IsProblem(400, "query.invalid");
     }
 

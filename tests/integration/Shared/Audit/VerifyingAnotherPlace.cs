@@ -1,14 +1,13 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Audit;
 
-/// <summary>Places in a verification are no secret, so anybody can make one: it must lead nowhere else than the stream that was asked for.</summary>
+/// <summary>
+/// Places in a verification are no secret, so anybody can make one: it must lead nowhere else than the stream that was
+/// asked for.
+/// </summary>
 [Trait("Size", "rest")]
 public class VerifyingAnotherPlace
 {
@@ -20,7 +19,10 @@ public class VerifyingAnotherPlace
         foreach (var id in new[] { "upd-mine00000001", "upd-others000001" })
         {
             var draft = new UpdateDraft(new OrganisationId("kbt"), new([new("nb", id, "")], [], [], []), []);
-            await silo.Grains.Update(new(id)).Draft(new(Caller.System, id, id), draft, CancellationToken.None).Succeeds();
+            await silo
+                .Grains.Update(new(id))
+                .Draft(new(Caller.System, id, id), draft, CancellationToken.None)
+                .Succeeds();
         }
 
         var verifier = silo.Get<JournalVerifier>();

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Audit;
 
 [Collection("site")]
@@ -38,10 +36,9 @@ public class VerifyingForOneself(RunningGateway gateway)
             hidden.Said()
         );
         await gateway.Operator.Get("/v1/audit/verify?stream=nothing/of-the-kind").IsProblem(404, "audit.no_stream");
-        await gateway.Operator.Get("/v1/audit/verify?stream=update/upd-aaaaaaaaaaaaaaaaaaaaaaaa").IsProblem(
-            404,
-            "audit.no_stream"
-        );
+        await gateway
+            .Operator.Get("/v1/audit/verify?stream=update/upd-aaaaaaaaaaaaaaaaaaaaaaaa")
+            .IsProblem(404, "audit.no_stream");
         await (await gateway.KeyFor(owner, "editor")).Get(there).IsProblem(403, "audit.not_leader");
         await (await gateway.KeyFor(owner, "leader")).Get("/v1/audit/verify").IsProblem(403, "audit.not_operator");
         await gateway.Public.Get("/v1/audit/verify").IsProblem(401, "auth.required");

@@ -1,9 +1,7 @@
 using NetworkBackend.Audit;
 using NetworkBackend.Shared.Audit;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Silo.Storage.Chain;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Audit;
@@ -105,7 +103,9 @@ public class VerifyingSliceBySlice
         do
         {
             slices.Add(
-                await storage.Get<IEventLogVerifier>().Verify(stream, slices.LastOrDefault()?.Next, CancellationToken.None)
+                await storage
+                    .Get<IEventLogVerifier>()
+                    .Verify(stream, slices.LastOrDefault()?.Next, CancellationToken.None)
             );
         } while (slices[^1].Next is not null);
         return slices;

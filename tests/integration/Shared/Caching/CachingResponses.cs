@@ -2,7 +2,6 @@ using System.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api.Caching;
 using NetworkBackend.Changes;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Caching;
@@ -34,7 +33,9 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     public async Task authenticated_responses_and_unlisted_activities_are_not_cached()
     {
         await centre.Create();
-        await gateway.Operator.Patch($"/v1/activities/{centre.Activity}", new { listed = false }, IfMatch.Any).IsStatus(200);
+        await gateway
+            .Operator.Patch($"/v1/activities/{centre.Activity}", new { listed = false }, IfMatch.Any)
+            .IsStatus(200);
         foreach (
             var path in new[] { $"/aktiviteter/{centre.Activity}", $"/calendars/activities/{centre.Activity}.ics" }
         )
@@ -53,7 +54,9 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     [Fact]
     public async Task a_cached_feed_is_served_while_other_documents_wait_for_rendering()
     {
-        var limiter = gateway.Services.GetRequiredService<RenderLimiter>().LimiterFor(OutputSize.Document, isSearch: false)!;
+        var limiter = gateway
+            .Services.GetRequiredService<RenderLimiter>()
+            .LimiterFor(OutputSize.Document, isSearch: false)!;
         await Warm("/feeds/all.atom");
         IDisposable?[] turns =
         [
@@ -130,6 +133,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     private bool IsCached(string path)
     {
         CacheKey key = new(IsHttps: false, gateway.Public.Http.BaseAddress!.Authority, path);
-        return gateway.Services.GetRequiredService<CacheLease>().CurrentResponseStore?.Find(key, TestClock.OrdinaryDay) is not null;
+        return gateway.Services.GetRequiredService<CacheLease>().CurrentResponseStore?.Find(key, TestClock.OrdinaryDay)
+            is not null;
     }
 }

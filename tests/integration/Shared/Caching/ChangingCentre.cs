@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Agendas;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Caching;
 

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api.Caching;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Caching;
 
@@ -14,7 +13,9 @@ internal sealed class FullQueue : IAsyncDisposable
         var slots = gateway.Services.GetRequiredService<RenderLimiter>().LimiterFor(size, isSearch: false)!;
         turns =
         [
-            .. Enumerable.Range(0, RenderLimiter.MostClients).Select(it => slots.AcquireSlot(new($"{it}", 0, 0), default)),
+            .. Enumerable
+                .Range(0, RenderLimiter.MostClients)
+                .Select(it => slots.AcquireSlot(new($"{it}", 0, 0), default)),
         ];
     }
 

@@ -1,7 +1,5 @@
 using System.Text;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Caching;
 

@@ -2,8 +2,6 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api;
 using NetworkBackend.Api.Caching;
 using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Caching;
@@ -87,7 +85,8 @@ public class SearchingSlowly
         protected override SiloSettings Settings(SiloSettings usual) =>
             usual with
             {
-                PostgresConnectionString = $"{database.Options.PostgresConnectionString};Maximum Pool Size={Connections}",
+                PostgresConnectionString =
+                    $"{database.Options.PostgresConnectionString};Maximum Pool Size={Connections}",
             };
     }
 }

@@ -1,11 +1,11 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Proceedings;
 
 namespace NetworkBackend.Tests.Changes;
 
-/// <summary>What becomes public of activities besides what they are: that one is full, and what came of another.</summary>
+/// <summary>
+/// What becomes public of activities besides what they are: that one is full, and what came of another.
+/// </summary>
 internal sealed class Aftermath(IGrainFactory grains, int seed)
 {
     private static readonly CancellationToken none = CancellationToken.None;
@@ -39,12 +39,9 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
         ActivityId id = new($"act-{seed:x8}f2");
         var there = await Confirmed(id, new(null, null, "2025"));
         var (evaluation, proceedings) = (grains.Evaluation(id), grains.Proceedings(id));
-        await evaluation.Plan(
-                    ByCentre,
-                    0,
-                    new([new("overall", null, null, [])], new(TestClock.Now.AddDays(1), null), 3),
-                    none
-                ).Succeeds();
+        await evaluation
+            .Plan(ByCentre, 0, new([new("overall", null, null, [])], new(TestClock.Now.AddDays(1), null), 3), none)
+            .Succeeds();
         await proceedings.Write(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none).Succeeds();
         await there.Hold(ByCentre, null, none).Succeeds();
         await there.Report(ByCentre, null, none).Succeeds();
@@ -73,20 +70,22 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
             ["hope"],
             []
         );
-        await there.Propose(
-                    ByCentre,
-                    new(
-                        centre,
-                        profile,
-                        ActivityFormat.Physical,
-                        time,
-                        [],
-                        [],
-                        new(new(1, []), null, null),
-                        SeatRules.Usual
-                    ),
-                    none
-                ).Succeeds();
+        await there
+            .Propose(
+                ByCentre,
+                new(
+                    centre,
+                    profile,
+                    ActivityFormat.Physical,
+                    time,
+                    [],
+                    [],
+                    new(new(1, []), null, null),
+                    SeatRules.Usual
+                ),
+                none
+            )
+            .Succeeds();
         await there.Confirm(ByCentre, null, none).Succeeds();
         return there;
     }

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Changes;
@@ -68,7 +67,9 @@ public partial class FollowingChanges(RunningGateway gateway)
         await gateway.Public.Get($"/v1/changes?after={old}").IsProblem(410, "changes.resync");
     }
 
-    /// <summary>The first argument of <c>PublicChanges.InsertPublic</c>, or a switch arm that gives or passes on a text.</summary>
+    /// <summary>
+    /// The first argument of <c>PublicChanges.InsertPublic</c>, or a switch arm that gives or passes on a text.
+    /// </summary>
     [GeneratedRegex(@"PublicChanges\.Of\([^,]+|=>\s+(Changes\(\s*\w+,\s+)?""[^""]+""")]
     private static partial Regex PlaceOfAType();
 

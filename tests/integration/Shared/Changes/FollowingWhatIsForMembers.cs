@@ -1,5 +1,4 @@
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Changes;
 
@@ -36,10 +35,9 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
                 TypeOf
             )
         );
-        await reader.Get(page.Text("next").Replace(Of(network), "/v1/changes", StringComparison.Ordinal)).IsProblem(
-            400,
-            "cursor.invalid"
-        );
+        await reader
+            .Get(page.Text("next").Replace(Of(network), "/v1/changes", StringComparison.Ordinal))
+            .IsProblem(400, "cursor.invalid");
     }
 
     [Fact]
@@ -151,8 +149,8 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
             "/v1/updates",
             ExampleItems.Update(owner, "Innad", body: "For oss.", audience, networks)
         );
-        return await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!)).IsStatus(
-            200
-        );
+        return await editor
+            .Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+            .IsStatus(200);
     }
 }

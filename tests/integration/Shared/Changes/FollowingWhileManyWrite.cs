@@ -1,6 +1,4 @@
 using NetworkBackend.Changes;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 using Xunit.Abstractions;
 using static NetworkBackend.Tests.Storage.OpenStorage;
@@ -14,7 +12,8 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
     private const int ChangesEach = 12;
 
     /// <summary>
-    /// Long enough that everybody else waits or goes on meanwhile: half a second of counting, in the middle of a transaction that has its position.
+    /// Long enough that everybody else waits or goes on meanwhile: half a second of counting, in the middle of a
+    /// transaction that has its position.
     /// </summary>
     private static readonly Dictionary<DatabaseKind, string> slow = new()
     {
@@ -55,7 +54,8 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
     }
 
     /// <summary>
-    /// Half a writer's changes are of a thing of its own, the others of one that all of them change. The first writer's transactions stay open for long.
+    /// Half a writer's changes are of a thing of its own, the others of one that all of them change. The first writer's
+    /// transactions stay open for long.
     /// </summary>
     private static async Task Write(OpenStorage process, DatabaseKind kind, int writer, Random random)
     {
@@ -107,7 +107,10 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
         }
     }
 
-    /// <summary>Somebody whose transaction is open all the while, as a backup's is: it keeps neither writers nor followers waiting.</summary>
+    /// <summary>
+    /// Somebody whose transaction is open all the while, as a backup's is: it keeps neither writers nor followers
+    /// waiting.
+    /// </summary>
     private sealed class Bystander(NpgsqlDataSource? source, NpgsqlConnection? connection) : IAsyncDisposable
     {
         public static async Task<Bystander> Stand(FreshDatabase database)

@@ -1,10 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 using Xunit.Abstractions;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
@@ -17,7 +14,9 @@ public class BusyGateway : RunningGateway
     internal override string? DemoFile => SiloHost.DemoFile;
 }
 
-/// <summary>Integrators' programs that follow the changes while the network works, and are killed again and again.</summary>
+/// <summary>
+/// Integrators' programs that follow the changes while the network works, and are killed again and again.
+/// </summary>
 [Trait("Size", "long")]
 public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClassFixture<BusyGateway>
 {
@@ -69,7 +68,9 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
         where now != kept
         select $"{address} is {now} and the copy has {kept}";
 
-    /// <summary>Follows until everything has happened and there is nothing new; killed about every fiftieth time that it writes.</summary>
+    /// <summary>
+    /// Follows until everything has happened and there is nothing new; killed about every fiftieth time that it writes.
+    /// </summary>
     private async Task<Disk> Follow(Disk disk, string start, Random? killer, Task happening)
     {
         var deaths = 0;

@@ -1,9 +1,7 @@
 using System.Diagnostics;
 using NetworkBackend.Centres;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Changes;

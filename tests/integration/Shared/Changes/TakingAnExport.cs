@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Changes;
 
@@ -87,7 +86,8 @@ public class TakingAnExport(RunningGateway gateway)
                 ends = "15:00",
             },
         };
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 path,
                 new
                 {
@@ -96,7 +96,8 @@ public class TakingAnExport(RunningGateway gateway)
                     firstVisit = "Bare kom.",
                 },
                 ("If-None-Match", "*")
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
         var parts = await Parts(await gateway.Public.Get("/v1/export"));
         Assert.Equal((await gateway.Public.Get(path)).Json.ToString(), Line(parts, "hours", centre));

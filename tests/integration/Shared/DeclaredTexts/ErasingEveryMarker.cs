@@ -6,17 +6,20 @@ using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Requests;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Requests.ErasedStory;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.DeclaredTexts;
 
-/// <summary>A new text fails here until it is erased with what docs/privacy/requests.md says, or "What stays" lists it.</summary>
+/// <summary>
+/// A new text fails here until it is erased with what docs/privacy/requests.md says, or "What stays" lists it.
+/// </summary>
 [Trait("Size", "rest")]
 public class ErasingEveryMarker
 {
-    /// <summary>The words of "What stays" in docs/privacy/erasure.md, and the declared texts that they stand for.</summary>
+    /// <summary>
+    /// The words of "What stays" in docs/privacy/erasure.md, and the declared texts that they stand for.
+    /// </summary>
     private static readonly Dictionary<string, string[]> staying = new()
     {
         ["places of activities"] = ["ActivityProfile.place"],
@@ -90,7 +93,9 @@ public class ErasingEveryMarker
                 Assert.Null((await silo.Get<JournalVerifier>().Verify(default)).Break);
                 if (kind == DatabaseKind.Postgres)
                 {
-                    await Waiting.Until(() => silo.Get<PostgresErasurePurger>().VacuumFull(PostgresErasurePurger.ErasableTables, default));
+                    await Waiting.Until(() =>
+                        silo.Get<PostgresErasurePurger>().VacuumFull(PostgresErasurePurger.ErasableTables, default)
+                    );
                 }
             }
 

@@ -1,5 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Evaluations;
 using NetworkBackend.Proceedings;

@@ -1,6 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;

@@ -1,8 +1,6 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Pictures;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Tests.Files;

@@ -1,16 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pages;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.UnsavedTexts;
 using NetworkBackend.Updates;
@@ -20,7 +15,9 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.DeclaredTexts;
 
-/// <summary>Writes markers into everything. Each chapter returns what erases them, as the manual describes it.</summary>
+/// <summary>
+/// Writes markers into everything. Each chapter returns what erases them, as the manual describes it.
+/// </summary>
 internal sealed partial class MarkedStory(Markers markers, SetClock clock)
 {
     private const string Why = "Et navn";
@@ -251,7 +248,10 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         return () => Done(Grains.Person(colleague).Erase(By(Caller.System), default));
     }
 
-    /// <summary>Somebody has a form with a copy of a text, and words of their own. If it stays open, they type on after the erasure.</summary>
+    /// <summary>
+    /// Somebody has a form with a copy of a text, and words of their own. If it stays open, they type on after the
+    /// erasure.
+    /// </summary>
     private async Task Type(string form, string? copied, Caller? by = null, bool staysOpen = true)
     {
         UnsavedText text = new(

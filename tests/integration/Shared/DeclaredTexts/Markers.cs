@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 
 namespace NetworkBackend.Tests.DeclaredTexts;
@@ -10,7 +9,9 @@ internal sealed class Markers
 
     private readonly List<(string Place, string Word)> _written = [];
 
-    /// <summary>Every declared text of the contracts, as <c>Record.path</c>. Parts count where they are declared.</summary>
+    /// <summary>
+    /// Every declared text of the contracts, as <c>Record.path</c>. Parts count where they are declared.
+    /// </summary>
     public static IEnumerable<(string Place, TextField Field)> Declared =>
         from type in typeof(TextField).Assembly.GetExportedTypes()
         where type is { IsAbstract: true, IsSealed: true }

@@ -1,14 +1,14 @@
-using System.Collections.Immutable;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Search;
 
-/// <summary>Both databases find what the terms say, in the order that the tiers and the dates say, whatever came, changed and went before.</summary>
+/// <summary>
+/// Both databases find what the terms say, in the order that the tiers and the dates say, whatever came, changed and
+/// went before.
+/// </summary>
 [Trait("Size", "rest")]
 public class FindingInADatabase
 {
@@ -54,7 +54,9 @@ public class FindingInADatabase
         }
     }
 
-    /// <summary>Two in the same millisecond, and as many as one likes, whose numbers would be the same by chance.</summary>
+    /// <summary>
+    /// Two in the same millisecond, and as many as one likes, whose numbers would be the same by chance.
+    /// </summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_search_document_with_a_colliding_number_gets_the_next_free_number(DatabaseKind kind)
     {

@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Gateway.Running;
-
 namespace NetworkBackend.Tests.Search;
 
 /// <summary>What people find, in which order, and what nobody finds.</summary>
@@ -41,7 +39,9 @@ public class Searching(RunningGateway gateway)
             "/v1/activities",
             ExampleItems.Activity(owner, "2099-01-19T18:00", "2099-01-19T20:00", summary: "Én.\r\nTo.\r\nTa med termos")
         );
-        await editor.Post($"/v1/activities/{created.Text("id")}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await editor
+            .Post($"/v1/activities/{created.Text("id")}/confirm", new { announce = false }, IfMatch.Any)
+            .IsStatus(200);
 
         var found = Assert.Single((await Found($"q=termos&centre={owner}")).Items);
 

@@ -1,7 +1,6 @@
 using System.Text;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Tests.Feeds.Syndication;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Selections;
 
@@ -44,8 +43,11 @@ public sealed class AskingForASelection(RunningGateway gateway)
     [InlineData("/del?tag=mat%2C+drikke", 200, "all.rss?tag=mat%2C%20drikke")]
     [InlineData("/del?list=activities&from=2026-01-01", 200, "Lista begynner alltid")]
     [InlineData("/del?list=responses&from=2026-01-01", 200, "href=\"/del?list=activities\"")]
-    public async Task an_invalid_selection_gets_an_error_explaining_the_valid_values(string address, int status, string expected) =>
-        Assert.Contains(expected, await Text(address, status), StringComparison.Ordinal);
+    public async Task an_invalid_selection_gets_an_error_explaining_the_valid_values(
+        string address,
+        int status,
+        string expected
+    ) => Assert.Contains(expected, await Text(address, status), StringComparison.Ordinal);
 
     [
         Theory,
@@ -55,10 +57,9 @@ public sealed class AskingForASelection(RunningGateway gateway)
     ]
     [InlineData("/feeds/all.rss?from=2027-01-02&to=2027-01-01")]
     public async Task a_webhook_with_an_invalid_selection_gets_422(string selection) =>
-        await gateway.Operator.Post("/v1/webhooks", new { url = "http://127.0.0.1:1024/", selection }).IsProblem(
-            422,
-            "webhook.selection_invalid"
-        );
+        await gateway
+            .Operator.Post("/v1/webhooks", new { url = "http://127.0.0.1:1024/", selection })
+            .IsProblem(422, "webhook.selection_invalid");
 
     [Fact]
     public async Task the_agenda_calendar_shows_group_titles_and_is_linked_only_from_the_sharing_page()
@@ -102,9 +103,7 @@ public sealed class AskingForASelection(RunningGateway gateway)
         var (staff, centre) = (gateway.Operator, await gateway.Centre());
         var corrected = await FollowingASelection.Publish(staff, centre, "Kari");
         var withdrawn = await FollowingASelection.Publish(staff, centre, "Kari");
-        await staff.Patch($"/v1/updates/{corrected}", new { tags = Array.Empty<string>() }, IfMatch.Any).IsStatus(
-            200
-        );
+        await staff.Patch($"/v1/updates/{corrected}", new { tags = Array.Empty<string>() }, IfMatch.Any).IsStatus(200);
         await FollowingASelection.Withdraw(staff, withdrawn);
 
         var feed = $"/feeds/all.atom?centre={centre}";

@@ -1,6 +1,4 @@
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Push;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Webhooks;
 
 namespace NetworkBackend.Tests.Selections;
@@ -44,7 +42,9 @@ public sealed class FollowingASelection(RunningGateway shared)
         await Expect(receiver, $"update.withdrawn {earlier} True", $"update.centres_changed {late} False");
         await staff.Patch($"/v1/updates/{late}", new { tags = Array.Empty<string>() }, IfMatch.Any).IsStatus(200);
         await Expect(receiver, $"update.revised {late} True");
-        await staff.Post($"/v1/updates/{late}/redactions", new { revision = 2, reason = "Et navn" }, IfMatch.Any).IsStatus(200);
+        await staff
+            .Post($"/v1/updates/{late}/redactions", new { revision = 2, reason = "Et navn" }, IfMatch.Any)
+            .IsStatus(200);
         var seq = await Expect(receiver, $"update.redacted {late} True");
         await Waiting.Until(async () => !(await staff.Get($"{webhook}/deliveries?state=pending")).Items.Any());
         Assert.InRange((await staff.Post($"{webhook}/replay", new { since = seq - 1 })).Status, 200, 202);

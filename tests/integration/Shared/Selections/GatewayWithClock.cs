@@ -1,9 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api;
 using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Selections;
 
@@ -12,7 +10,11 @@ internal sealed class GatewayWithClock(FreshDatabase database, SetClock clock) :
 {
     internal override GatewayOptions Options => base.Options with { ReadsPerMinute = 0, WritesPerMinute = 0 };
 
-    protected override SiloSettings Settings(SiloSettings usual) => usual with { PostgresConnectionString = database.Options.PostgresConnectionString };
+    protected override SiloSettings Settings(SiloSettings usual) =>
+        usual with
+        {
+            PostgresConnectionString = database.Options.PostgresConnectionString,
+        };
 
     protected override void Add(IServiceCollection services) => clock.Set(services);
 }

@@ -1,6 +1,5 @@
 using System.Text;
 using NetworkBackend.Tests.Feeds.Syndication;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Selections;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Selections;
@@ -45,7 +44,9 @@ internal sealed record WrittenItem(string List, string Id, DateOnly Day)
         Values.TryGetValue((parameter, value.ToLowerInvariant()), out var step) ? step : null;
 }
 
-/// <summary>Writes random news, offerings, activities and responses through the API, and notes those that are public.</summary>
+/// <summary>
+/// Writes random news, offerings, activities and responses through the API, and notes those that are public.
+/// </summary>
 internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Random random)
 {
     public static readonly Dictionary<string, string[]> Choices = new()
@@ -89,7 +90,8 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
     {
         foreach (var (id, (place, _, region)) in centres)
         {
-            await gateway.Operator.Put(
+            await gateway
+                .Operator.Put(
                     $"/v1/centres/{id}",
                     new
                     {
@@ -99,22 +101,23 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
                         region,
                     },
                     ("If-None-Match", "*")
-                ).IsStatus(201);
+                )
+                .IsStatus(201);
         }
 
         var member = new { kind = "ngo", name = "Foreningen" };
         await gateway.Operator.Put("/v1/members/foreningen", member, ("If-None-Match", "*")).IsStatus(201);
         foreach (var id in Choices["network"])
         {
-            await gateway.Operator.Put(
-                    $"/v1/networks/{id}",
-                    new { kind = "regional", name = id },
-                    ("If-None-Match", "*")
-                ).IsStatus(201);
+            await gateway
+                .Operator.Put($"/v1/networks/{id}", new { kind = "regional", name = id }, ("If-None-Match", "*"))
+                .IsStatus(201);
         }
     }
 
-    /// <summary>Writes an update, and returns something that happens to it later. The first ones are never public.</summary>
+    /// <summary>
+    /// Writes an update, and returns something that happens to it later. The first ones are never public.
+    /// </summary>
     public async Task<Func<Task>> Update(int number)
     {
         var (owner, word, topics, tags) = (One(Choices["centre"]), One(Choices["q"]), Some("topic"), Some("tag"));
@@ -281,7 +284,8 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         );
         var response = $"/v1/consultations/{id}/response";
         await leader.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
-        await leader.Post(
+        await leader
+            .Post(
                 response,
                 new
                 {
@@ -290,14 +294,14 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
                     quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
                     sections = new[] { new { title = "Innledning", text = "Vi støtter forslaget." } },
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         await leader.Post($"{response}/freeze", null).IsStatus(200);
         await leader.Post($"{response}/signing", null).IsStatus(200);
         var hash = (await leader.Get($"{response}/sections/1")).Text("hash");
-        await leader.Put(
-                $"{response}/verdicts/{owner}",
-                new { verdict = "sign", read = new[] { new { section = 1, hash } } }
-            ).IsStatus(200);
+        await leader
+            .Put($"{response}/verdicts/{owner}", new { verdict = "sign", read = new[] { new { section = 1, hash } } })
+            .IsStatus(200);
         if (isSubmitted)
         {
             Assert.InRange(
@@ -323,18 +327,18 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
     private async Task Accept(WrittenItem item, string centre)
     {
         Tick();
-        await gateway.Operator.Post($"/v1/updates/{item.Id}/consents/{centre}", new { answer = "accept" }).IsStatus(
-            200
-        );
+        await gateway
+            .Operator.Post($"/v1/updates/{item.Id}/consents/{centre}", new { answer = "accept" })
+            .IsStatus(200);
         Note(item, centre, [("joint", ["yes"]), ("place", [centres[centre].Near])]);
     }
 
     private async Task AcceptAsMember(WrittenItem item, string owner)
     {
         Tick();
-        await gateway.Operator.Post($"/v1/updates/{item.Id}/consents/foreningen", new { answer = "accept" }).IsStatus(
-            200
-        );
+        await gateway
+            .Operator.Post($"/v1/updates/{item.Id}/consents/foreningen", new { answer = "accept" })
+            .IsStatus(200);
         Note(item, owner, [("member", Choices["member"])]);
     }
 
@@ -349,9 +353,9 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
 
     private async Task Withdraw(WrittenItem item)
     {
-        await gateway.Operator.Post($"/v1/updates/{item.Id}/withdraw", new { reason = "Feil" }, IfMatch.Any).IsStatus(
-            200
-        );
+        await gateway
+            .Operator.Post($"/v1/updates/{item.Id}/withdraw", new { reason = "Feil" }, IfMatch.Any)
+            .IsStatus(200);
         Items.Remove(item);
     }
 

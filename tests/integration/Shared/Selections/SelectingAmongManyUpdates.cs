@@ -1,17 +1,17 @@
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
 using NetworkBackend.Selections.News;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Selections;
 
-/// <summary>Enough updates for several blocks of the index, and for words that are not among the first candidates.</summary>
+/// <summary>
+/// Enough updates for several blocks of the index, and for words that are not among the first candidates.
+/// </summary>
 public sealed class SelectingAmongManyUpdates
 {
     private const int Updates = 1500;
@@ -50,7 +50,11 @@ public sealed class SelectingAmongManyUpdates
             var expected =
                 from item in items
                 let entered = item.Labels.Where(it => tags.Contains(it.Label.Value)).Min(it => (long?)it.SinceTicks)
-                where entered is not null && !item.HasLeftFeed && item.FirstPublishedAt >= period.From && item.FirstPublishedAt < period.To
+                where
+                    entered is not null
+                    && !item.HasLeftFeed
+                    && item.FirstPublishedAt >= period.From
+                    && item.FirstPublishedAt < period.To
                 where words is null || HasWord(item)
                 orderby entered descending, item.FeedVersionAtJoining descending
                 select item.Id;

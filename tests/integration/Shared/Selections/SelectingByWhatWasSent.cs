@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Gateway.Conventions;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Webhooks;
 
 namespace NetworkBackend.Tests.Selections;

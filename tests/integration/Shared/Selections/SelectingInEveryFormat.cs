@@ -7,9 +7,7 @@ using NetworkBackend.Feeds;
 using NetworkBackend.Selections;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Feeds.Syndication;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Web.Selections;
 
 namespace NetworkBackend.Tests.Selections;
@@ -86,7 +84,9 @@ public sealed partial class SelectingInEveryFormat
         );
     }
 
-    /// <summary>All were accepted today, days after their publication. Readers that go by dates would skip them with that date.</summary>
+    /// <summary>
+    /// All were accepted today, days after their publication. Readers that go by dates would skip them with that date.
+    /// </summary>
     private async Task CompareDates()
     {
         foreach (var query in new[] { "", $"?from={firstDay:O}" })
@@ -131,7 +131,9 @@ public sealed partial class SelectingInEveryFormat
         }
     }
 
-    /// <summary>Announcements of responses stay, and so do those of activities at the address without the parameter.</summary>
+    /// <summary>
+    /// Announcements of responses stay, and so do those of activities at the address without the parameter.
+    /// </summary>
     private async Task CompareNewsWithoutActivities()
     {
         var all = await Read($"/v1/feeds/all?from={firstDay:O}");

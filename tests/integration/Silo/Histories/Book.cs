@@ -1,11 +1,7 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 using NetworkBackend.Updates;
 
@@ -26,7 +22,9 @@ internal sealed record Answering(OrganisationId Centre, ConsentAnswer Answer);
 internal sealed record Joining(string How);
 
 /// <summary>One command, with the interval in which it took effect, if it did. The book's clock only counts.</summary>
-/// <param name="Number">Which one; its caller's person is named after it, so that the journal says which command an event is of.</param>
+/// <param name="Number">
+/// Which one; its caller's person is named after it, so that the journal says which command an event is of.
+/// </param>
 /// <param name="Stream">The stream it was sent to.</param>
 /// <param name="By">Who sent it.</param>
 /// <param name="Asked">What for.</param>

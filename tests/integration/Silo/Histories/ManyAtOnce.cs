@@ -1,17 +1,14 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 using Xunit.Abstractions;
 
 namespace NetworkBackend.Tests.Silo.Histories;
 
 /// <summary>
-/// Many act at once for several centres, at random but from a seed, while others look at everything all the time. Nobody sees what cannot have been so when
-/// they looked, and in the end everything is as one command after the other, in the journal's order, makes it.
+/// Many act at once for several centres, at random but from a seed, while others look at everything all the time.
+/// Nobody sees what cannot have been so when they looked, and in the end everything is as one command after the other,
+/// in the journal's order, makes it.
 /// </summary>
 [Trait("Size", "long")]
 public sealed class ManyAtOnce(ITestOutputHelper output)
@@ -24,7 +21,9 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task concurrent_random_commands_show_nothing_without_consent_and_end_as_the_event_log_says(DatabaseKind kind)
+    public async Task concurrent_random_commands_show_nothing_without_consent_and_end_as_the_event_log_says(
+        DatabaseKind kind
+    )
     {
         List<Trial> tried = [];
         while (tried.Count < trials || (!EnoughHappened(tried) && tried.Count < 10 * trials)) // chance may leave one history without a joint update
@@ -121,7 +120,10 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
         }
     }
 
-    /// <summary>Every accepted command is known to the journal, where it was sent, and changed nothing if it has no event; a refused one is not.</summary>
+    /// <summary>
+    /// Every accepted command is known to the journal, where it was sent, and changed nothing if it has no event; a
+    /// refused one is not.
+    /// </summary>
     private static async Task<List<string>> OfCommands(
         IEventStore store,
         IEnumerable<Act> acts,

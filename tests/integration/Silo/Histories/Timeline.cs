@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo.Histories;
@@ -16,7 +13,10 @@ internal sealed record Effect(long Sent, long Answered, bool Told)
     public static Effect AtTheStart { get; } = new(0, 0, true);
 }
 
-/// <summary>One update's history: the journal's events, each with the command that it came of, and what the model is after each of them.</summary>
+/// <summary>
+/// One update's history: the journal's events, each with the command that it came of, and what the model is after each
+/// of them.
+/// </summary>
 internal sealed class Timeline
 {
     private readonly List<(Effect Effect, Model After, long Version)> _steps = [];
@@ -77,7 +77,9 @@ internal sealed class Timeline
     public bool MayBe(Func<Model, bool> what, Seen seen) =>
         MayBe(_steps.Select(it => (it.Effect, what(it.After))), seen);
 
-    /// <summary>The same for any effects. What was answered before the look is over, where feeds show it once they have heard.</summary>
+    /// <summary>
+    /// The same for any effects. What was answered before the look is over, where feeds show it once they have heard.
+    /// </summary>
     public static bool MayBe(IEnumerable<(Effect Effect, bool IsSo)> effects, Seen seen)
     {
         var (began, isSo) = (default(Effect), false);

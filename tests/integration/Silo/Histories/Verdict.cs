@@ -1,10 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo.Histories;
 
-/// <summary>Judges what was seen by what may have been so just then, and gives each thing that cannot have been.</summary>
+/// <summary>
+/// Judges what was seen by what may have been so just then, and gives each thing that cannot have been.
+/// </summary>
 internal sealed class Verdict(IReadOnlyDictionary<UpdateId, Timeline> timelines, IReadOnlyList<Belonging> belongings)
 {
     /// <summary>Everything that somebody saw and that should not have been there.</summary>
@@ -123,7 +124,9 @@ internal sealed class Verdict(IReadOnlyDictionary<UpdateId, Timeline> timelines,
         }
     }
 
-    /// <summary>What is for members only is seen by who may have been a member of a network that it may have been in.</summary>
+    /// <summary>
+    /// What is for members only is seen by who may have been a member of a network that it may have been in.
+    /// </summary>
     private bool MayRead(Seen seen, Shown entry, Timeline history)
     {
         if (seen.Feed is { MembersOf: null })

@@ -1,12 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo.Histories;
 
-/// <summary>Where the histories happen: the demo network's centres, and those who come into two of its networks and leave them.</summary>
+/// <summary>
+/// Where the histories happen: the demo network's centres, and those who come into two of its networks and leave them.
+/// </summary>
 internal static class Scene
 {
     public const int Updates = 22;

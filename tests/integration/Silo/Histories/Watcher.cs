@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo.Histories;
@@ -50,7 +47,9 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
         }
     }
 
-    /// <summary>One look at every feed, as its readers see it; how much else was seen depends on the processor.</summary>
+    /// <summary>
+    /// One look at every feed, as its readers see it; how much else was seen depends on the processor.
+    /// </summary>
     public async Task LookAround()
     {
         foreach (var feed in PublicFeeds)

@@ -3,7 +3,10 @@ using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>Lets an activity begin when a test is ready for it. A test that plans one a few seconds ahead comes too late on a busy machine.</summary>
+/// <summary>
+/// Lets an activity begin when a test is ready for it. A test that plans one a few seconds ahead comes too late on a
+/// busy machine.
+/// </summary>
 internal static class Beginning
 {
     /// <summary>Moves the activity at this address to the next moment, and ends when it has begun.</summary>

@@ -8,7 +8,9 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>A conference of sagatun, with kbt and varres, in Gardermoen on 15 September 2026 from nine to four.</summary>
+/// <summary>
+/// A conference of sagatun, with kbt and varres, in Gardermoen on 15 September 2026 from nine to four.
+/// </summary>
 internal static class Example
 {
     public static readonly OrganisationId Sagatun = new("sagatun");
@@ -140,7 +142,8 @@ internal static class Example
     public static Activity Halted(this Activity activity, ActivityShape shape = ActivityShape.Postponed) =>
         activity.Reshaped(To(shape));
 
-    public static Activity Held(this Activity activity) => activity.After(activity.MarkAsHeld(Editor(Sagatun), null, Ends));
+    public static Activity Held(this Activity activity) =>
+        activity.After(activity.MarkAsHeld(Editor(Sagatun), null, Ends));
 
     public static Decision<ActivityEvent> Change(this Activity activity, ActivityChange change) =>
         activity.ChangeFactsSeatsAndRules(Editor(Sagatun), null, change, ActivityContext.Empty, Noon);

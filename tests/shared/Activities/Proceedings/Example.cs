@@ -39,7 +39,8 @@ internal static class Example
         it.WritePart(Organiser, 0, Text(PartId.Minutes, "Referat", "Alle var der."))
     );
 
-    public static ProceedingsPart Text(PartId id, string title, string text) => ProceedingsPart.NormaliseAndCreate(id, new(title, text), Noon).Part!;
+    public static ProceedingsPart Text(PartId id, string title, string text) =>
+        ProceedingsPart.NormaliseAndCreate(id, new(title, text), Noon).Part!;
 
     public static ActivityProceedings After(
         this ActivityProceedings proceedings,

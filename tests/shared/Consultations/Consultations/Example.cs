@@ -8,7 +8,9 @@ using NetworkBackend.Shared.PersonalData;
 
 namespace NetworkBackend.Tests.Consultations;
 
-/// <summary>A hearing that kbt found and answers with varres and bikuben; its deadline is 1 June 2026 at noon in Norway.</summary>
+/// <summary>
+/// A hearing that kbt found and answers with varres and bikuben; its deadline is 1 June 2026 at noon in Norway.
+/// </summary>
 internal static class Example
 {
     public static readonly OrganisationId Kbt = new("kbt");
@@ -120,7 +122,12 @@ internal static class Example
         CentreVerdict verdict,
         string? text = null,
         DateTimeOffset? now = null
-    ) => consultation.Response.Judge(Work(Leader(verdict.Centre), consultation.EnforcedTimeLimits, now ?? Noon), verdict, text);
+    ) =>
+        consultation.Response.Judge(
+            Work(Leader(verdict.Centre), consultation.EnforcedTimeLimits, now ?? Noon),
+            verdict,
+            text
+        );
 
     public static Consultation Signed(this Consultation consultation, params OrganisationId[] centres) =>
         centres.Aggregate(consultation, (state, centre) => state.After(state.Judge(state.Says(centre))));

@@ -76,7 +76,9 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
         _room.Release(AtOnce);
     }
 
-    /// <summary>Writes and publishes updates until the server answers no more, or it is told that it is enough.</summary>
+    /// <summary>
+    /// Writes and publishes updates until the server answers no more, or it is told that it is enough.
+    /// </summary>
     public async Task Write(Func<string, HttpClient> with, int most, CancellationToken enough = default)
     {
         var clients = keys.ToDictionary(it => it.Key, it => with(it.Value));
@@ -112,7 +114,8 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
     }
 
     /// <summary>
-    /// Sends everything again: what was answered must be answered the same, what was not is now carried out, once. Afterwards every update is published.
+    /// Sends everything again: what was answered must be answered the same, what was not is now carried out, once.
+    /// Afterwards every update is published.
     /// </summary>
     public async Task<IReadOnlyList<string>> Resend(Func<string, HttpClient> with)
     {
@@ -224,7 +227,9 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
         }
     }
 
-    /// <summary>Sends what has no answer yet. An outage is none to remember: the request may or may not have been carried out.</summary>
+    /// <summary>
+    /// Sends what has no answer yet. An outage is none to remember: the request may or may not have been carried out.
+    /// </summary>
     private async Task Answer(Sent sent, Dictionary<string, HttpClient> clients)
     {
         if (sent.First is not null)

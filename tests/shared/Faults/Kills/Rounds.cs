@@ -44,17 +44,24 @@ internal sealed class Rounds : IDisposable
     public Task Write(IServed server, int most, CancellationToken enough = default) =>
         Task.WhenAll(Enumerable.Range(0, Writers).Select(_ => Ledger.Write(server.With, most, enough)));
 
-    /// <summary>What is wrong on a server that was started after a fault; nothing when every promise was kept.</summary>
+    /// <summary>
+    /// What is wrong on a server that was started after a fault; nothing when every promise was kept.
+    /// </summary>
     public Task<IReadOnlyList<string>> Check(IServed server) => Check(server, told: false, Known());
 
-    /// <summary>The same on one that has the data of an earlier instant, before which these requests were answered.</summary>
+    /// <summary>
+    /// The same on one that has the data of an earlier instant, before which these requests were answered.
+    /// </summary>
     public async Task<IReadOnlyList<string>> CheckAsOf(IServed server, IEnumerable<Sent> answered)
     {
         using Rounds then = new(Ledger.Knowing(answered));
         return await then.Check(server, told: false, Known());
     }
 
-    /// <summary>The same on one that lived on: a feed that was still to hear hears within two minutes, or when the request is sent again.</summary>
+    /// <summary>
+    /// The same on one that lived on: a feed that was still to hear hears within two minutes, or when the request is
+    /// sent again.
+    /// </summary>
     public Task<IReadOnlyList<string>> CheckSurvivor(IServed server) => Check(server, told: true, Known());
 
     /// <summary>Ends when every published update is in its feeds, without anything being sent again.</summary>

@@ -6,8 +6,9 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Tests.Gateway.Described;
 
 /// <summary>
-/// Checks JSON against a schema of an OpenAPI document: the part of JSON Schema that such documents use, and an error for any other. A member that the
-/// schema does not name is an error too, although a client would let it pass, because then the document lags behind.
+/// Checks JSON against a schema of an OpenAPI document: the part of JSON Schema that such documents use, and an error
+/// for any other. A member that the schema does not name is an error too, although a client would let it pass, because
+/// then the document lags behind.
 /// </summary>
 internal sealed class Schema(JsonElement document)
 {

@@ -119,7 +119,9 @@ internal static class ExampleItems
             sections = new[] { new { title = "Bolig", text = "Alle trenger et hjem." } },
         };
 
-    /// <summary>An item for a collection of the API, such as "updates". Updates and offerings are published at once.</summary>
+    /// <summary>
+    /// An item for a collection of the API, such as "updates". Updates and offerings are published at once.
+    /// </summary>
     public static object Of(string kind, string owner) =>
         kind switch
         {

@@ -28,5 +28,9 @@ internal sealed class GatewayOnDatabase(FreshDatabase database) : RunningGateway
         }
     }
 
-    protected override SiloSettings Settings(SiloSettings usual) => usual with { PostgresConnectionString = database.Options.PostgresConnectionString };
+    protected override SiloSettings Settings(SiloSettings usual) =>
+        usual with
+        {
+            PostgresConnectionString = database.Options.PostgresConnectionString,
+        };
 }

@@ -21,8 +21,8 @@ using NetworkBackend.Web.Desk.Layout;
 namespace NetworkBackend.Tests.Gateway.Running;
 
 /// <summary>
-/// The whole application on a port of its own, with an empty database: SQLite, unless <c>NETWORK_TEST_DATABASE</c> names PostgreSQL.
-/// Tests share it and make what they need under ids of their own.
+/// The whole application on a port of its own, with an empty database: SQLite, unless <c>NETWORK_TEST_DATABASE</c>
+/// names PostgreSQL. Tests share it and make what they need under ids of their own.
 /// </summary>
 public partial class RunningGateway : IAsyncLifetime
 {
@@ -99,9 +99,12 @@ public partial class RunningGateway : IAsyncLifetime
         builder.Services.AddGateway((Options with { Issuers = await WriteIssuers() }).WithIssuers());
         builder.Services.AddSingleton<IMailSender>(Post);
 
-        // It would make calls at times that no test chooses. Without its copy, every page is the real one, however slow the machine is.
+        // It would make calls at times that no test chooses. Without its copy, every page is the real one, however slow
+        // the machine is.
         builder.Services.Remove(
-            builder.Services.Single(it => !it.IsKeyedService && it.ImplementationType == typeof(OpeningHoursCopyService))
+            builder.Services.Single(it =>
+                !it.IsKeyedService && it.ImplementationType == typeof(OpeningHoursCopyService)
+            )
         );
         Add(builder.Services);
         var built = builder.Build();
@@ -137,10 +140,16 @@ public partial class RunningGateway : IAsyncLifetime
         }
 
         postgres = await Databases.Fresh(DatabaseKind.Postgres);
-        return settings with { PostgresConnectionString = postgres.Options.PostgresConnectionString, JournalKey = postgres.Options.JournalKey };
+        return settings with
+        {
+            PostgresConnectionString = postgres.Options.PostgresConnectionString,
+            JournalKey = postgres.Options.JournalKey,
+        };
     }
 
-    /// <summary>The API's description. All gateways have the same one, and each would need a second to make it.</summary>
+    /// <summary>
+    /// The API's description. All gateways have the same one, and each would need a second to make it.
+    /// </summary>
     private static async Task<JsonElement> Describe(Client client)
     {
         await describing.WaitAsync();
@@ -216,7 +225,9 @@ public partial class RunningGateway : IAsyncLifetime
         return id;
     }
 
-    /// <summary>Somebody with a key for an organisation: with all permissions of the role, if no scopes are given.</summary>
+    /// <summary>
+    /// Somebody with a key for an organisation: with all permissions of the role, if no scopes are given.
+    /// </summary>
     internal async Task<Client> KeyFor(string organisation, string role, params string[] scopes)
     {
         var reply = await Operator.Post(

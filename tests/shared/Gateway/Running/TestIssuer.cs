@@ -8,7 +8,9 @@ using NetworkBackend.Tests.Sources.Fetching;
 
 namespace NetworkBackend.Tests.Gateway.Running;
 
-/// <summary>An issuer of tokens on this machine: it describes itself, shows its public keys, and signs whatever a test wants.</summary>
+/// <summary>
+/// An issuer of tokens on this machine: it describes itself, shows its public keys, and signs whatever a test wants.
+/// </summary>
 internal sealed class TestIssuer : IAsyncDisposable
 {
     // Making or importing an RSA key is slow, and every gateway has three. So each name has one key for the whole run.
@@ -70,8 +72,9 @@ internal sealed class TestIssuer : IAsyncDisposable
     public byte[] PublicText(string kid) => Encoding.ASCII.GetBytes(keys[kid].ExportSubjectPublicKeyInfoPem());
 
     /// <summary>
-    /// A token with these claims; <c>iss</c> and <c>exp</c> are this issuer's and five minutes, unless the claims have others. Its header has <c>kid</c> and
-    /// <c>alg</c> alone, as Digdir documents it for access tokens, unless a type is given.
+    /// A token with these claims; <c>iss</c> and <c>exp</c> are this issuer's and five minutes, unless the claims have
+    /// others. Its header has <c>kid</c> and <c>alg</c> alone, as Digdir documents it for access tokens, unless a type
+    /// is given.
     /// </summary>
     public string Token(object claims, string kid = "one", string? type = null, string? named = null)
     {

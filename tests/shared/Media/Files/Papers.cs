@@ -15,7 +15,9 @@ internal static class Papers
     public static byte[] Pdf(params string[] pages) => PdfWith("", "", pages);
 
     /// <param name="information">The entries of the document information, such as <c>/Author (Kari)</c>.</param>
-    /// <param name="annotation">The entries of an annotation on the first page; empty for none. A field is also in the form.</param>
+    /// <param name="annotation">
+    /// The entries of an annotation on the first page; empty for none. A field is also in the form.
+    /// </param>
     /// <param name="pages">The text of each page.</param>
     public static byte[] PdfWith(string information, string annotation, params string[] pages)
     {

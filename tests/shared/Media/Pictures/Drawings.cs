@@ -9,7 +9,10 @@ internal static class Drawings
 
     public static byte[] Jpeg(int width, int height) => Encoded(width, height, SKEncodedImageFormat.Jpeg);
 
-    /// <summary>A JPEG as a telephone that was held upright writes it: lying, with a note that it is to be turned, and with where it was taken.</summary>
+    /// <summary>
+    /// A JPEG as a telephone that was held upright writes it: lying, with a note that it is to be turned, and with
+    /// where it was taken.
+    /// </summary>
     public static byte[] Turned(int width, int height)
     {
         // An Exif segment with one entry, the orientation: 6, a quarter turn to the right.

@@ -3,7 +3,9 @@ using NetworkBackend.Tests.Sources.Fetching;
 
 namespace NetworkBackend.Tests.Sources;
 
-/// <summary>Tests with a centre of their own, its editor, and a server elsewhere on this machine that it takes news from.</summary>
+/// <summary>
+/// Tests with a centre of their own, its editor, and a server elsewhere on this machine that it takes news from.
+/// </summary>
 [Collection("sources")]
 public abstract class CentreWithSources(RunningGateway gateway) : IAsyncLifetime
 {

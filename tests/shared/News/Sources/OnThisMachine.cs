@@ -5,7 +5,10 @@ using NetworkBackend.Shared.Outbound;
 
 namespace NetworkBackend.Tests.Sources;
 
-/// <summary>Connections that never leave this machine, even if the check of addresses were broken: a test that tries gets an error instead.</summary>
+/// <summary>
+/// Connections that never leave this machine, even if the check of addresses were broken: a test that tries gets an
+/// error instead.
+/// </summary>
 internal static class OnThisMachine
 {
     public static IServiceCollection Stay(IServiceCollection services) =>

@@ -4,7 +4,9 @@ using System.Text.Json;
 
 namespace NetworkBackend.Tests.Streams;
 
-/// <summary>Somebody who follows a stream of events, with .NET's own reader of the format, and comes back where they were.</summary>
+/// <summary>
+/// Somebody who follows a stream of events, with .NET's own reader of the format, and comes back where they were.
+/// </summary>
 internal sealed class EventReader : IAsyncDisposable
 {
     private readonly CancellationTokenSource _over = new();
@@ -22,7 +24,10 @@ internal sealed class EventReader : IAsyncDisposable
 
     public ConcurrentQueue<(string Type, string? Id, JsonElement Data)> Has { get; } = [];
 
-    /// <summary>The last id that it has read. If it leaves in the middle of an event, this may be the id of an event that it does not have.</summary>
+    /// <summary>
+    /// The last id that it has read. If it leaves in the middle of an event, this may be the id of an event that it
+    /// does not have.
+    /// </summary>
     public string LastId => _parser.LastEventId;
 
     public HttpResponseMessage Response => _response;

@@ -18,8 +18,8 @@ internal sealed class Disk
 internal sealed class Killed : Exception;
 
 /// <summary>
-/// A program as an integrator would write it: it keeps a copy of everything public, and knows of nothing but the changes, the addresses that
-/// docs/api/changes.md gives for each kind of thing, and its disk.
+/// A program as an integrator would write it: it keeps a copy of everything public, and knows of nothing but the
+/// changes, the addresses that docs/api/changes.md gives for each kind of thing, and its disk.
 /// </summary>
 /// <param name="client">Whom it asks as.</param>
 /// <param name="disk">What it had when it was last killed.</param>

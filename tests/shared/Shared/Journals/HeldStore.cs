@@ -6,8 +6,9 @@ using NetworkBackend.Tests.Simulation.Storage;
 namespace NetworkBackend.Tests.Journals;
 
 /// <summary>
-/// The simulation's database, where a test says when an append goes through and what comes of it. What waits for an append goes on inside the call that
-/// lets it through, on the same thread, as long as it was begun by <see cref="Turn"/>: a journal takes turns and is not made for two threads.
+/// The simulation's database, where a test says when an append goes through and what comes of it. What waits for an
+/// append goes on inside the call that lets it through, on the same thread, as long as it was begun by
+/// <see cref="Turn"/>: a journal takes turns and is not made for two threads.
 /// </summary>
 internal sealed class HeldStore : IEventStore
 {
@@ -112,7 +113,10 @@ internal sealed class HeldStore : IEventStore
         return Task.CompletedTask;
     }
 
-    /// <summary>Runs every continuation at once. Without a context, .NET queues all but the first of a task's continuations to the thread pool.</summary>
+    /// <summary>
+    /// Runs every continuation at once. Without a context, .NET queues all but the first of a task's continuations to
+    /// the thread pool.
+    /// </summary>
     private sealed class SameThread : SynchronizationContext
     {
         public override void Post(SendOrPostCallback d, object? state)

@@ -44,7 +44,9 @@ internal enum Bug
     /// <summary>Feeds change in a transaction of their own, after the update's.</summary>
     FeedsInASecondTransaction,
 
-    /// <summary>What happens to feeds is worked out once for a command, and not again when the command is decided again.</summary>
+    /// <summary>
+    /// What happens to feeds is worked out once for a command, and not again when the command is decided again.
+    /// </summary>
     FeedsOfAnEarlierDecision,
 
     /// <summary>Two updates that join a feed at once are given the same version of it.</summary>

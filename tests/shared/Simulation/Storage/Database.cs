@@ -5,7 +5,10 @@ using NetworkBackend.Tests.Simulation.Bugs;
 
 namespace NetworkBackend.Tests.Simulation.Storage;
 
-/// <summary>What is durable, and the rules that the database keeps: the contract of the real one in memory. Survives every crash.</summary>
+/// <summary>
+/// What is durable, and the rules that the database keeps: the contract of the real one in memory. Survives every
+/// crash.
+/// </summary>
 internal sealed class Database(Bug bug = Bug.None)
 {
     private readonly Dictionary<string, List<Recorded>> _streams = [];
@@ -192,7 +195,15 @@ internal sealed class Database(Bug bug = Bug.None)
         );
         stream.Add(new(recorded, request.CommandToRemember?.Id));
         WriteRow(change.Stream, EventJson<FeedEvent>.Read(change.Type, change.Payload), version, request.At);
-        Committed?.Invoke(request with { Stream = change.Stream, CommandToRemember = null, SharedEvents = [] }, [recorded]);
+        Committed?.Invoke(
+            request with
+            {
+                Stream = change.Stream,
+                CommandToRemember = null,
+                SharedEvents = [],
+            },
+            [recorded]
+        );
     }
 
     private void WriteRow(string stream, FeedEvent change, long version, DateTimeOffset at)

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Evidence;
 

@@ -58,7 +58,9 @@ public class WritingACsvFile
         Assert.Equal("År;Navn\r\n2027;\"Kafé;' =1+1\"\r\n", Encoding.UTF8.GetString(file.AsSpan(3)));
     }
 
-    /// <summary>Wherever a program splits it, and however little it cares for quotes, no part begins as a formula does.</summary>
+    /// <summary>
+    /// Wherever a program splits it, and however little it cares for quotes, no part begins as a formula does.
+    /// </summary>
     [Theory, InlineData(','), InlineData(';'), InlineData('\t'), InlineData('|')]
     public void no_cell_starts_a_formula_whichever_separator_splits_the_file(char separator)
     {

@@ -1,4 +1,5 @@
-// The tour in tests/system/Tour/tour.md, step by step, through a client that knows nothing but the API's description. Prints what the page says.
+// The tour in tests/system/Tour/tour.md, step by step, through a client that knows nothing but the API's description.
+// Prints what the page says.
 //   dotnet tour.dll http://127.0.0.1:8080 "$(cat data/operator.key)"
 using System.Net;
 using System.Net.Http.Headers;
@@ -92,7 +93,8 @@ await InFeedOf("sagatun");
 await Done(sagatun.V1.Updates[id].Consents["sagatun"].PostAsync(yes));
 await InFeedOf("sagatun");
 
-// The same feeds as files, with their hub, and as a stream of events, for which a client that answers with whole documents has no use.
+// The same feeds as files, with their hub, and as a stream of events, for which a client that answers with whole
+// documents has no use.
 Say(
     Found(
         "<title>Felles saker</title>",

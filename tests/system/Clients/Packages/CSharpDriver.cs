@@ -6,7 +6,9 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Clients.Packages;
 
-/// <summary>The same steps as <c>clients/typescript/test/driver.ts</c>, with a client from <see cref="IHttpClientFactory"/>.</summary>
+/// <summary>
+/// The same steps as <c>clients/typescript/test/driver.ts</c>, with a client from <see cref="IHttpClientFactory"/>.
+/// </summary>
 internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
 {
     private readonly NetworkClient _client = new ServiceCollection()

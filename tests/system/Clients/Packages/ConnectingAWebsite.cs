@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.ApiClient;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Start;
 

@@ -2,12 +2,13 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Tour;
 
 namespace NetworkBackend.Tests.Clients.Packages;
 
-/// <summary>Runs the commands and programs of docs/api/clients.md, with the built packages, outside the repository.</summary>
+/// <summary>
+/// Runs the commands and programs of docs/api/clients.md, with the built packages, outside the repository.
+/// </summary>
 [Collection("clients")]
 public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
 {
@@ -34,7 +35,8 @@ public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
             variables = variables.Replace(key, await desk.Like(key), StringComparison.Ordinal);
         }
 
-        // NuGet would keep an earlier build of the same version. Everything else comes from the caches that the build has filled.
+        // NuGet would keep an earlier build of the same version. Everything else comes from the caches that the build
+        // has filled.
         variables += $$"""
             mkdir -p {{_folder}}/nuget
             cp -ru "${NUGET_PACKAGES:-$HOME/.nuget/packages}/standardwebhooks" {{_folder}}/nuget/ || true

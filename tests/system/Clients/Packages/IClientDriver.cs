@@ -10,7 +10,9 @@ internal interface IClientDriver
 
     Task Mirror(string owner, Post[] posts);
 
-    /// <summary>Makes the calls for files, erasure, responses, networks, offered seats and keys, with a leader's key.</summary>
+    /// <summary>
+    /// Makes the calls for files, erasure, responses, networks, offered seats and keys, with a leader's key.
+    /// </summary>
     Task CallAsLeader(string activityWithOneSeat);
 
     /// <summary>Makes the typed calls that the guide does not, and checks their results.</summary>

@@ -1,12 +1,12 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Changes;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Clients.Packages;
 
-/// <summary>A server with the demo network. It has the real time, because the Standard Webhooks libraries take no other.</summary>
+/// <summary>
+/// A server with the demo network. It has the real time, because the Standard Webhooks libraries take no other.
+/// </summary>
 public sealed class Sandbox : IAsyncLifetime
 {
     internal DatabaseKind Kind { get; init; } = DatabaseKind.Sqlite;
@@ -87,7 +87,10 @@ public sealed class Sandbox : IAsyncLifetime
         return items;
     }
 
-    /// <summary>Compares copies with what the public lists lead to, which uses neither the export nor the log. Returns the number of paths.</summary>
+    /// <summary>
+    /// Compares copies with what the public lists lead to, which uses neither the export nor the log. Returns the
+    /// number of paths.
+    /// </summary>
     internal async Task<int> AssertCopiesEqualApi(params string[] folders)
     {
         HashSet<string> expected = [];

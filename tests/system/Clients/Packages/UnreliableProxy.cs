@@ -14,7 +14,9 @@ internal enum NetworkFault
     Unavailable,
 }
 
-/// <summary>Stands before a server. The first attempt of each write, and some reads, get the next of its faults.</summary>
+/// <summary>
+/// Stands before a server. The first attempt of each write, and some reads, get the next of its faults.
+/// </summary>
 internal sealed class UnreliableProxy(Func<Uri> server, params NetworkFault[] faults) : IAsyncDisposable
 {
     private const int ReadsForEachFault = 40;

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.ApiClient;
-using NetworkBackend.Tests.Storage;
 using StandardWebhooks;
 using StandardWebhooks.Diagnostics;
 

@@ -1,6 +1,4 @@
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Clients.Packages;
 
@@ -23,7 +21,8 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         CallEverything((url, key) => new TypeScriptDriver(url, key));
 
     [NodeFact]
-    public Task clients_publish_each_update_once_and_keep_an_exact_copy_despite_network_faults() => PublishAndCopy(shared, kills: 0);
+    public Task clients_publish_each_update_once_and_keep_an_exact_copy_despite_network_faults() =>
+        PublishAndCopy(shared, kills: 0);
 
     [NodeTheory, OnDatabases, Trait("Size", "long")]
     public async Task clients_publish_once_and_keep_an_exact_copy_across_server_kills_and_a_restore(DatabaseKind kind)
@@ -90,7 +89,10 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         );
     }
 
-    /// <summary>Returns the second half, for when the copies have all of it: a withdrawal, a redaction, an unlisting and new opening hours.</summary>
+    /// <summary>
+    /// Returns the second half, for when the copies have all of it: a withdrawal, a redaction, an unlisting and new
+    /// opening hours.
+    /// </summary>
     private static async Task<Func<Task>> PublishWhatIsTakenBack(Sandbox sandbox)
     {
         var withdrawn = (await RunningGateway.Published(sandbox.Operator, "kbt")).Text("id");
@@ -100,10 +102,12 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         {
             var staff = sandbox.Operator;
             await staff.Post($"/v1/updates/{withdrawn}/withdraw", new { reason = "Feil" }, IfMatch.Any).IsStatus(200);
-            await staff.Put($"/v1/updates/{redacted}/texts/nb", new { title = "Uten navn", body = "" }, IfMatch.Any).IsStatus(200);
-            await staff.Post($"/v1/updates/{redacted}/redactions", new { revision = 1, reason = "Et navn" }).IsStatus(
-                200
-            );
+            await staff
+                .Put($"/v1/updates/{redacted}/texts/nb", new { title = "Uten navn", body = "" }, IfMatch.Any)
+                .IsStatus(200);
+            await staff
+                .Post($"/v1/updates/{redacted}/redactions", new { revision = 1, reason = "Et navn" })
+                .IsStatus(200);
             await staff.Patch($"/v1/activities/{unlisted}", new { listed = false }, IfMatch.Any).IsStatus(200);
             var times = new[]
             {
@@ -114,16 +118,21 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
                     ends = "09:00",
                 },
             };
-            await staff.Put("/v1/centres/eksempel-mjosa/hours", new { times, visits = "walk-in" }, IfMatch.Any).IsStatus(200);
+            await staff
+                .Put("/v1/centres/eksempel-mjosa/hours", new { times, visits = "walk-in" }, IfMatch.Any)
+                .IsStatus(200);
         };
     }
 
-    /// <summary>Returns the second half, in which the network removes these items and the member publishes another.</summary>
+    /// <summary>
+    /// Returns the second half, in which the network removes these items and the member publishes another.
+    /// </summary>
     private static async Task<Func<Task>> PublishAsAMember(Sandbox sandbox)
     {
         const string Network = "/v1/networks/fjorden";
         var staff = sandbox.Operator;
-        await staff.Put(
+        await staff
+            .Put(
                 Network,
                 new
                 {
@@ -132,11 +141,11 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
                     membersPublish = true,
                 },
                 ("If-None-Match", "*")
-            ).IsStatus(201);
-        await staff.Put(
-                $"{Network}/members:sync",
-                new { members = new[] { new { member = "klepp", role = "member" } } }
-            ).IsStatus(200);
+            )
+            .IsStatus(201);
+        await staff
+            .Put($"{Network}/members:sync", new { members = new[] { new { member = "klepp", role = "member" } } })
+            .IsStatus(200);
         var texts = ExampleItems.InBokmal("Veileder", "Tekst.");
         var guide = new
         {

@@ -2,19 +2,21 @@ using System.Diagnostics;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Mail;
 
 /// <summary>
-/// Debian's Postfix with a configuration, queue and port of its own. It listens on this machine only, writes messages into files, and has no program that could
-/// send them on. As on Debian, its certificate is one that it issued itself.
+/// Debian's Postfix with a configuration, queue and port of its own. It listens on this machine only, writes messages
+/// into files, and has no program that could send them on. As on Debian, its certificate is one that it issued itself.
 /// </summary>
 internal sealed class PostfixOfItsOwn : IAsyncDisposable
 {
     private const string Nobody = "65534";
 
-    /// <summary>The services that Postfix needs to take and store messages. The usual one that sends them to other servers is not among them.</summary>
+    /// <summary>
+    /// The services that Postfix needs to take and store messages. The usual one that sends them to other servers is
+    /// not among them.
+    /// </summary>
     private const string Services = """
         127.0.0.1:{port} inet n - n - - smtpd
         cleanup unix n - n - 0 cleanup
@@ -74,7 +76,10 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
     /// <summary>The value of <c>--smtp</c>.</summary>
     public string Address => $"smtp://127.0.0.1:{port}?from=nettverk@example.org";
 
-    /// <summary>Starts one that has these mailboxes, and answers for <c>gmial.example</c> as it does for domains that do not exist.</summary>
+    /// <summary>
+    /// Starts one that has these mailboxes, and answers for <c>gmial.example</c> as it does for domains that do not
+    /// exist.
+    /// </summary>
     public static async Task<PostfixOfItsOwn> Start(IEnumerable<string> mailboxes)
     {
         PostfixOfItsOwn postfix = new();

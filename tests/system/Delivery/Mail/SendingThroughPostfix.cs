@@ -2,14 +2,13 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Mail;
 
 /// <summary>
-/// The server is killed after people have signed up, some of them with a wrong address, and again when Postfix has taken a message and before that is recorded.
+/// The server is killed after people have signed up, some of them with a wrong address, and again when Postfix has
+/// taken a message and before that is recorded.
 /// </summary>
 [Trait("Size", "long")]
 public class SendingThroughPostfix

@@ -1,15 +1,14 @@
 using System.Net.Sockets;
 using System.Text;
 using NetworkBackend.Tests.Feeds.Syndication;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Sources;
 using NetworkBackend.Tests.Streams;
 
 namespace NetworkBackend.Tests.Push;
 
 /// <summary>
-/// The whole way on this machine: servers elsewhere, honest and hostile, whose news comes in, into the network's feed, and out to newsboat, to a subscriber by
-/// WebSub, and to somebody who follows the stream.
+/// The whole way on this machine: servers elsewhere, honest and hostile, whose news comes in, into the network's feed,
+/// and out to newsboat, to a subscriber by WebSub, and to somebody who follows the stream.
 /// </summary>
 [Trait("Size", "long")]
 public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSources(gateway)
@@ -58,11 +57,13 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
         await Told(subscriber, "Kafé på fredag");
         Assert.Equal(["Kafé på fredag"], OfKafes(await newsboat.Reload()).Select(it => it.Title));
 
-        await Editor.Post(
+        await Editor
+            .Post(
                 $"/v1/updates/{id}/withdraw",
                 new { reason = "Den er avlyst" },
                 ("If-Match", (await Editor.Get($"/v1/updates/{id}")).Tag!)
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await PollAll(sources);
         await follower.Until("gone", it => it.GetProperty("update").GetString() == id);
         await Waiting.Until(() =>
@@ -74,7 +75,8 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
             it.GetProperty("update").GetString() == id
         );
 
-        // Once each, whatever else was read: the follower heard it come, change and go, and nobody was shown anything that does not belong there.
+        // Once each, whatever else was read: the follower heard it come, change and go, and nobody was shown anything
+        // that does not belong there.
         Assert.Equal(
             [("entry", "Kafé på torsdag"), ("entry", "Kafé på fredag"), ("gone", "")],
             follower
@@ -98,7 +100,9 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
         );
     }
 
-    /// <summary>One that is honest, with a footer and a beacon; the same at another address; and others that are not honest.</summary>
+    /// <summary>
+    /// One that is honest, with a footer and a beacon; the same at another address; and others that are not honest.
+    /// </summary>
     private void Serve(string title, string text)
     {
         var item = GivenFeeds.Item(
@@ -161,9 +165,7 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
         ).Text("id");
 
     private async Task PollAll(string[] sources) =>
-        await Task.WhenAll(
-            sources.Select(async it => await Editor.Post($"/v1/sources/{it}/poll", null).IsStatus(200))
-        );
+        await Task.WhenAll(sources.Select(async it => await Editor.Post($"/v1/sources/{it}/poll", null).IsStatus(200)));
 
     private async Task Asks(Subscriber subscriber)
     {

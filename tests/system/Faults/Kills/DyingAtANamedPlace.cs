@@ -1,12 +1,11 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 
 /// <summary>
-/// Each gap between two lines of the write path, visited on purpose. Those of the outbox, e-mail, backups, restores, moves, upgrades, news from elsewhere,
-/// subscribers and webhooks are visited by the tests of these.
+/// Each gap between two lines of the write path, visited on purpose. Those of the outbox, e-mail, backups, restores,
+/// moves, upgrades, news from elsewhere, subscribers and webhooks are visited by the tests of these.
 /// </summary>
 public partial class DyingAtANamedPlace
 {
@@ -15,7 +14,10 @@ public partial class DyingAtANamedPlace
         "before-tell", "after-tell", "backup-", "restore-", "move-", "before-import", "before-poll-recorded", "before-subscription-recorded",
         "before-delivery-recorded", "before-webhook-recorded", "before-mail-recorded", "picture-encrypted", "rebuild-"];
 
-    /// <summary>Every place that the code names in the write path, on every database. The short run has the two beside the commit.</summary>
+    /// <summary>
+    /// Every place that the code names in the write path, on every database. The short run has the two beside the
+    /// commit.
+    /// </summary>
     public static TheoryData<string, DatabaseKind> Places()
     {
         TheoryData<string, DatabaseKind> places = [];

@@ -1,11 +1,12 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 
-/// <summary>A list of members takes several commits. The process dies between them, and the list is sent again.</summary>
+/// <summary>
+/// A list of members takes several commits. The process dies between them, and the list is sent again.
+/// </summary>
 [Trait("Size", "long")]
 public class DyingInTheMiddleOfAList
 {

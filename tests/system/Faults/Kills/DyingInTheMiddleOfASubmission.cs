@@ -2,13 +2,14 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 
-/// <summary>The process dies while a response is submitted: it is submitted or it is not, and the request sent again comes to the same.</summary>
+/// <summary>
+/// The process dies while a response is submitted: it is submitted or it is not, and the request sent again comes to
+/// the same.
+/// </summary>
 [Trait("Size", "long")]
 public class DyingInTheMiddleOfASubmission
 {
@@ -40,7 +41,10 @@ public class DyingInTheMiddleOfASubmission
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task a_submission_interrupted_by_a_kill_is_atomic_and_a_retry_submits_once(string place, DatabaseKind kind)
+    public async Task a_submission_interrupted_by_a_kill_is_atomic_and_a_retry_submits_once(
+        string place,
+        DatabaseKind kind
+    )
     {
         await using var database = await Databases.Fresh(kind);
         (string Key, string Address) there;
@@ -108,7 +112,9 @@ public class DyingInTheMiddleOfASubmission
         }
     }
 
-    /// <summary>A response that kbt and varres have signed; gives a key of the lead and the address of the hearing.</summary>
+    /// <summary>
+    /// A response that kbt and varres have signed; gives a key of the lead and the address of the hearing.
+    /// </summary>
     private static async Task<(string Key, string Address)> Ready(Server server)
     {
         Dictionary<string, string> keys = [];

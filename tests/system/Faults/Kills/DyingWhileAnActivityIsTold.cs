@@ -1,14 +1,13 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 
 /// <summary>
-/// The process dies when an activity was confirmed or became something else, and the update does not say so yet: the next start has it say so, once.
+/// The process dies when an activity was confirmed or became something else, and the update does not say so yet: the
+/// next start has it say so, once.
 /// </summary>
 [Trait("Size", "long")]
 public class DyingWhileAnActivityIsTold
@@ -31,7 +30,10 @@ public class DyingWhileAnActivityIsTold
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task an_activity_announcement_reaches_each_feed_once_and_up_to_date_after_a_kill(string place, DatabaseKind kind)
+    public async Task an_activity_announcement_reaches_each_feed_once_and_up_to_date_after_a_kill(
+        string place,
+        DatabaseKind kind
+    )
     {
         await using var database = await Databases.Fresh(kind);
         (string Key, string Address) there;
@@ -95,7 +97,9 @@ public class DyingWhileAnActivityIsTold
             .GetProperty("revision")
             .GetInt32();
 
-    /// <summary>A day of kbt that varres takes part in and bikuben does not; gives a key of kbt and the address.</summary>
+    /// <summary>
+    /// A day of kbt that varres takes part in and bikuben does not; gives a key of kbt and the address.
+    /// </summary>
     private static async Task<(string Key, string Address)> Arranged(Server server)
     {
         Dictionary<string, string> keys = [];

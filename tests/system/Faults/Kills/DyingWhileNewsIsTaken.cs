@@ -5,11 +5,13 @@ using System.Text.Json;
 using NetworkBackend.Tests.Sources;
 using NetworkBackend.Tests.Sources.Fetching;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 
-/// <summary>The process dies between an item's key and its update, or before it wrote down what it has read: read again, each item is there, once.</summary>
+/// <summary>
+/// The process dies between an item's key and its update, or before it wrote down what it has read: read again, each
+/// item is there, once.
+/// </summary>
 [Trait("Size", "long")]
 public class DyingWhileNewsIsTaken
 {
@@ -33,7 +35,11 @@ public class DyingWhileNewsIsTaken
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task a_source_poll_interrupted_by_a_kill_imports_each_item_once(string place, int visit, DatabaseKind kind)
+    public async Task a_source_poll_interrupted_by_a_kill_imports_each_item_once(
+        string place,
+        int visit,
+        DatabaseKind kind
+    )
     {
         await using var elsewhere = ScriptedServer.Start();
         await using var database = await Databases.Fresh(kind);

@@ -1,15 +1,13 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 
 /// <summary>
-/// The process dies while somebody registers, and while an activity changes its shape: it is done wholly or not at all, and the request sent again comes to the
-/// same.
+/// The process dies while somebody registers, and while an activity changes its shape: it is done wholly or not at all,
+/// and the request sent again comes to the same.
 /// </summary>
 [Trait("Size", "long")]
 public class DyingWhilePeopleRegister
@@ -31,7 +29,10 @@ public class DyingWhilePeopleRegister
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task a_registration_interrupted_by_a_kill_is_atomic_and_a_retry_registers_once(string place, DatabaseKind kind)
+    public async Task a_registration_interrupted_by_a_kill_is_atomic_and_a_retry_registers_once(
+        string place,
+        DatabaseKind kind
+    )
     {
         await using var database = await Databases.Fresh(kind);
         Prepared there;
@@ -72,7 +73,10 @@ public class DyingWhilePeopleRegister
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task a_format_change_interrupted_by_a_kill_moves_all_participants_or_none(string place, DatabaseKind kind)
+    public async Task a_format_change_interrupted_by_a_kill_moves_all_participants_or_none(
+        string place,
+        DatabaseKind kind
+    )
     {
         object digital = new
         {
@@ -106,7 +110,9 @@ public class DyingWhilePeopleRegister
         await Stands(next, there, registrations, isDone: true);
     }
 
-    /// <summary>Before, two have the seats in the place and one waits; afterwards all three are digital, each told of it once.</summary>
+    /// <summary>
+    /// Before, two have the seats in the place and one waits; afterwards all three are digital, each told of it once.
+    /// </summary>
     private static async Task Stands(Server server, Prepared there, string[] registrations, bool isDone)
     {
         var activity = await server.Client.GetFromJsonAsync<JsonElement>(there.Address);

@@ -1,15 +1,13 @@
 using System.Net;
 using System.Net.Http.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Push;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 
 /// <summary>
-/// The process dies once a subscriber has said that it asked, or has taken what it was told, and before that is written down: the next one asks, or tells,
-/// again.
+/// The process dies once a subscriber has said that it asked, or has taken what it was told, and before that is written
+/// down: the next one asks, or tells, again.
 /// </summary>
 [Trait("Size", "long")]
 public class DyingWhileSubscribersAreTold
@@ -32,7 +30,10 @@ public class DyingWhileSubscribersAreTold
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task websub_subscribers_are_still_notified_after_a_kill_during_delivery(string place, DatabaseKind kind)
+    public async Task websub_subscribers_are_still_notified_after_a_kill_during_delivery(
+        string place,
+        DatabaseKind kind
+    )
     {
         await using var subscriber = await Subscriber.Start();
         await using var database = await Databases.Fresh(kind);

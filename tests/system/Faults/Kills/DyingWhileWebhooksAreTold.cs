@@ -1,15 +1,14 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Webhooks;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 
 /// <summary>
-/// The process dies once a server has taken what it was told and before that is written down, or before it was told at all: the next one tells it.
+/// The process dies once a server has taken what it was told and before that is written down, or before it was told at
+/// all: the next one tells it.
 /// </summary>
 [Trait("Size", "long")]
 public class DyingWhileWebhooksAreTold

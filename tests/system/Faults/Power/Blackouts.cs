@@ -1,7 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Tests.Faults.Kills;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Power;
 

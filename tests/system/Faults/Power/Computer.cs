@@ -1,11 +1,13 @@
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Faults.Kills;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Power;
 
-/// <summary>The program with everything that it has on one disk: the data folder with the secrets, and the files of its PostgreSQL where it has one.</summary>
+/// <summary>
+/// The program with everything that it has on one disk: the data folder with the secrets, and the files of its
+/// PostgreSQL where it has one.
+/// </summary>
 internal sealed class Computer : IAsyncDisposable
 {
     private readonly PostgresOnDisk? _postgres;
@@ -45,7 +47,10 @@ internal sealed class Computer : IAsyncDisposable
         return _server;
     }
 
-    /// <summary>Stops the program and has the database's own tools go through everything that is there, and at full size the program's own too.</summary>
+    /// <summary>
+    /// Stops the program and has the database's own tools go through everything that is there, and at full size the
+    /// program's own too.
+    /// </summary>
     public async Task<IReadOnlyList<string>> Verify()
     {
         await _server!.Stop();

@@ -1,10 +1,12 @@
 using System.Globalization;
 using NetworkBackend.Tests.Faults.Kills;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Power;
 
-/// <summary>The power goes while eight writers are at it. What starts on the disk afterwards has everything that was acknowledged before.</summary>
+/// <summary>
+/// The power goes while eight writers are at it. What starts on the disk afterwards has everything that was
+/// acknowledged before.
+/// </summary>
 [Trait("Size", "long")]
 public class CuttingThePower
 {
@@ -36,7 +38,8 @@ public class CuttingThePower
     }
 
     /// <summary>
-    /// The check itself: the program looks at these settings when it starts, and nobody keeps an administrator from changing them afterwards.
+    /// The check itself: the program looks at these settings when it starts, and nobody keeps an administrator from
+    /// changing them afterwards.
     /// </summary>
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task the_power_cut_test_detects_losses_when_fsync_or_synchronous_commit_is_off(DatabaseKind kind)
@@ -58,7 +61,9 @@ public class CuttingThePower
         }
     }
 
-    /// <summary>One server from its first start on, and so many cuts under it; gives how many requests were answered.</summary>
+    /// <summary>
+    /// One server from its first start on, and so many cuts under it; gives how many requests were answered.
+    /// </summary>
     private static async Task<int> Lives(DatabaseKind kind, PowerDisk disk, int cuts, Random random)
     {
         await using var computer = await Computer.Boot(kind, disk.Place);
@@ -75,7 +80,10 @@ public class CuttingThePower
         return blackouts.Answered;
     }
 
-    /// <summary>The key that the start spoke of, and the secrets that it made without a word, were on the disk before it said that it answers.</summary>
+    /// <summary>
+    /// The key that the start spoke of, and the secrets that it made without a word, were on the disk before it said
+    /// that it answers.
+    /// </summary>
     private static async Task KeptItsSecrets(PowerDisk disk, Computer computer)
     {
         await using var cut = await disk.Cut();

@@ -2,14 +2,14 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Faults.Power;
 
 /// <summary>
-/// The check of power cuts itself, on SQLite. The program sets <c>synchronous</c> on each of its connections and cannot be told otherwise, so here the
-/// program's own storage writes without the rest of it, and its one writing connection is set to another value behind its back.
+/// The check of power cuts itself, on SQLite. The program sets <c>synchronous</c> on each of its connections and cannot
+/// be told otherwise, so here the program's own storage writes without the rest of it, and its one writing connection
+/// is set to another value behind its back.
 /// </summary>
 [Trait("Size", "long")]
 public class CuttingThePowerOfCarelessSqlite

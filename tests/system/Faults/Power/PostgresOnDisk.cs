@@ -1,14 +1,13 @@
 using System.Diagnostics;
 using System.Globalization;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Power;
 
 /// <summary>A PostgreSQL server in a folder: made there, or started on what a power cut left of one.</summary>
 internal sealed class PostgresOnDisk : IAsyncDisposable
 {
-    // Without syncs while it is made, and then all of it at once. The pid file is of a server that lives on here; after a power cut nothing does.
-    // Checkpoints come often, so that power is cut in the middle of them too.
+    // Without syncs while it is made, and then all of it at once. The pid file is of a server that lives on here; after
+    // a power cut nothing does. Checkpoints come often, so that power is cut in the middle of them too.
     private const string Keeper = """
         trap : HUP INT TERM
         owner=$(id -u postgres 2>/dev/null || id -u nobody); group=$(id -g postgres 2>/dev/null || id -g nobody)

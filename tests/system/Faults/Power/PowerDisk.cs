@@ -5,14 +5,16 @@ using NetworkBackend.Tests.Running;
 namespace NetworkBackend.Tests.Faults.Power;
 
 /// <summary>
-/// A disk whose power can be cut while everything on it goes on: a file system in a file, on another one that copies a file in an instant without copying
-/// its blocks. The copy is the disk as it was then, without what the kernel had not yet written to it. Writes reach it in the order in which they were
-/// made: a disk that orders them anew in its own cache is not what this is.
+/// A disk whose power can be cut while everything on it goes on: a file system in a file, on another one that copies a
+/// file in an instant without copying its blocks. The copy is the disk as it was then, without what the kernel had not
+/// yet written to it. Writes reach it in the order in which they were made: a disk that orders them anew in its own
+/// cache is not what this is.
 /// </summary>
 internal sealed class PowerDisk : IAsyncDisposable
 {
-    // A shell does what is asked for on its input, a line each, and takes all of it away when that closes: when the test is done, or the process is gone
-    // however that ended. Whatever an earlier one left behind, because its shell died as well, goes at the start.
+    // A shell does what is asked for on its input, a line each, and takes all of it away when that closes: when the
+    // test is done, or the process is gone however that ended. Whatever an earlier one left behind, because its shell
+    // died as well, goes at the start.
     private const string Keeper = """
         trap : HUP INT TERM
         clear() {
@@ -82,7 +84,9 @@ internal sealed class PowerDisk : IAsyncDisposable
         throw new SkippedException($"the disk for power cuts could not be made: {why}");
     }
 
-    /// <summary>Cuts the power: what a computer finds that starts on the disk now. The one that runs notices nothing.</summary>
+    /// <summary>
+    /// Cuts the power: what a computer finds that starts on the disk now. The one that runs notices nothing.
+    /// </summary>
     public async Task<Cut> Cut()
     {
         var name = (++_cuts).ToString(CultureInfo.InvariantCulture);

@@ -4,11 +4,12 @@ using NetworkBackend.Journals;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Power;
 
-/// <summary>What the program's own storage finds after a power cut, compared with what was acknowledged before it.</summary>
+/// <summary>
+/// What the program's own storage finds after a power cut, compared with what was acknowledged before it.
+/// </summary>
 internal static class Recovered
 {
     /// <summary>What is wrong, a sentence each; nothing when every promise was kept.</summary>

@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Silo.Storage;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults.Standbys;
 
@@ -36,10 +35,12 @@ public sealed class PromotingAStandby : IAsyncLifetime
     }
 
     [PostgresFact]
-    public Task promoting_a_synchronous_standby_after_a_primary_crash_loses_no_write() => FailOverSynchronously("crashed", Postgres.Primary.Crash);
+    public Task promoting_a_synchronous_standby_after_a_primary_crash_loses_no_write() =>
+        FailOverSynchronously("crashed", Postgres.Primary.Crash);
 
     [PostgresFact]
-    public Task promoting_a_synchronous_standby_beside_a_frozen_primary_loses_no_write() => FailOverSynchronously("frozen", Postgres.Freeze);
+    public Task promoting_a_synchronous_standby_beside_a_frozen_primary_loses_no_write() =>
+        FailOverSynchronously("frozen", Postgres.Freeze);
 
     [PostgresFact]
     public async Task promoting_a_lagging_standby_stops_all_silos_until_the_primary_returns()

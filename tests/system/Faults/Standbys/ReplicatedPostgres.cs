@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Cluster;
-using NetworkBackend.Tests.Storage;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Faults.Standbys;

@@ -1,6 +1,4 @@
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Releases;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Updates;
 

@@ -1,13 +1,15 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Releases.Promises;
 
 /// <summary>What was written for 0.2.0 or a later release works with this one.</summary>
 public class BreakingNobody
 {
-    /// <summary>What did change, in one operation or in whichever has it, each with the reason why nobody can have relied on what was.</summary>
+    /// <summary>
+    /// What did change, in one operation or in whichever has it, each with the reason why nobody can have relied on
+    /// what was.
+    /// </summary>
     private static readonly string[] known =
     [
         // Taken more widely than before: with blanks, as people paste them.

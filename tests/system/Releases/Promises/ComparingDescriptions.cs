@@ -201,7 +201,8 @@ public class ComparingDescriptions
     )]
     [InlineData("paths./things/{id}.get.responses.404", null)]
     [InlineData("paths./new", """{ "get": { "responses": { "200": {} } } }""")]
-    public void a_compatible_api_change_is_not_reported(string at, string? becomes) => Assert.Empty(Compared(at, becomes));
+    public void a_compatible_api_change_is_not_reported(string at, string? becomes) =>
+        Assert.Empty(Compared(at, becomes));
 
     [Fact]
     public void a_deprecated_operation_may_be_removed_only_after_deprecation_and_sunset_headers()

@@ -4,7 +4,6 @@ using NetworkBackend.Activities;
 using NetworkBackend.Networks;
 using NetworkBackend.Tests.Clients;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Releases.Promises;
 

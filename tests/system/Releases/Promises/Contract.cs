@@ -5,9 +5,10 @@ using NetworkBackend.Api.Http;
 namespace NetworkBackend.Tests.Releases.Promises;
 
 /// <summary>
-/// What a description of the API promised, held against a later one. Requests may be taken more widely and answers say more; what was taken is to be taken, and
-/// what was answered to be answered. Words may join an enumeration in answers: that is said in the description. Whatever an operation was that its description,
-/// and the fields Deprecation and Sunset of its answers, called deprecated, it may change, and go.
+/// What a description of the API promised, held against a later one. Requests may be taken more widely and answers say
+/// more; what was taken is to be taken, and what was answered to be answered. Words may join an enumeration in answers:
+/// that is said in the description. Whatever an operation was that its description, and the fields Deprecation and
+/// Sunset of its answers, called deprecated, it may change, and go.
 /// </summary>
 internal sealed partial class Contract(JsonElement before, JsonElement after)
 {
@@ -74,7 +75,9 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
         }
     }
 
-    /// <summary>By where they are and their names; those of the address by their place, for nobody writes their names.</summary>
+    /// <summary>
+    /// By where they are and their names; those of the address by their place, for nobody writes their names.
+    /// </summary>
     private static Dictionary<string, JsonElement> Parameters(JsonElement operation, JsonElement document)
     {
         var all = (operation.TryGetProperty("parameters", out var listed) ? listed.EnumerateArray() : [])
@@ -271,7 +274,9 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
     [GeneratedRegex(@"\{[^}]*\}")]
     private static partial Regex Names();
 
-    /// <summary>What a schema comes to, whether it says so itself, refers to another, or lets null be beside that.</summary>
+    /// <summary>
+    /// What a schema comes to, whether it says so itself, refers to another, or lets null be beside that.
+    /// </summary>
     private sealed record Shape(
         IReadOnlySet<string> Types,
         string? Format,

@@ -2,9 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Audit;
 

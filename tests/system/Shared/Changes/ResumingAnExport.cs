@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Changes;
 

@@ -1,9 +1,10 @@
 using System.Diagnostics;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Exports;
 
-/// <summary>Another program that reads documents: Debian's libreoffice-writer-nogui, and pdftotext of poppler-utils.</summary>
+/// <summary>
+/// Another program that reads documents: Debian's libreoffice-writer-nogui, and pdftotext of poppler-utils.
+/// </summary>
 internal static class LibreOffice
 {
     private static readonly TimeSpan patience = TimeSpan.FromMinutes(2);

@@ -1,6 +1,8 @@
 namespace NetworkBackend.Tests.Exports;
 
-/// <summary>A test that needs LibreOffice's Writer and pdftotext, and is left out with a word where they are not.</summary>
+/// <summary>
+/// A test that needs LibreOffice's Writer and pdftotext, and is left out with a word where they are not.
+/// </summary>
 public sealed class LibreOfficeFactAttribute : FactAttribute
 {
     public LibreOfficeFactAttribute() =>

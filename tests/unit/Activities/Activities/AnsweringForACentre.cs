@@ -1,6 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
 
@@ -82,7 +80,10 @@ public class AnsweringForACentre
             "postponed" => declined.Halted(),
             _ => declined,
         };
-        Assert.Equal([Sagatun, Varres], declined.After(it => it.AcceptCoOrganising(Editor(Varres), Varres)).OwnerAndAcceptedCentres);
+        Assert.Equal(
+            [Sagatun, Varres],
+            declined.After(it => it.AcceptCoOrganising(Editor(Varres), Varres)).OwnerAndAcceptedCentres
+        );
         Assert.Equal("role.editor_required", Word(declined.AcceptCoOrganising(Reader(Varres), Varres)));
     }
 
@@ -93,15 +94,26 @@ public class AnsweringForACentre
         Assert.Equal("organiser.has_left", Word(left.AcceptCoOrganising(Editor(Kbt), Kbt)));
         Assert.Equal("organiser.has_left", Word(left.AcceptCoOrganising(Caller.System, Kbt)));
         var asked = left.After(it =>
-            it.ChangeFactsSeatsAndRules(Editor(Sagatun), null, new(null, null, null, [Kbt], null, null), ActivityContext.Empty, Noon)
+            it.ChangeFactsSeatsAndRules(
+                Editor(Sagatun),
+                null,
+                new(null, null, null, [Kbt], null, null),
+                ActivityContext.Empty,
+                Noon
+            )
         );
-        Assert.Equal([Sagatun, Kbt], asked.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt)).OwnerAndAcceptedCentres);
+        Assert.Equal(
+            [Sagatun, Kbt],
+            asked.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt)).OwnerAndAcceptedCentres
+        );
     }
 
     [Fact]
     public void a_centre_leaving_a_proposal_can_rejoin_until_the_activity_is_confirmed()
     {
-        var left = Proposed.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt)).After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
+        var left = Proposed
+            .After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt))
+            .After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
         Assert.Equal([Sagatun, Kbt], left.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt)).OwnerAndAcceptedCentres);
         Assert.Equal(
             "organiser.has_left",

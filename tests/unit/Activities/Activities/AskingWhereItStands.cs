@@ -33,7 +33,10 @@ public class AskingWhereItStands
         Assert.Equal("activity.not_organiser", opened.StatusForCaller(Editor(Bikuben), [], Noon).NotArranging?.Code);
     }
 
-    /// <summary>What people wrote in an evaluation, and a report that grows, are not for a centre that was asked once and never answered.</summary>
+    /// <summary>
+    /// What people wrote in an evaluation, and a report that grows, are not for a centre that was asked once and never
+    /// answered.
+    /// </summary>
     [Fact]
     public void only_the_owner_and_accepting_centres_count_as_organisers()
     {

@@ -4,7 +4,9 @@ using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>A course on four evenings from 12 January 2027, the last one until after midnight. A certificate needs three.</summary>
+/// <summary>
+/// A course on four evenings from 12 January 2027, the last one until after midnight. A certificate needs three.
+/// </summary>
 public class AttendingByDay
 {
     private static readonly DateTime first = new(2027, 1, 12, 18, 0, 0);
@@ -19,7 +21,8 @@ public class AttendingByDay
     );
 
     [Fact]
-    public void a_course_has_every_day_from_the_first_to_the_last() => Assert.Equal(days, course.DaysIfMultiDay.AsEnumerable());
+    public void a_course_has_every_day_from_the_first_to_the_last() =>
+        Assert.Equal(days, course.DaysIfMultiDay.AsEnumerable());
 
     [Fact]
     public void a_course_with_sessions_on_several_days_has_only_the_programmes_days()
@@ -65,7 +68,10 @@ public class AttendingByDay
         Assert.Equal([days[0]], DaysOf(there));
         Assert.Equal("so", Word(there.RecordAttendance(Editor(Sagatun), Id(1), Time(0, 6.5)))); // half past midnight
         Assert.Equal(days[..2], DaysOf(there.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(1)))));
-        Assert.Equal([days[0], days[3]], DaysOf(there.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(9)))));
+        Assert.Equal(
+            [days[0], days[3]],
+            DaysOf(there.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(9))))
+        );
     }
 
     [Fact]

@@ -21,7 +21,10 @@ public class BeingEvaluatedByUsers
         InlineData("varres", Organises),
         InlineData("bikuben", "yes")
     ]
-    public void an_organiser_or_invited_centre_cannot_be_the_commissioner_of_an_evaluation(string service, string outcome)
+    public void an_organiser_or_invited_centre_cannot_be_the_commissioner_of_an_evaluation(
+        string service,
+        string outcome
+    )
     {
         var profile = Profile with { Partners = [new(new(service), PartnerRole.Commissioner)] };
         Assert.Equal(
@@ -90,7 +93,10 @@ public class BeingEvaluatedByUsers
             "activity.has_begun",
             Word(Opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, To(evaluation), ActivityContext.Empty, Starts))
         );
-        Assert.Equal("so", Word(opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, To(evaluation), ActivityContext.Empty, Starts)));
+        Assert.Equal(
+            "so",
+            Word(opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, To(evaluation), ActivityContext.Empty, Starts))
+        );
     }
 
     /// <summary>Its staff could sign up, and read the notes before they are public.</summary>

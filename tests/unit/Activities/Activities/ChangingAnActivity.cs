@@ -16,7 +16,10 @@ public class ChangingAnActivity
     [Fact]
     public void only_editors_of_an_organiser_can_change_an_activity()
     {
-        Assert.Equal("yes", Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), null, title, ActivityContext.Empty, Noon)));
+        Assert.Equal(
+            "yes",
+            Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), null, title, ActivityContext.Empty, Noon))
+        );
         Assert.Equal(
             "role.editor_required",
             Word(Confirmed.ChangeFactsSeatsAndRules(Reader(Kbt), null, title, ActivityContext.Empty, Noon))
@@ -38,12 +41,20 @@ public class ChangingAnActivity
     [Fact]
     public void a_change_based_on_a_stale_revision_fails_the_precondition()
     {
-        var stale = Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), Confirmed.Revision - 1, title, ActivityContext.Empty, Noon);
+        var stale = Confirmed.ChangeFactsSeatsAndRules(
+            Editor(Kbt),
+            Confirmed.Revision - 1,
+            title,
+            ActivityContext.Empty,
+            Noon
+        );
         Assert.Equal("precondition.failed", Word(stale));
         Assert.Equal(Confirmed.Revision, stale.Refusal!.CurrentVersion);
         Assert.Equal(
             "yes",
-            Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), Confirmed.Revision, title, ActivityContext.Empty, Noon))
+            Word(
+                Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), Confirmed.Revision, title, ActivityContext.Empty, Noon)
+            )
         );
     }
 
@@ -115,12 +126,15 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void a_held_activity_cannot_be_changed() => Assert.Equal("activity.is_over", Word(Opened.Held().Change(title)));
+    public void a_held_activity_cannot_be_changed() =>
+        Assert.Equal("activity.is_over", Word(Opened.Held().Change(title)));
 
     [Fact]
     public void a_change_invites_new_organisers_and_reinvites_centres_after_they_declined_or_left()
     {
-        var left = Confirmed.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt)).After(it => it.DeclineOrWithdraw(Editor(Varres), Varres));
+        var left = Confirmed
+            .After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt))
+            .After(it => it.DeclineOrWithdraw(Editor(Varres), Varres));
         var asked = left.After(left.Change(nothing with { Organisers = [Kbt, Varres, Bikuben] }));
         Assert.Equal(
             [new(Kbt, ConsentState.Invited), new(Varres, ConsentState.Invited), new(Bikuben, ConsentState.Invited)],

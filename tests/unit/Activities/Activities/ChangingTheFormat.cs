@@ -12,7 +12,10 @@ public class ChangingTheFormat
         from to in Enum.GetValues<ActivityShape>()
         select new object[] { was, to };
 
-    /// <summary>From each shape to each, with seats for some: everybody is still there, in the same order, and SEQUENCE says that something changed.</summary>
+    /// <summary>
+    /// From each shape to each, with seats for some: everybody is still there, in the same order, and SEQUENCE says
+    /// that something changed.
+    /// </summary>
     [Theory, MemberData(nameof(Pairs))]
     public void every_format_change_keeps_all_registrations_in_their_order(ActivityShape was, ActivityShape to)
     {
@@ -75,7 +78,15 @@ public class ChangingTheFormat
         PoolPlan twice = new(3, [new(Sagatun, 1), new(Sagatun, 2)]);
         var change = ActivityChange.None with { Pools = new(twice, null, null) };
 
-        var saved = physical.EditAndReshape(Editor(Sagatun), null, change, To(shape), "hash", ActivityContext.Empty, Noon);
+        var saved = physical.EditAndReshape(
+            Editor(Sagatun),
+            null,
+            change,
+            To(shape),
+            "hash",
+            ActivityContext.Empty,
+            Noon
+        );
 
         Assert.Equal("seats.shares", Word(saved));
         Assert.Equal("seats.shares", Word(physical.Reshape(To(shape) with { Physical = twice })));

@@ -5,7 +5,9 @@ namespace NetworkBackend.Tests.Activities;
 
 public class ChoosingADate
 {
-    private static readonly Activity offered = Proposed.After(it => it.ReplaceProposedDates(Editor(Sagatun), [In(10), In(20)]));
+    private static readonly Activity offered = Proposed.After(it =>
+        it.ReplaceProposedDates(Editor(Sagatun), [In(10), In(20)])
+    );
 
     private static ActivityTime In(int days) =>
         new(new(Starts.AddDays(days), null), new(Ends.AddDays(days), null), null);
@@ -24,7 +26,10 @@ public class ChoosingADate
             answered.Dates.ToArray()
         );
         Assert.Equal("so", Word(answered.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)])));
-        Assert.Equal([Sagatun], answered.After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [])).Dates[1].Suits.ToArray());
+        Assert.Equal(
+            [Sagatun],
+            answered.After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [])).Dates[1].Suits.ToArray()
+        );
     }
 
     [Fact]
@@ -84,6 +89,9 @@ public class ChoosingADate
             "activity.ends_before",
             Word(Proposed.ReplaceProposedDates(Editor(Sagatun), [In(1) with { Ends = new(Starts, null) }]))
         );
-        Assert.Equal("activity.no_time", Word(Proposed.ReplaceProposedDates(Editor(Sagatun), [new(null, null, "2027-03")])));
+        Assert.Equal(
+            "activity.no_time",
+            Word(Proposed.ReplaceProposedDates(Editor(Sagatun), [new(null, null, "2027-03")]))
+        );
     }
 }

@@ -18,7 +18,9 @@ public class ComparingNames
         InlineData("Haakon Nordman", "Håkon Nordmann")
     ]
     public void another_spelling_of_a_name_counts_as_the_same_person(string one, string other) =>
-        Assert.True(ContactComparison.AreSpellingVariants(one, other) && ContactComparison.AreSpellingVariants(other, one));
+        Assert.True(
+            ContactComparison.AreSpellingVariants(one, other) && ContactComparison.AreSpellingVariants(other, one)
+        );
 
     [Theory]
     [
@@ -34,5 +36,7 @@ public class ComparingNames
         InlineData("–", "Kari")
     ]
     public void a_similar_but_different_name_counts_as_another_person(string one, string other) =>
-        Assert.False(ContactComparison.AreSpellingVariants(one, other) || ContactComparison.AreSpellingVariants(other, one));
+        Assert.False(
+            ContactComparison.AreSpellingVariants(one, other) || ContactComparison.AreSpellingVariants(other, one)
+        );
 }

@@ -1,7 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;
 using static NetworkBackend.Tests.Activities.Example;
@@ -50,7 +48,9 @@ public class ComparingSchedules
             )
         );
         Assert.Empty(
-            Told(open.WithChangeNotifications(open.Reshape(To(ActivityShape.Hybrid, 9)), Editor(Kbt), surroundings, Noon))
+            Told(
+                open.WithChangeNotifications(open.Reshape(To(ActivityShape.Hybrid, 9)), Editor(Kbt), surroundings, Noon)
+            )
         );
     }
 
@@ -59,9 +59,15 @@ public class ComparingSchedules
     [InlineData("Storgata 12, 2408 Elverum", "Storstua, Storgata 12, 2408 Elverum", 1)]
     [InlineData("Storgt. 12, 2317 Hamar", "Storstua, Storgata 12, Hamar", 0)]
     [InlineData(null, "Storstua, Storgata 12, Hamar", 0)]
-    public void the_place_follows_the_host_centres_address_even_after_the_centre_has_left(string? address, string place, int told)
+    public void the_place_follows_the_host_centres_address_even_after_the_centre_has_left(
+        string? address,
+        string place,
+        int told
+    )
     {
-        var left = open.After(open.WithChangeNotifications(open.DeclineOrWithdraw(Editor(Kbt), Kbt), Editor(Kbt), surroundings, Noon));
+        var left = open.After(
+            open.WithChangeNotifications(open.DeclineOrWithdraw(Editor(Kbt), Kbt), Editor(Kbt), surroundings, Noon)
+        );
 
         Assert.All([open, left], activity =>
         {
@@ -140,7 +146,8 @@ public class ComparingSchedules
         );
 
     [Fact]
-    public void the_permanent_closing_of_the_host_centre_notifies_all_participants() => Assert.Equal(Those(1, 2), Told(Follow(open, after: null)));
+    public void the_permanent_closing_of_the_host_centre_notifies_all_participants() =>
+        Assert.Equal(Those(1, 2), Told(Follow(open, after: null)));
 
     [Theory]
     [

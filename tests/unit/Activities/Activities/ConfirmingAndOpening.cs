@@ -16,7 +16,11 @@ public class ConfirmingAndOpening
     [InlineData("open, postponed", "activity.not_proposed", "activity.is_halted")]
     [InlineData("held", "activity.not_proposed", "activity.is_over")]
     [InlineData("reported", "activity.not_proposed", "activity.is_over")]
-    public void confirming_and_opening_are_each_allowed_only_in_the_right_state(string state, string confirmed, string opened)
+    public void confirming_and_opening_are_each_allowed_only_in_the_right_state(
+        string state,
+        string confirmed,
+        string opened
+    )
     {
         var activity = At(state);
         Assert.Equal(confirmed, Word(activity.Confirm(Editor(Sagatun), null, Noon)));
@@ -30,7 +34,10 @@ public class ConfirmingAndOpening
         Assert.Equal("activity.not_organiser", Word(Confirmed.OpenRegistration(Editor(Bikuben), null, Noon)));
         Assert.Equal("role.editor_required", Word(Confirmed.OpenRegistration(Reader(Kbt), null, Noon)));
         Assert.Equal("precondition.failed", Word(Proposed.Confirm(Editor(Sagatun), Proposed.Revision + 1, Noon)));
-        Assert.Equal("precondition.failed", Word(Confirmed.OpenRegistration(Editor(Kbt), Confirmed.Revision - 1, Noon)));
+        Assert.Equal(
+            "precondition.failed",
+            Word(Confirmed.OpenRegistration(Editor(Kbt), Confirmed.Revision - 1, Noon))
+        );
         Assert.Equal("yes", Word(Confirmed.OpenRegistration(Editor(Kbt), Confirmed.Revision, Noon)));
     }
 

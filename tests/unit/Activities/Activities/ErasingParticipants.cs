@@ -47,13 +47,18 @@ public class ErasingParticipants
             null
         );
         var left = one.Come([1, 2]).With(new SeatsChanged([earlier]));
-        Assert.Equal((Ends.AddDays(90), Ends.AddDays(90)), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
+        Assert.Equal(
+            (Ends.AddDays(90), Ends.AddDays(90)),
+            (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1)))
+        );
     }
 
     [Fact]
     public void a_cancelled_participant_is_never_erased_later_than_the_other_participants()
     {
-        var left = one.Come(1).After(it => it.Change(Keep(0))).After(it => it.CancelRegistration(Id(1), true, Starts.AddHours(-1)));
+        var left = one.Come(1)
+            .After(it => it.Change(Keep(0)))
+            .After(it => it.CancelRegistration(Id(1), true, Starts.AddHours(-1)));
         Assert.Equal((Ends, Ends), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
     }
 

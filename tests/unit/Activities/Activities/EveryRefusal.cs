@@ -1,13 +1,15 @@
 using System.Reflection;
 using NetworkBackend.Activities;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>What an activity, and what hangs on it, refuses has a test that has it refused: each code stands in one, as a text of its own.</summary>
+/// <summary>
+/// What an activity, and what hangs on it, refuses has a test that has it refused: each code stands in one, as a text
+/// of its own.
+/// </summary>
 public class EveryRefusal
 {
     /// <summary>What the grain alone can say: who there is, whose list it is, and that it looks again.</summary>

@@ -70,7 +70,10 @@ public class HoldingAndReporting
     [Fact]
     public void check_in_opens_three_hours_before_the_start_and_is_idempotent()
     {
-        Assert.Equal("activity.not_begun", Word(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3).AddTicks(-1))));
+        Assert.Equal(
+            "activity.not_begun",
+            Word(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3).AddTicks(-1)))
+        );
         Assert.Equal("yes", Word(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3))));
         var there = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
         Assert.Equal(RegistrationState.Attended, there.Of(1).State);
@@ -130,7 +133,10 @@ public class HoldingAndReporting
     [Fact]
     public void check_in_is_refused_for_a_cancelled_or_unknown_registration_and_for_non_organisers()
     {
-        var full = OpenWith(new(new(1, []), null, null)).Come([1, 2]).After(it => it.CancelRegistration(Id(2), true, Noon)).Held();
+        var full = OpenWith(new(new(1, []), null, null))
+            .Come([1, 2])
+            .After(it => it.CancelRegistration(Id(2), true, Noon))
+            .Held();
         Assert.Equal("registration.no_seat", Word(full.RecordAttendance(Editor(Sagatun), Id(2), Ends)));
         Assert.Equal("registration.not_found", Word(full.RecordAttendance(Editor(Sagatun), Id(3), Ends)));
         Assert.Equal("activity.not_organiser", Word(full.RecordAttendance(Person(1), Id(1), Ends)));
@@ -153,7 +159,9 @@ public class HoldingAndReporting
 
     /// <summary>A seat that nobody is known to have is nobody's; of what took place the counts stay.</summary>
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
-    public void erasure_cancels_all_seats_offers_and_waiting_places_of_a_cancelled_or_postponed_activity(ActivityShape shape)
+    public void erasure_cancels_all_seats_offers_and_waiting_places_of_a_cancelled_or_postponed_activity(
+        ActivityShape shape
+    )
     {
         var halted = OpenWith(new(new(2, []), null, null))
             .Come([1, 2, 3, 4])

@@ -3,7 +3,9 @@ using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>Three seats, one of them held for kbt: two people have the others, the third waits, and kbt's own has its seat.</summary>
+/// <summary>
+/// Three seats, one of them held for kbt: two people have the others, the third waits, and kbt's own has its seat.
+/// </summary>
 public class KeepingHeldSeats
 {
     private static readonly Activity held = OpenWith(new(new(3, [new(Kbt, 1)]), null, ReleaseOfShares))

@@ -32,7 +32,9 @@ public class LargeParties
     [Fact]
     public void a_large_party_is_seated_once_enough_seats_have_been_kept()
     {
-        var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon)).After(it => it.CancelRegistration(Id(2), true, Noon));
+        var kept = Begin(0)
+            .After(it => it.CancelRegistration(Id(1), true, Noon))
+            .After(it => it.CancelRegistration(Id(2), true, Noon));
         var seated = kept.CancelRegistration(Id(3), true, Noon).Seated();
         Assert.Equal(
             [(Id(3), RegistrationState.Cancelled), (Id(5), RegistrationState.Registered)],

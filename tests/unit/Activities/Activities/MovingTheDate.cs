@@ -38,7 +38,8 @@ public class MovingTheDate
     }
 
     /// <summary>
-    /// From two days in September to those between which clocks go back: the second day begins at nine as well, a day and an hour after the first.
+    /// From two days in September to those between which clocks go back: the second day begins at nine as well, a day
+    /// and an hour after the first.
     /// </summary>
     [Fact]
     public void a_second_day_keeps_its_local_hours_across_the_end_of_summer_time()

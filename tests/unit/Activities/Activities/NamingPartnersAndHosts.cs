@@ -1,21 +1,26 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>KBT organises the conference, Varres is invited, and Bikuben is neither. Each has a street of its name.</summary>
+/// <summary>
+/// KBT organises the conference, Varres is invited, and Bikuben is neither. Each has a street of its name.
+/// </summary>
 public class NamingPartnersAndHosts
 {
     private static readonly VenueLookup houses = VenueLookup.None with
     {
-        FindCentre = it => new WatchedFacts(it, Times: null, "Hamar", "Innlandet", $"{it}gata 1, 2317 Hamar").AsCentreWithHours(),
+        FindCentre = it =>
+            new WatchedFacts(it, Times: null, "Hamar", "Innlandet", $"{it}gata 1, 2317 Hamar").AsCentreWithHours(),
     };
 
-    private static readonly OrganiserCommandChecks checks = new(Editor(Sagatun), ClosedCentreIds: [], NetworksCallerMayName: [], houses);
+    private static readonly OrganiserCommandChecks checks = new(
+        Editor(Sagatun),
+        ClosedCentreIds: [],
+        NetworksCallerMayName: [],
+        houses
+    );
 
     [Fact]
     public void a_named_host_is_notified_at_publication_and_cannot_see_the_draft()
@@ -41,7 +46,10 @@ public class NamingPartnersAndHosts
     [Theory]
     [InlineData("bikuben", false), InlineData("varres", false), InlineData("kbt", false)]
     [InlineData("varres", true), InlineData("kbt", true)]
-    public void a_declining_host_marks_the_activity_ring_first_until_the_place_changes_or_the_host_agrees(string name, bool hasOnlyAddress)
+    public void a_declining_host_marks_the_activity_ring_first_until_the_place_changes_or_the_host_agrees(
+        string name,
+        bool hasOnlyAddress
+    )
     {
         OrganisationId host = new(name);
         var open = Edit(Opened, hasOnlyAddress ? Profile with { Place = $"{name}gata 1, Hamar" } : In(host)).Come(1);
@@ -101,17 +109,26 @@ public class NamingPartnersAndHosts
         var backup = Edit(Opened, In(Bikuben));
         var no = Say(backup, Bikuben, agrees: false);
 
-        var step = Assert.Single(removals.RemovalsIn(new(backup, no.Events, backup.After(no), Editor(Bikuben), default)));
+        var step = Assert.Single(
+            removals.RemovalsIn(new(backup, no.Events, backup.After(no), Editor(Bikuben), default))
+        );
 
         Assert.False(step.IsReversed);
-        Assert.Equal(OccurrenceCause.HostDeclined, Cause(backup.After(removals.RepeatRemoval(backup, step, new("", Noon)))));
+        Assert.Equal(
+            OccurrenceCause.HostDeclined,
+            Cause(backup.After(removals.RepeatRemoval(backup, step, new("", Noon))))
+        );
     }
 
     [Theory]
     [InlineData("later day", true, true), InlineData("later end", true, true), InlineData("cancelled", true, false)]
     [InlineData("postponed", true, false), InlineData("online", true, false), InlineData("other house", true, false)]
     [InlineData("hybrid", false, false), InlineData("title", false, false), InlineData("other room", false, false)]
-    public void a_host_is_notified_of_changed_dates_and_its_earlier_answer_is_kept(string change, bool afterYes, bool afterNo)
+    public void a_host_is_notified_of_changed_dates_and_its_earlier_answer_is_kept(
+        string change,
+        bool afterYes,
+        bool afterNo
+    )
     {
         foreach (var agrees in new[] { true, false })
         {
@@ -141,7 +158,10 @@ public class NamingPartnersAndHosts
     [Theory]
     [InlineData(ActivityShape.Cancelled, true), InlineData(ActivityShape.Cancelled, false)]
     [InlineData(ActivityShape.Digital, true), InlineData(ActivityShape.Digital, false)]
-    public void only_a_host_that_agreed_is_notified_when_a_postponed_activity_will_not_use_its_premises(ActivityShape shape, bool agrees)
+    public void only_a_host_that_agreed_is_notified_when_a_postponed_activity_will_not_use_its_premises(
+        ActivityShape shape,
+        bool agrees
+    )
     {
         var named = Edit(Opened, In(Bikuben));
         var postponed = Checked(named, named.Reshape(To(ActivityShape.Postponed)));
@@ -159,7 +179,10 @@ public class NamingPartnersAndHosts
         var byKbt = checks with { By = Editor(Kbt) };
 
         Assert.Equal(Kbt, Assert.Single(Checked(Opened, retitling).Unaware));
-        Assert.Equal(Sagatun, Assert.Single(Opened.After(byKbt.EnforceAndAddNotifications(Opened, retitling, Noon)).Unaware));
+        Assert.Equal(
+            Sagatun,
+            Assert.Single(Opened.After(byKbt.EnforceAndAddNotifications(Opened, retitling, Noon)).Unaware)
+        );
         Assert.Empty(Edit(Opened, Profile with { Price = "50 kroner" }).Unaware);
     }
 

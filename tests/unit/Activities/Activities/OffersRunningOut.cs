@@ -12,7 +12,10 @@ public class OffersRunningOut
 
     [Fact]
     public void an_open_offer_holds_the_seat_and_its_deadline_is_the_next_due_time() =>
-        Assert.Equal((end, 1, 0), (offered.NextAutomaticChangeAt, offered.Seats.Physical!.Offered, offered.Seats.Physical.Taken));
+        Assert.Equal(
+            (end, 1, 0),
+            (offered.NextAutomaticChangeAt, offered.Seats.Physical!.Offered, offered.Seats.Physical.Taken)
+        );
 
     [Fact]
     public void an_offer_can_be_accepted_until_its_deadline_and_accepting_is_idempotent()
@@ -27,7 +30,10 @@ public class OffersRunningOut
     public void accepting_after_the_deadline_is_refused_even_before_the_expiry_is_processed()
     {
         Assert.Equal("registration.offer_expired", Word(offered.AcceptSeatOffer(Id(2), end)));
-        Assert.Equal("registration.offer_expired", Word(offered.After(it => it.ApplyDueChanges(end)).AcceptSeatOffer(Id(2), end)));
+        Assert.Equal(
+            "registration.offer_expired",
+            Word(offered.After(it => it.ApplyDueChanges(end)).AcceptSeatOffer(Id(2), end))
+        );
     }
 
     [Fact]
@@ -152,6 +158,9 @@ public class OffersRunningOut
             .Come([1, 2, 3, 4, 5, 6])
             .After(it => it.CancelRegistration(Id(2), true, Noon))
             .After(it => it.CancelRegistration(Id(1), true, Noon.AddHours(1)));
-        Assert.Equal(Those(3, 4, 5, 6), activity.ApplyDueChanges(end.AddHours(1)).Seated().Select(change => change.Registration));
+        Assert.Equal(
+            Those(3, 4, 5, 6),
+            activity.ApplyDueChanges(end.AddHours(1)).Seated().Select(change => change.Registration)
+        );
     }
 }

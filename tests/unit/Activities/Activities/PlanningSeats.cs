@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Calendars;
-using NetworkBackend.Members;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
@@ -18,7 +16,12 @@ public class PlanningSeats
     [InlineData(ActivityFormat.Hybrid, 250, null, "seats.pools")]
     [InlineData(ActivityFormat.Physical, 0, null, "seats.capacity")]
     [InlineData(ActivityFormat.Hybrid, 250, -1, "seats.capacity")]
-    public void seat_pools_must_match_the_format_and_have_a_positive_capacity(ActivityFormat format, int? physical, int? digital, string outcome) =>
+    public void seat_pools_must_match_the_format_and_have_a_positive_capacity(
+        ActivityFormat format,
+        int? physical,
+        int? digital,
+        string outcome
+    ) =>
         Assert.Equal(
             outcome,
             Decide(
@@ -51,7 +54,13 @@ public class PlanningSeats
     [InlineData("of the owner", 10, "2026-08-01T00:00Z", "sagatun:3", "yes")]
     [InlineData("for ever", 10, null, "kbt:3", "seats.shares_until")]
     [InlineData("until it begins", 10, "2026-09-15T07:00Z", "kbt:3", "seats.shares_until")]
-    public void seat_shares_must_be_for_organisers_fit_the_capacity_and_end_before_the_start(string which, int? capacity, string? until, string shares, string outcome)
+    public void seat_shares_must_be_for_organisers_fit_the_capacity_and_end_before_the_start(
+        string which,
+        int? capacity,
+        string? until,
+        string shares,
+        string outcome
+    )
     {
         ImmutableArray<SeatShare> kept =
         [
@@ -88,7 +97,14 @@ public class PlanningSeats
     [InlineData(10, 48, 3, 61, 90, "seats.rules")]
     [InlineData(10, 48, 3, 7, -1, "seats.rules")]
     [InlineData(10, 48, 3, 7, 731, "seats.rules")]
-    public void seat_rules_outside_their_limits_are_refused(int party, int offer, int passes, int choice, int retention, string outcome)
+    public void seat_rules_outside_their_limits_are_refused(
+        int party,
+        int offer,
+        int passes,
+        int choice,
+        int retention,
+        string outcome
+    )
     {
         SeatRules rules = new(party, offer, passes, choice, retention);
         Assert.Equal(outcome, Decide(Conference with { Rules = rules }));

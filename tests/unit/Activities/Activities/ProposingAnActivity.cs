@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
 
@@ -44,7 +43,8 @@ public class ProposingAnActivity
         );
 
     [Fact]
-    public void an_activity_can_be_proposed_without_other_organisers() => Assert.Empty(Propose(Conference with { Organisers = [] }).Others);
+    public void an_activity_can_be_proposed_without_other_organisers() =>
+        Assert.Empty(Propose(Conference with { Organisers = [] }).Others);
 
     public static TheoryData<ActivityKind> Kinds => new(Enum.GetValues<ActivityKind>());
 
@@ -118,14 +118,22 @@ public class ProposingAnActivity
     [InlineData(null, null, "2022-2", "activity.period")]
     [InlineData(null, null, "2023-02-29", "activity.period")]
     [InlineData(null, null, "2022/2023", "activity.period")]
-    public void a_proposal_needs_valid_times_or_a_valid_period(string? starts, string? ends, string? period, string outcome) =>
-        Assert.Equal(outcome, Decide(Conference with { Time = new(MomentOf(starts), MomentOf(ends), period) }));
+    public void a_proposal_needs_valid_times_or_a_valid_period(
+        string? starts,
+        string? ends,
+        string? period,
+        string outcome
+    ) => Assert.Equal(outcome, Decide(Conference with { Time = new(MomentOf(starts), MomentOf(ends), period) }));
 
     /// <summary>Clocks in Norway never show the one, and show the other twice.</summary>
     [Theory]
     [InlineData("2026-03-29T02:30", "time.skipped_hour", "2026-03-29T03:30")]
     [InlineData("2026-10-25T02:30", "time.doubled_hour", "2026-10-25T02:30:00+01:00")]
-    public void a_time_skipped_or_repeated_by_daylight_saving_is_refused_with_a_suggestion(string time, string code, string instead)
+    public void a_time_skipped_or_repeated_by_daylight_saving_is_refused_with_a_suggestion(
+        string time,
+        string code,
+        string instead
+    )
     {
         var (moment, before, after) = (MomentOf(time)!, MomentOf("2026-03-02T12:00")!, MomentOf("2026-12-01T12:00")!);
         NewActivity[] tries =
@@ -182,8 +190,12 @@ public class ProposingAnActivity
     [InlineData("2026-09-15T08:59", "2026-09-15T10:00", "Kaffe", "activity.session_outside")]
     [InlineData("2026-09-15T15:00", "2026-09-15T16:01", "Middag", "activity.session_outside")]
     [InlineData("2026-09-15T10:00", "2026-09-15T11:00", "To\nlinjer", "activity.not_one_line")]
-    public void a_session_must_lie_within_the_activity_and_have_a_one_line_title(string starts, string ends, string title, string outcome) =>
-        Assert.Equal(outcome, Decide(Conference with { Programme = [Session(starts, ends) with { Title = title }] }));
+    public void a_session_must_lie_within_the_activity_and_have_a_one_line_title(
+        string starts,
+        string ends,
+        string title,
+        string outcome
+    ) => Assert.Equal(outcome, Decide(Conference with { Programme = [Session(starts, ends) with { Title = title }] }));
 
     [Fact]
     public void a_programme_is_refused_if_the_activity_has_only_a_period() =>

@@ -1,13 +1,12 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Faults;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
 /// <summary>
-/// Long stories of random commands against a model that looks through lists: never a seat too many, never one free while somebody waits who may have it.
+/// Long stories of random commands against a model that looks through lists: never a seat too many, never one free
+/// while somebody waits who may have it.
 /// </summary>
 public class RandomSeats
 {
@@ -172,7 +171,9 @@ public class RandomSeats
                     throw new InvalidOperationException("taken back after it began")
                 );
 
-        /// <summary>Put off for so long that nobody knows any more who registered, and then given a date: all seats are free.</summary>
+        /// <summary>
+        /// Put off for so long that nobody knows any more who registered, and then given a date: all seats are free.
+        /// </summary>
         private string Postpone()
         {
             if (_it.IsForgotten || _it.Seats.All.IsEmpty)

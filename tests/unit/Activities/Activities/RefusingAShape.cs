@@ -31,7 +31,9 @@ public class RefusingAShape
         );
         Assert.Equal(
             "precondition.failed",
-            Word(Opened.ChangeFormatOrSchedule(Editor(Kbt), Opened.Revision - 1, To(ActivityShape.Digital), "hash", Noon))
+            Word(
+                Opened.ChangeFormatOrSchedule(Editor(Kbt), Opened.Revision - 1, To(ActivityShape.Digital), "hash", Noon)
+            )
         );
         Assert.Equal(
             "yes",
@@ -66,8 +68,12 @@ public class RefusingAShape
     [InlineData(ActivityShape.Hybrid, 0, 3, "seats.capacity")]
     [InlineData(ActivityShape.Hybrid, 3, 3, "yes")]
     [InlineData(ActivityShape.Hybrid, null, null, "yes")]
-    public void seat_pools_that_do_not_fit_the_new_format_are_refused(ActivityShape to, int? physical, int? digital, string outcome) =>
-        Assert.Equal(outcome, Word(Opened.Reshape(To(to, physical, digital))));
+    public void seat_pools_that_do_not_fit_the_new_format_are_refused(
+        ActivityShape to,
+        int? physical,
+        int? digital,
+        string outcome
+    ) => Assert.Equal(outcome, Word(Opened.Reshape(To(to, physical, digital))));
 
     [Fact]
     public void changing_a_digital_activity_to_physical_or_hybrid_needs_physical_seats()

@@ -59,7 +59,10 @@ public class Registering
         Assert.Equal("registration.exists", Word(come.Register(Person(1), Id(2), Come(), [Id(1)], Noon)));
         Assert.Equal(
             "yes",
-            Word(come.After(it => it.CancelRegistration(Id(1), true, Noon)).Register(Person(1), Id(2), Come(), [Id(1)], Noon))
+            Word(
+                come.After(it => it.CancelRegistration(Id(1), true, Noon))
+                    .Register(Person(1), Id(2), Come(), [Id(1)], Noon)
+            )
         );
     }
 
@@ -103,7 +106,12 @@ public class Registering
     [InlineData(2, 10, 3, "registration.party_too_large")]
     [InlineData(20, 10, 10, "yes")]
     [InlineData(20, 10, 11, "registration.party_too_large")]
-    public void a_party_larger_than_the_capacity_or_the_party_limit_is_refused(int seats, int largest, int party, string outcome)
+    public void a_party_larger_than_the_capacity_or_the_party_limit_is_refused(
+        int seats,
+        int largest,
+        int party,
+        string outcome
+    )
     {
         var activity = OpenWith(
             new(new(seats, []), null, null),

@@ -5,7 +5,9 @@ using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>Four Tuesdays and two seats. Number 1 came on the first day, number 2 did not, and number 3 waits.</summary>
+/// <summary>
+/// Four Tuesdays and two seats. Number 1 came on the first day, number 2 did not, and number 3 waits.
+/// </summary>
 public class RunningACourse
 {
     private static readonly DateOnly first = new(2026, 9, 15);
@@ -80,7 +82,12 @@ public class RunningACourse
         InlineData(10, 0, 7, 0),
         InlineData(28, 0, 21, 0)
     ]
-    public void a_new_end_time_drops_later_days_or_adjusts_the_end_of_the_last_day(int day, int hours, int lastDay, int lastHours)
+    public void a_new_end_time_drops_later_days_or_adjusts_the_end_of_the_last_day(
+        int day,
+        int hours,
+        int lastDay,
+        int lastHours
+    )
     {
         var changed = course.Reshaped(same with { Ends = new(Ends.AddDays(day).AddHours(hours), null) }, monday);
 
@@ -157,7 +164,12 @@ public class RunningACourse
     public void a_course_is_marked_as_held_only_after_its_last_day_has_begun(int today, bool isHeld)
     {
         var now = Starts.AddDays(today);
-        OrganiserCommandChecks checks = new(Editor(Sagatun), ClosedCentreIds: [], NetworksCallerMayName: [], VenueLookup.None);
+        OrganiserCommandChecks checks = new(
+            Editor(Sagatun),
+            ClosedCentreIds: [],
+            NetworksCallerMayName: [],
+            VenueLookup.None
+        );
 
         var decision = checks.EnforceAndAddNotifications(
             course,
@@ -190,7 +202,12 @@ public class RunningACourse
     [Theory]
     [InlineData(-3, -2, 28, 25), InlineData(-3, -20, -7, -10), InlineData(-3, -8, -7, -8)]
     [InlineData(-9, -2, 1, -9), InlineData(6, 1, 8, 6), InlineData(6, -1, 50, 56)]
-    public void the_sign_up_deadline_moves_with_the_start_until_the_course_has_begun(int lastDay, int today, int starts, int expected)
+    public void the_sign_up_deadline_moves_with_the_start_until_the_course_has_begun(
+        int lastDay,
+        int today,
+        int starts,
+        int expected
+    )
     {
         var open = Propose(plan with { SignUpUntil = first.AddDays(lastDay) });
 

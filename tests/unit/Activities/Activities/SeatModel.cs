@@ -1,10 +1,12 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Members;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>The rule for seats written down as naively as it can be: lists that are looked through from the beginning, for every seat anew.</summary>
+/// <summary>
+/// The rule for seats written down as naively as it can be: lists that are looked through from the beginning, for every
+/// seat anew.
+/// </summary>
 internal sealed class SeatModel(int mostPasses)
 {
     private readonly List<Guest> _guests = [];
@@ -63,7 +65,10 @@ internal sealed class SeatModel(int mostPasses)
         }
     }
 
-    /// <summary>Those whose mode is gone go to the other, in the order in which they came; who came before them and waits there is seated first.</summary>
+    /// <summary>
+    /// Those whose mode is gone go to the other, in the order in which they came; who came before them and waits there
+    /// is seated first.
+    /// </summary>
     public void Rehouse(RegistrationState gives)
     {
         foreach (var guest in _guests.Where(it => it.IsActive && !Plans.ContainsKey(it.Mode)).OrderBy(it => it.Order))

@@ -1,7 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Activities.Access;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
@@ -63,7 +61,12 @@ public class SeeingAParticipant
     [InlineData("invited", NotOrganiser, ForOthers, NotOrganiser)]
     [InlineData("funder", NotOrganiser, ForOthers, NotOrganiser)]
     [InlineData("public", NotOrganiser, ForOthers, NotOrganiser)]
-    public void only_organisers_can_list_all_participants(string caller, string? list, string? entering, string? history)
+    public void only_organisers_can_list_all_participants(
+        string caller,
+        string? list,
+        string? entering,
+        string? history
+    )
     {
         ParticipantAccess access = new(activity, callers[caller]);
 
@@ -88,12 +91,20 @@ public class SeeingAParticipant
     [InlineData("reader", "signed up", "no seat", NotEditor)]
     [InlineData("invited", "signed up", "no seat", ForOthers)]
     [InlineData("public", "signed up", "no seat", ForOthers)]
-    public void visible_details_depend_on_the_callers_role_and_on_who_registered_the_person(string caller, string person, string sees, string? correcting)
+    public void visible_details_depend_on_the_callers_role_and_on_who_registered_the_person(
+        string caller,
+        string person,
+        string sees,
+        string? correcting
+    )
     {
         ParticipantAccess access = new(activity, callers[caller]);
         var relation = relations[person];
 
-        Assert.Equal(sees, access.CanManageSeat(relation) ? access.VisibleDetailsFor(relation, Noon).ToString() : "no seat");
+        Assert.Equal(
+            sees,
+            access.CanManageSeat(relation) ? access.VisibleDetailsFor(relation, Noon).ToString() : "no seat"
+        );
         Assert.Equal(correcting, access.CheckCanEditDetails(Id(1), relation)?.Code);
     }
 
@@ -116,7 +127,13 @@ public class SeeingAParticipant
         ParticipantAccess access = new(Proposed, Editor(Bikuben) with { IsOldSession = true });
 
         Assert.All(
-            [access.ListRefusal, access.EnteringRefusal, access.OrganiserActionRefusal, access.OwnRegistrationRefusal, access.WaitlistHistoryRefusal],
+            [
+                access.ListRefusal,
+                access.EnteringRefusal,
+                access.OrganiserActionRefusal,
+                access.OwnRegistrationRefusal,
+                access.WaitlistHistoryRefusal,
+            ],
             it => Assert.Equal(ActivityRefusals.NotFound, it)
         );
     }

@@ -12,7 +12,8 @@ public class SharesOfCentres
     private static readonly DateTimeOffset release = ReleaseOfShares.Instant!.Value;
 
     [Fact]
-    public void seats_reserved_for_centres_are_not_given_to_other_people() => Assert.Equal(Those(4), shared.Come([1, 2, 3, 4]).Line());
+    public void seats_reserved_for_centres_are_not_given_to_other_people() =>
+        Assert.Equal(Those(4), shared.Come([1, 2, 3, 4]).Line());
 
     [Fact]
     public void people_from_a_centre_fill_its_share_first_and_then_the_common_seats()

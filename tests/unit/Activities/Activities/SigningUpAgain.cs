@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
@@ -80,7 +79,10 @@ public class SigningUpAgain
     {
         var known = open.Again(2, isKnown: true);
         Assert.Equal(1, PoolViews.Of(known)[0].Taken);
-        Assert.Equal(RegistrationState.Cancelled, known.After(it => it.CancelRegistration(Id(1), true, Noon)).Of(2).State);
+        Assert.Equal(
+            RegistrationState.Cancelled,
+            known.After(it => it.CancelRegistration(Id(1), true, Noon)).Of(2).State
+        );
     }
 
     [Fact]

@@ -1,12 +1,13 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Faults;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>What was written down and read again goes on as if it had never been away: the same random commands come to the same events, for ever.</summary>
+/// <summary>
+/// What was written down and read again goes on as if it had never been away: the same random commands come to the same
+/// events, for ever.
+/// </summary>
 public class SnapshotsOfSeats
 {
     private const int Steps = 120;

@@ -1,11 +1,12 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>A course on four Thursdays from 18 to 20, the first on 11 March 2027: the clocks go forward after the third.</summary>
+/// <summary>
+/// A course on four Thursdays from 18 to 20, the first on 11 March 2027: the clocks go forward after the third.
+/// </summary>
 public class StartingItAgain
 {
     private static readonly DateTime first = new(2027, 3, 11, 18, 0, 0);

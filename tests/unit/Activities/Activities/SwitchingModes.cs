@@ -57,16 +57,25 @@ public class SwitchingModes
         var offered = full.Come(4).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(
             [(Id(3), RegistrationState.Registered), (Id(4), RegistrationState.Offered)],
-            offered.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon).Seated().Select(it => (it.Registration, it.State))
+            offered
+                .ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon)
+                .Seated()
+                .Select(it => (it.Registration, it.State))
         );
     }
 
     [Fact]
     public void switching_to_a_missing_mode_or_one_too_small_for_the_party_is_refused()
     {
-        Assert.Equal("registration.no_such_mode", Word(Opened.Come(1).ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)));
+        Assert.Equal(
+            "registration.no_such_mode",
+            Word(Opened.Come(1).ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+        );
         var large = OpenWith(new(new(5, []), new(2, []), null), ActivityFormat.Hybrid).Come(1, party: 3);
-        Assert.Equal("registration.party_too_large", Word(large.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)));
+        Assert.Equal(
+            "registration.party_too_large",
+            Word(large.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+        );
     }
 
     [Fact]
@@ -74,10 +83,16 @@ public class SwitchingModes
     {
         Assert.Equal(
             "registration.is_over",
-            Word(full.After(it => it.CancelRegistration(Id(1), true, Noon)).ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            Word(
+                full.After(it => it.CancelRegistration(Id(1), true, Noon))
+                    .ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)
+            )
         );
         Assert.Equal("registration.not_open", Word(full.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Starts)));
-        Assert.Equal("registration.not_open", Word(full.Halted().ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)));
+        Assert.Equal(
+            "registration.not_open",
+            Word(full.Halted().ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+        );
     }
 
     [Fact]
@@ -89,6 +104,9 @@ public class SwitchingModes
             (2, 0, 1),
             (switched.Seats.Digital!.Taken, switched.Seats.Physical!.Taken, switched.Seats.Physical.Offered)
         );
-        Assert.Equal("registration.mode_full", Word(switched.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon)));
+        Assert.Equal(
+            "registration.mode_full",
+            Word(switched.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon))
+        );
     }
 }

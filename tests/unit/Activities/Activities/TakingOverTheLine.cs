@@ -3,7 +3,10 @@ using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>One seat in the place and one over the net, and somebody waits for each; then the place is gone, and there are more seats over the net.</summary>
+/// <summary>
+/// One seat in the place and one over the net, and somebody waits for each; then the place is gone, and there are more
+/// seats over the net.
+/// </summary>
 public class TakingOverTheLine
 {
     private static readonly Activity hybrid = OpenWith(new(new(1, []), new(1, []), null), ActivityFormat.Hybrid)

@@ -1,9 +1,6 @@
 using System.Text.Json;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Bodies;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Changes;
 using static NetworkBackend.Tests.Activities.Example;
 using ActivityResponse = NetworkBackend.Api.Activities.ActivityResponse;

@@ -1,12 +1,13 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Activities;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Start;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
-/// <summary>What each step has centres hear of, and which; everything that is told has a row here. Varres has not answered.</summary>
+/// <summary>
+/// What each step has centres hear of, and which; everything that is told has a row here. Varres has not answered.
+/// </summary>
 public partial class TellingTheOrganisers
 {
     private static readonly Activity asked = Proposed.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt));
@@ -26,7 +27,12 @@ public partial class TellingTheOrganisers
             ""
         ),
         new("accepts", Proposed, it => it.AcceptCoOrganising(Editor(Kbt), Kbt), "activity.accepted: sagatun"),
-        new("accepts after another", asked, it => it.AcceptCoOrganising(Editor(Varres), Varres), "activity.accepted: sagatun kbt"),
+        new(
+            "accepts after another",
+            asked,
+            it => it.AcceptCoOrganising(Editor(Varres), Varres),
+            "activity.accepted: sagatun kbt"
+        ),
         new("declines", asked, it => it.DeclineOrWithdraw(Editor(Varres), Varres), "activity.declined: sagatun kbt"),
         new("leaves", asked, it => it.DeclineOrWithdraw(Editor(Kbt), Kbt), "activity.left: sagatun"),
         new(

@@ -1,15 +1,13 @@
 using System.Text.Json;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Start;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
 
 /// <summary>
-/// "Ingenting om oss uten oss" 2023 was planned in a place, like the one of the year before in Gardermoen; 550 were interested; the money did not come, and it
-/// was held over the net. The figures are those of the demo network.
+/// "Ingenting om oss uten oss" 2023 was planned in a place, like the one of the year before in Gardermoen; 550 were
+/// interested; the money did not come, and it was held over the net. The figures are those of the demo network.
 /// </summary>
 public class TheConferenceOf2023
 {
@@ -99,7 +97,9 @@ public class TheConferenceOf2023
     {
         var chosen = Enumerable
             .Range(1, 40)
-            .Aggregate(held, (it, number) => it.After(now => now.ChooseAttendanceMode(Id(number), AttendanceMode.Digital, noon)));
+            .Aggregate(held, (it, number) =>
+                it.After(now => now.ChooseAttendanceMode(Id(number), AttendanceMode.Digital, noon))
+            );
         var left = Enumerable
             .Range(541, 10)
             .Aggregate(chosen, (it, number) => it.After(now => now.CancelRegistration(Id(number), true, noon)));
@@ -126,7 +126,10 @@ public class TheConferenceOf2023
         );
     }
 
-    /// <summary>Had the money come after all: who had come first are in Gardermoen again, and all others in the line that they stood in.</summary>
+    /// <summary>
+    /// Had the money come after all: who had come first are in Gardermoen again, and all others in the line that they
+    /// stood in.
+    /// </summary>
     [Fact]
     public void going_back_to_physical_restores_the_original_seats_and_waiting_list()
     {

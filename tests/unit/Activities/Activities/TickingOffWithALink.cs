@@ -1,5 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
@@ -20,7 +19,10 @@ public class TickingOffWithALink
         Assert.Equal(RegistrationState.Attended, come.After(attended).Of(1).State);
         Assert.Equal(
             RegistrationState.Registered,
-            come.After(attended).After(it => it.SetAttendanceByDoorLink(it.Door!, Id(1), isHere: false, Starts)).Of(1).State
+            come.After(attended)
+                .After(it => it.SetAttendanceByDoorLink(it.Door!, Id(1), isHere: false, Starts))
+                .Of(1)
+                .State
         );
         Assert.Equal("so", Word(come.After(attended).SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
     }
@@ -29,11 +31,18 @@ public class TickingOffWithALink
     public void only_the_latest_check_in_link_works_and_only_organisers_manage_links()
     {
         var later = come.After(it => it.MakeDoorLink(Editor(Kbt), "two", Noon));
-        Assert.Equal("activity.no_door_link", Word(later.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal(
+            "activity.no_door_link",
+            Word(later.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts))
+        );
         Assert.Equal("yes", Word(later.SetAttendanceByDoorLink(later.Door!, Id(1), isHere: true, Starts)));
         Assert.Equal(
             "activity.no_door_link",
-            Word(later.After(it => it.WithdrawDoorLink(organiser)).SetAttendanceByDoorLink(later.Door!, Id(1), isHere: true, Starts))
+            Word(
+                later
+                    .After(it => it.WithdrawDoorLink(organiser))
+                    .SetAttendanceByDoorLink(later.Door!, Id(1), isHere: true, Starts)
+            )
         );
         Assert.Equal("activity.not_organiser", Word(later.WithdrawDoorLink(Editor(Bikuben))));
         Assert.Equal("activity.not_organiser", Word(later.MakeDoorLink(Editor(Bikuben), "three", Noon)));
@@ -44,7 +53,10 @@ public class TickingOffWithALink
     {
         var left = come.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
 
-        Assert.Equal("activity.no_door_link", Word(left.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal(
+            "activity.no_door_link",
+            Word(left.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts))
+        );
     }
 
     [Fact]
@@ -62,7 +74,10 @@ public class TickingOffWithALink
         DateTimeOffset midnight = new(2026, 9, 16, 22, 0, 0, TimeSpan.Zero);
         Assert.Equal(midnight, come.DoorLinkExpiresAt);
         Assert.Equal("yes", Word(come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, midnight.AddTicks(-1))));
-        Assert.Equal("activity.no_door_link", Word(come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, midnight)));
+        Assert.Equal(
+            "activity.no_door_link",
+            Word(come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, midnight))
+        );
         Assert.Equal("activity.is_over", Word(come.MakeDoorLink(organiser, "two", midnight)));
         DateTimeOffset opens = Starts.AddHours(-3);
         Assert.Equal(
@@ -78,7 +93,10 @@ public class TickingOffWithALink
         var postponed = come.Halted();
         Assert.Null(postponed.DoorLinkExpiresAt);
         Assert.False(postponed.IsCheckInOpen(Starts));
-        Assert.Equal("activity.is_halted", Word(postponed.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal(
+            "activity.is_halted",
+            Word(postponed.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts))
+        );
 
         var moved = postponed.Reshaped(To(ActivityShape.Physical).At(Starts.AddDays(30)), Starts.AddDays(5));
 

@@ -18,8 +18,11 @@ public class TimingDaysWithAProgramme
     [InlineData("2/10-4/16", "3/9-3/12", "2/10-4/16")]
     [InlineData("6/17-13/21", "6/18-6/20 13/18-13/20", "6/17-6/20 13/18-13/21")]
     [InlineData("1/8-20/20", "6/18-6/20 13/18-13/20", "6/18-6/20 13/18-13/20")]
-    public void the_days_include_the_activitys_start_and_end_but_no_weeks_without_sessions(string time, string programme, string days) =>
-        Assert.Equal(days, DaysOf(Plan(time, programme)));
+    public void the_days_include_the_activitys_start_and_end_but_no_weeks_without_sessions(
+        string time,
+        string programme,
+        string days
+    ) => Assert.Equal(days, DaysOf(Plan(time, programme)));
 
     [Theory]
     [InlineData(2, "2/8-2/15", "2/8-2/15 3/10-3/16", "2/9-2/11 2/11-2/15 3/10-3/12 3/12-3/14")]
@@ -72,7 +75,9 @@ public class TimingDaysWithAProgramme
     {
         var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
 
-        var patched = conference.After(conference.ChangeFactsSeatsAndRules(Editor(Sagatun), null, change, ActivityContext.Empty, Noon));
+        var patched = conference.After(
+            conference.ChangeFactsSeatsAndRules(Editor(Sagatun), null, change, ActivityContext.Empty, Noon)
+        );
 
         Assert.Equal(days, DaysOf(patched));
         Assert.Equal(days, DaysOf(Saved(programme, To(ActivityShape.Physical))));

@@ -1,5 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
 
@@ -52,7 +51,16 @@ public class WhoSeesAnActivity
                 Proposed.OpenRegistration(Editor(Bikuben), 7, Noon),
                 Proposed.MarkAsHeld(Editor(Bikuben), 7, Noon),
                 Proposed.MarkAsReported(Editor(Bikuben), 7, Noon),
-                Proposed.ChangeFormatOrSchedule(Editor(Bikuben), 7, To(ActivityShape.Digital) with { Reason = "" }, "", Noon),
+                Proposed.ChangeFormatOrSchedule(
+                    Editor(Bikuben),
+                    7,
+                    To(ActivityShape.Digital) with
+                    {
+                        Reason = "",
+                    },
+                    "",
+                    Noon
+                ),
                 Proposed.Register(Person(1), Id(1), Come(party: 99), [], Noon),
                 Proposed.RecordAttendance(Editor(Bikuben), Id(1), Noon),
             ],

@@ -32,7 +32,10 @@ public class WithdrawingAndPromoting
 
     [Fact]
     public void cancelling_a_registration_twice_changes_nothing() =>
-        Assert.Equal("so", Word(full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), false, Noon)));
+        Assert.Equal(
+            "so",
+            Word(full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), false, Noon))
+        );
 
     [Fact]
     public void leaving_the_waiting_list_moves_the_others_up_and_seats_nobody()
@@ -100,10 +103,14 @@ public class WithdrawingAndPromoting
         Assert.Equal("registration.has_begun", Word(full.CancelRegistration(Id(2), isOwn, Starts)));
         Assert.Equal("registration.has_begun", Word(full.CancelRegistration(Id(3), isOwn, Starts)));
         Assert.Equal("registration.has_begun", Word(full.Held().CancelRegistration(Id(2), isOwn, Ends)));
-        Assert.Equal("so", Word(full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), isOwn, Ends)));
+        Assert.Equal(
+            "so",
+            Word(full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), isOwn, Ends))
+        );
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
-    public void a_registration_for_a_postponed_or_cancelled_activity_can_be_cancelled_after_its_date(ActivityShape shape) =>
-        Assert.Equal("yes", Word(full.Halted(shape).CancelRegistration(Id(2), true, Ends.AddDays(1))));
+    public void a_registration_for_a_postponed_or_cancelled_activity_can_be_cancelled_after_its_date(
+        ActivityShape shape
+    ) => Assert.Equal("yes", Word(full.Halted(shape).CancelRegistration(Id(2), true, Ends.AddDays(1))));
 }

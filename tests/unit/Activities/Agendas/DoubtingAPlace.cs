@@ -17,8 +17,10 @@ public class DoubtingAPlace
     [InlineData("Tynset rådhus", PlaceDoubt.None)]
     [InlineData("Storgata 5, 2408 Elverum", PlaceDoubt.None)]
     [InlineData("biblioteket i hamar", PlaceDoubt.None)]
-    public void a_place_outside_the_centre_gets_a_warning_unless_a_known_town_is_named(string? line, PlaceDoubt doubt) =>
-        Assert.Equal(doubt, ActivityPlace.PlaceWarningFor(Location.Elsewhere, line, house: null));
+    public void a_place_outside_the_centre_gets_a_warning_unless_a_known_town_is_named(
+        string? line,
+        PlaceDoubt doubt
+    ) => Assert.Equal(doubt, ActivityPlace.PlaceWarningFor(Location.Elsewhere, line, house: null));
 
     [Theory]
     [InlineData("Skoleveien 9, Elverum", PlaceDoubt.OutsideHouse)]
@@ -29,6 +31,8 @@ public class DoubtingAPlace
     [InlineData("Studio 2", PlaceDoubt.None)]
     [InlineData("Møterom Oslo", PlaceDoubt.None)]
     [InlineData("Storgt. 12 B, Hamar", PlaceDoubt.None)]
-    public void a_place_in_the_centre_gets_a_warning_if_another_address_or_town_is_named(string? line, PlaceDoubt doubt) =>
-        Assert.Equal(doubt, ActivityPlace.PlaceWarningFor(Location.At(Planned.Centre.Id), line, Planned.Centre));
+    public void a_place_in_the_centre_gets_a_warning_if_another_address_or_town_is_named(
+        string? line,
+        PlaceDoubt doubt
+    ) => Assert.Equal(doubt, ActivityPlace.PlaceWarningFor(Location.At(Planned.Centre.Id), line, Planned.Centre));
 }

@@ -149,7 +149,10 @@ public class ListingWhatIsOn
                 new(new(2027, 2, 1), null, [new(new(18, 0), new(20, 0))])
             )
         );
-        Assert.Equal(new(2027, 2, 1), Assert.Single(CalendarSeries.BuildCalendar(new(extra, Centre), [], Now).Others).Day);
+        Assert.Equal(
+            new(2027, 2, 1),
+            Assert.Single(CalendarSeries.BuildCalendar(new(extra, Centre), [], Now).Others).Day
+        );
     }
 
     [Fact]
@@ -187,7 +190,8 @@ public class ListingWhatIsOn
         Assert.Equal(OccurrenceState.RingFirst, doubted.State);
         Assert.True(doubted.Modified > first.Modified);
 
-        static OfferingCalendar Calendar(int days) => CalendarSeries.BuildCalendar(new(Cafe, Centre), [], Now.AddDays(days));
+        static OfferingCalendar Calendar(int days) =>
+            CalendarSeries.BuildCalendar(new(Cafe, Centre), [], Now.AddDays(days));
     }
 
     [Fact]

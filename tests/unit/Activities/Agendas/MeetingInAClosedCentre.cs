@@ -9,7 +9,9 @@ namespace NetworkBackend.Tests.Agendas;
 
 public class MeetingInAClosedCentre
 {
-    private static readonly CentreWithHours closed = Centre.With(new(Monday, Monday.AddDays(6), [], Reason: "Oppussing"));
+    private static readonly CentreWithHours closed = Centre.With(
+        new(Monday, Monday.AddDays(6), [], Reason: "Oppussing")
+    );
 
     [Theory]
     [InlineData("Hamar", null, OccurrenceState.Cancelled)]
@@ -25,7 +27,11 @@ public class MeetingInAClosedCentre
     [InlineData("Elverum", "Storgata 12B", OccurrenceState.RingFirst)]
     [InlineData("Elverum", null, OccurrenceState.RingFirst)]
     [InlineData(null, null, OccurrenceState.RingFirst)]
-    public void a_closing_cancels_offerings_on_the_premises_and_marks_the_others_ring_first(string? town, string? address, OccurrenceState state)
+    public void a_closing_cancels_offerings_on_the_premises_and_marks_the_others_ring_first(
+        string? town,
+        string? address,
+        OccurrenceState state
+    )
     {
         var date = OnTuesday(closed, Cafe with { Facts = Cafe.Facts with { Place = new(town, null, address, []) } });
         Assert.Equal((state, OccurrenceCause.CentreClosed, "Oppussing"), (date.State, date.Cause, date.Reason));
@@ -46,8 +52,10 @@ public class MeetingInAClosedCentre
     [InlineData(10, OccurrenceState.RingFirst)]
     [InlineData(12, OccurrenceState.RingFirst)]
     [InlineData(13, OccurrenceState.On)]
-    public void an_offering_is_marked_ring_first_if_the_centre_closes_before_the_offering_ends(int closes, OccurrenceState state) =>
-        Assert.Equal(state, OnTuesday(Centre.With(new(Tuesday, null, [new(new(9, 0), new(closes, 0))])), Cafe).State);
+    public void an_offering_is_marked_ring_first_if_the_centre_closes_before_the_offering_ends(
+        int closes,
+        OccurrenceState state
+    ) => Assert.Equal(state, OnTuesday(Centre.With(new(Tuesday, null, [new(new(9, 0), new(closes, 0))])), Cafe).State);
 
     [Fact]
     public void a_closing_cancels_even_a_date_that_staff_changed_or_confirmed()
@@ -62,7 +70,8 @@ public class MeetingInAClosedCentre
     public void a_date_that_staff_keep_despite_the_closing_takes_place_at_its_changed_time()
     {
         var later = Cafe.With(it =>
-            it.With(new(Monday, Monday.AddDays(20), [new(new(12, 0), new(14, 0))])).OverruleClosing(Tuesday, goesOn: true)
+            it.With(new(Monday, Monday.AddDays(20), [new(new(12, 0), new(14, 0))]))
+                .OverruleClosing(Tuesday, goesOn: true)
         );
         var dates = Listed(new(Monday, Monday.AddDays(6)), closed, [later]);
         Assert.Equal(
@@ -133,7 +142,10 @@ public class MeetingInAClosedCentre
     [InlineData(-9, OccurrenceState.On)]
     [InlineData(9, OccurrenceState.RingFirst)]
     [InlineData(30, OccurrenceState.On)]
-    public void a_multi_day_activity_is_marked_ring_first_until_the_closed_days_have_passed(int closedIn, OccurrenceState state)
+    public void a_multi_day_activity_is_marked_ring_first_until_the_closed_days_have_passed(
+        int closedIn,
+        OccurrenceState state
+    )
     {
         var exhibition = Course with { Starts = At(Monday.AddDays(-20), 10), Ends = At(Monday.AddDays(20), 15) };
         var house = Centre.With(new(Monday.AddDays(closedIn), Monday.AddDays(closedIn + 2), []));
@@ -168,7 +180,11 @@ public class MeetingInAClosedCentre
     [Fact]
     public void a_closing_updates_the_modified_time_and_cancels_dates_in_the_offerings_calendar()
     {
-        var calendar = CalendarSeries.BuildCalendar(new(Cafe, closed with { LastChanged = Now.AddHours(1) }), [], Now.AddHours(2));
+        var calendar = CalendarSeries.BuildCalendar(
+            new(Cafe, closed with { LastChanged = Now.AddHours(1) }),
+            [],
+            Now.AddHours(2)
+        );
         Assert.Equal(Now.AddHours(1), calendar.Modified);
         Assert.Equal(
             [Tuesday, Tuesday.AddDays(2)],

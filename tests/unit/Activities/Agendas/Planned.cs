@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
@@ -11,7 +10,8 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Tests.Agendas;
 
 /// <summary>
-/// A centre in Hamar that is open on weekdays from 9 to 15, its café on Tuesdays and Thursdays, and its course. It is Monday 7 December 2026.
+/// A centre in Hamar that is open on weekdays from 9 to 15, its café on Tuesdays and Thursdays, and its course. It is
+/// Monday 7 December 2026.
 /// </summary>
 internal static class Planned
 {

@@ -51,8 +51,11 @@ public class SayingWhereAndWho
         InlineData(OfferingAccess.Referral, null, WayToJoin.Referral),
         InlineData(null, "https://kurs.example", WayToJoin.SignUp)
     ]
-    public void an_activity_is_shown_as_drop_in_only_if_staff_chose_drop_in(OfferingAccess? access, string? url, WayToJoin way) =>
-        Assert.Equal(way, Day(Course.Profile with { Access = access, SignUpUrl = url }).Way);
+    public void an_activity_is_shown_as_drop_in_only_if_staff_chose_drop_in(
+        OfferingAccess? access,
+        string? url,
+        WayToJoin way
+    ) => Assert.Equal(way, Day(Course.Profile with { Access = access, SignUpUrl = url }).Way);
 
     [Theory]
     [
@@ -68,7 +71,13 @@ public class SayingWhereAndWho
     )
     {
         OfferingPlace place = new("Hamar", null, address, [], isInHouse ? Location.At(Centre.Id) : null);
-        var moved = new WatchedFacts(Centre.Id, null, "Elverum", "Innlandet", "Nyveien 5, 2408 Elverum").AsCentreWithHours();
+        var moved = new WatchedFacts(
+            Centre.Id,
+            null,
+            "Elverum",
+            "Innlandet",
+            "Nyveien 5, 2408 Elverum"
+        ).AsCentreWithHours();
 
         var followed = OfferingPlaces.FollowCentreMove(place, Centre, moved);
 
@@ -82,7 +91,10 @@ public class SayingWhereAndWho
         var sent = stored with { Address = "Parkgata 1" };
 
         Assert.Equal(sent with { Location = null }, OfferingPlaces.ResolvePlaceToStore(sent, stored, Centre).Value);
-        Assert.Equal("offering.not_in_house", OfferingPlaces.ResolvePlaceToStore(sent, stored: null, Centre).Refusal?.Code);
+        Assert.Equal(
+            "offering.not_in_house",
+            OfferingPlaces.ResolvePlaceToStore(sent, stored: null, Centre).Refusal?.Code
+        );
     }
 
     [Fact]

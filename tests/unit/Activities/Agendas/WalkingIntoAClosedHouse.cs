@@ -37,7 +37,9 @@ public class WalkingIntoAClosedHouse
         AgendaSources sources = new([house], [cafe], [course]);
         int[] hours = [-1, 8, 12, 18, 19, 24, 25];
 
-        var named = hours.Select(it => sources.Directory.OpenCentresAt(At(Tuesday, 0).AddHours(it)).InDisplayOrder[0].WalkIn);
+        var named = hours.Select(it =>
+            sources.Directory.OpenCentresAt(At(Tuesday, 0).AddHours(it)).InDisplayOrder[0].WalkIn
+        );
 
         Assert.Equal([null, "Kurs", null, "Kurs", "Kafé", "Kafé", null], named.Select(it => it?.Titles[0].Title));
     }
@@ -76,7 +78,9 @@ public class WalkingIntoAClosedHouse
     {
         var borrowed = course with { Owner = other.Id };
 
-        var doors = new AgendaSources([other, house], [], [borrowed]).Directory.OpenCentresAt(At(Tuesday, 18)).InDisplayOrder;
+        var doors = new AgendaSources([other, house], [], [borrowed])
+            .Directory.OpenCentresAt(At(Tuesday, 18))
+            .InDisplayOrder;
 
         Assert.Equal(house.Id, doors[0].Centre);
         Assert.Equal(ForWhom.YoungPeople, Assert.Single(doors[0].WalkIn!.ForWhom));
@@ -97,7 +101,12 @@ public class WalkingIntoAClosedHouse
     [InlineData(0, 14, Visits.WalkIn, true), InlineData(0, 15, Visits.WalkIn, false)]
     [InlineData(1, 8, Visits.RingFirst, false), InlineData(5, 8, Visits.WalkIn, false)]
     [InlineData(17, 8, Visits.WalkIn, false), InlineData(63, 8, Visits.WalkIn, false)]
-    public void a_centre_counts_as_open_only_with_checked_hours_that_have_not_ended(int days, int hour, Visits visits, bool isOpen)
+    public void a_centre_counts_as_open_only_with_checked_hours_that_have_not_ended(
+        int days,
+        int hour,
+        Visits visits,
+        bool isOpen
+    )
     {
         AgendaSources sources = new([house with { Hours = house.Hours! with { Visits = visits } }], [], []);
 

@@ -12,7 +12,8 @@ public class KnowingPublicHolidays
     [InlineData("2027-03-28")]
     [InlineData("2028-04-16")]
     [InlineData("2038-04-25")]
-    public void easter_sunday_is_computed_correctly_for_known_years(string easter) => Assert.Equal(Day(easter), PublicHolidays.EasterOf(Day(easter).Year));
+    public void easter_sunday_is_computed_correctly_for_known_years(string easter) =>
+        Assert.Equal(Day(easter), PublicHolidays.EasterOf(Day(easter).Year));
 
     [Fact]
     public void the_public_holidays_of_2027_fall_on_the_expected_dates() =>

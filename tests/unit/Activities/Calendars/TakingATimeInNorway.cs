@@ -58,7 +58,9 @@ public class TakingATimeInNorway
     [InlineData("i morgen")]
     public void a_text_that_is_not_a_time_fails_to_parse(string text) => Assert.False(Moment.TryParse(text, out _));
 
-    /// <summary>Every quarter of an hour of eight years, against what the zone itself says of the instants around.</summary>
+    /// <summary>
+    /// Every quarter of an hour of eight years, against what the zone itself says of the instants around.
+    /// </summary>
     [Fact]
     public void only_skipped_and_repeated_local_times_are_refused_over_eight_years()
     {

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Proceedings.Example;
 using Held = NetworkBackend.Tests.Activities.Example;
 
@@ -112,7 +110,10 @@ public class AskingAndAnswering
     public void participants_can_answer_from_the_start_until_the_evaluation_closes()
     {
         ImmutableArray<GivenAnswer> answers = [new("overall", 4, null)];
-        Assert.Equal("evaluation.not_found", Word(Evaluation.None.RecordAnswers(Participant, withTicket, answers, now)));
+        Assert.Equal(
+            "evaluation.not_found",
+            Word(Evaluation.None.RecordAnswers(Participant, withTicket, answers, now))
+        );
         Assert.Equal(
             "evaluation.not_begun",
             Word(asked.RecordAnswers(Participant with { HasBegun = false }, withTicket, answers, now))
@@ -120,7 +121,10 @@ public class AskingAndAnswering
         Assert.Equal("yes", Word(asked.RecordAnswers(Participant, withTicket, answers, until.AddTicks(-1))));
         Assert.Equal("evaluation.closed", Word(asked.RecordAnswers(Participant, withTicket, answers, until)));
         Assert.Equal("evaluation.closed", Word(Closed(asked).RecordAnswers(Participant, withTicket, answers, now)));
-        Assert.Equal("evaluation.not_participant", Word(asked.RecordAnswers(Outsider, new(HasValidCodeOrSeat: false), answers, now)));
+        Assert.Equal(
+            "evaluation.not_participant",
+            Word(asked.RecordAnswers(Outsider, new(HasValidCodeOrSeat: false), answers, now))
+        );
     }
 
     public static TheoryData<string, EvaluationAnswer[]> Answers =>
@@ -169,7 +173,8 @@ public class AskingAndAnswering
     }
 
     /// <summary>
-    /// Random answers against sums made by hand: what k and more said is shown as it was, what fewer said not at all, and nothing before it is closed.
+    /// Random answers against sums made by hand: what k and more said is shown as it was, what fewer said not at all,
+    /// and nothing before it is closed.
     /// </summary>
     [Fact]
     public void random_answers_are_shown_only_after_closing_and_at_or_above_the_threshold()
@@ -178,7 +183,9 @@ public class AskingAndAnswering
         {
             Random random = new(seed);
             var (k, evaluation) = (random.Next(3, 9), Evaluation.None);
-            evaluation = evaluation.After(state => state.SetQuestions(Organiser, 0, plan with { HiddenBelow = k }, "nb", now));
+            evaluation = evaluation.After(state =>
+                state.SetQuestions(Organiser, 0, plan with { HiddenBelow = k }, "nb", now)
+            );
             List<ImmutableArray<GivenAnswer>> given = [];
             for (var left = random.Next(3 * k); left > 0; left--)
             {
@@ -245,7 +252,10 @@ public class AskingAndAnswering
             .Aggregate(Planned(few), (it, i) =>
                 it.After(state => state.RecordAnswers(Participant, withTicket, [new("overall", 4, null)], now))
             );
-        Assert.Equal("yes", Word(four.SetQuestions(service, 1, plan with { Until = new(until.AddDays(1), null) }, "nb", now)));
+        Assert.Equal(
+            "yes",
+            Word(four.SetQuestions(service, 1, plan with { Until = new(until.AddDays(1), null) }, "nb", now))
+        );
         Assert.NotNull(Closed(four).VisibleTally("overall"));
         Assert.Null(four.After(it => it.Close(service)).VisibleTally("overall"));
         var five = four.After(it => it.RecordAnswers(Participant, withTicket, [new("overall", 4, null)], now));
@@ -256,7 +266,10 @@ public class AskingAndAnswering
     public void organisers_see_results_after_closing_and_others_after_the_report()
     {
         Assert.Equal("evaluation.no_results", asked.CheckResultsVisible(Organiser)?.Code);
-        Assert.Equal("evaluation.no_results", asked.CheckResultsVisible(Outsider with { State = ActivityState.Reported })?.Code);
+        Assert.Equal(
+            "evaluation.no_results",
+            asked.CheckResultsVisible(Outsider with { State = ActivityState.Reported })?.Code
+        );
         Assert.Null(Closed(asked).CheckResultsVisible(Organiser));
         Assert.Equal("evaluation.no_results", Closed(asked).CheckResultsVisible(Participant)?.Code);
         Assert.Null(Closed(asked).CheckResultsVisible(Outsider with { State = ActivityState.Reported }));

@@ -41,7 +41,9 @@ public class ErasingAnswers
     {
         var erased = closed.With(closed.RedactAnswers(organiser, hash is null ? null : [hash], "Navn").Events);
         Assert.Equal((expected, 3), (string.Join(' ', erased.Redacted), erased.VisibleTally("best")!.Answered));
-        Assert.True(erased.RedactAnswers(organiser, hash is null ? null : [hash], "Navn") is { Refusal: null, Events: [] });
+        Assert.True(
+            erased.RedactAnswers(organiser, hash is null ? null : [hash], "Navn") is { Refusal: null, Events: [] }
+        );
     }
 
     [Fact]
@@ -49,7 +51,10 @@ public class ErasingAnswers
     {
         var shortened = closed.With(closed.RedactAnswers(organiser, ["b"], "Navn", replacement: "0").Events);
 
-        Assert.Equal(["a", "0", "0"], shortened.VisibleTally("best")!.Texts.Where(it => !shortened.Redacted.Contains(it)));
+        Assert.Equal(
+            ["a", "0", "0"],
+            shortened.VisibleTally("best")!.Texts.Where(it => !shortened.Redacted.Contains(it))
+        );
         Assert.Equal(3, shortened.VisibleTally("best")!.Answered);
         Assert.Equal("evaluation.no_such_answer", shortened.RedactAnswers(organiser, ["b"], "Navn").Refusal?.Code);
         Assert.Contains("0", shortened.With(shortened.RedactAnswers(organiser, hashes: null, "Navn").Events).Redacted);
@@ -70,5 +75,8 @@ public class ErasingAnswers
     [InlineData("[…] var grei", "[…]")]
     [InlineData("Kari, var grei", " ")]
     public void removing_words_that_the_answer_lacks_is_refused(string answer, string words) =>
-        Assert.Equal("evaluation.no_such_words", ShortenedAnswer.RemovePhrases(answer, [.. words.Split('|')]).Refusal?.Code);
+        Assert.Equal(
+            "evaluation.no_such_words",
+            ShortenedAnswer.RemovePhrases(answer, [.. words.Split('|')]).Refusal?.Code
+        );
 }

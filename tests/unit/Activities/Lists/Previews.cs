@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Centres;
 using NetworkBackend.Lists.Files;
@@ -39,7 +38,9 @@ internal static class Previews
         );
     }
 
-    /// <summary>Each row as its name with its times, or with its question, e.g. "Kafé 14 10:00-12:00; Tur NoDay". Monday is 1.</summary>
+    /// <summary>
+    /// Each row as its name with its times, or with its question, e.g. "Kafé 14 10:00-12:00; Tur NoDay". Monday is 1.
+    /// </summary>
     public static string Times(string text) =>
         string.Join(
             "; ",

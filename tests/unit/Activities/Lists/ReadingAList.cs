@@ -107,7 +107,8 @@ public class ReadingAList
     }
 
     [Fact]
-    public void a_text_without_column_headings_is_not_a_table() => Assert.Null(ListedTable.FindIn("Kafé;mandag;10-14\nTur;tirsdag;12-14"));
+    public void a_text_without_column_headings_is_not_a_table() =>
+        Assert.Null(ListedTable.FindIn("Kafé;mandag;10-14\nTur;tirsdag;12-14"));
 
     [Theory]
     [

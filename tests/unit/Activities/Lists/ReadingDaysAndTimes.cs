@@ -132,7 +132,11 @@ public class ReadingDaysAndTimes
     [InlineData("første mandag 18-20", "OfMonth", "")]
     [InlineData("hver tredje uke, mandag 18-20", "OtherRhythm", "hver tredje uke")]
     [InlineData("mandag 18-20 unntatt ferier", "UnknownWord", "unntatt")]
-    public void an_incomplete_or_ambiguous_time_gives_a_question_instead_of_a_guess(string typed, string question, string about)
+    public void an_incomplete_or_ambiguous_time_gives_a_question_instead_of_a_guess(
+        string typed,
+        string question,
+        string about
+    )
     {
         var read = ParsedSchedule.Read(typed, today);
 

@@ -113,7 +113,11 @@ public class ReadingExcel
         InlineData("Kafé;mandag;10:00;12:00", "", "C1:D1"),
         InlineData(";;Fra;Til", "Kafé;mandag;10:00;12:00", "C1:D1 A1:A2 B1:B2")
     ]
-    public void a_time_heading_merged_over_two_columns_gives_start_and_end(string second, string third, string merged) =>
+    public void a_time_heading_merged_over_two_columns_gives_start_and_end(
+        string second,
+        string third,
+        string merged
+    ) =>
         Assert.Equal(
             "Kafé 1 10:00-12:00",
             Previews.Times(Excel(Data(Row("Navn;Dag;Tid"), Row(second), Row(third)) + Merged(merged.Split(' '))))
@@ -144,13 +148,18 @@ public class ReadingExcel
     [InlineData("\"kr\"\\ #,##0.00", "1200", "kr 1 200,00"), InlineData("000\\ 00\\ 000", "91234567", "912 34 567")]
     [InlineData("", "4.791234567E9", "4791234567")]
     public void a_number_is_read_as_its_cell_format_displays_it(string format, string value, string shown) =>
-        Assert.Equal($"{shown}\n", ListFiles.Read(Excel(Data(Row($"<c s='4'><v>{value}</v></c>")), format)).File!.TableText);
+        Assert.Equal(
+            $"{shown}\n",
+            ListFiles.Read(Excel(Data(Row($"<c s='4'><v>{value}</v></c>")), format)).File!.TableText
+        );
 
     [Fact]
     public void a_workbook_with_the_1904_date_system_gives_the_right_date() =>
         Assert.Equal(
             "12.01.2026\n",
-            ListFiles.Read(Excel(Data(Row("<c s='4'><v>44572</v></c>")), "14", properties: "date1904='1'")).File!.TableText
+            ListFiles
+                .Read(Excel(Data(Row("<c s='4'><v>44572</v></c>")), "14", properties: "date1904='1'"))
+                .File!.TableText
         );
 
     [Theory]

@@ -49,7 +49,8 @@ public class ReadingRows
     )]
     [InlineData(";;Mandag;Tirsdag;Onsdag\nKafé;10-12;x;;x\nTur;;;12-14", "Kafé 13 10:00-12:00; Tur 2 12:00-14:00")]
     [InlineData("Partallsuker\n;Mandag;Tirsdag;Onsdag\n10-12;Kafé", "Kafé RhythmElsewhere")]
-    public void each_row_gives_its_weekly_times_or_a_question(string list, string rows) => Assert.Equal(rows, Previews.Times(list));
+    public void each_row_gives_its_weekly_times_or_a_question(string list, string rows) =>
+        Assert.Equal(rows, Previews.Times(list));
 
     [Theory]
     [
@@ -260,13 +261,16 @@ public class ReadingRows
         InlineData("0.00", null),
         InlineData("Gratis!", null)
     ]
-    public void a_typed_price_is_normalised_to_kroner(string typed, string? price) => Assert.Equal(price, CellWords.NormalisePrice(typed));
+    public void a_typed_price_is_normalised_to_kroner(string typed, string? price) =>
+        Assert.Equal(price, CellWords.NormalisePrice(typed));
 
     [Fact]
     public void a_column_marked_as_internal_is_not_imported() =>
         Assert.Equal(
             "Info (intern)",
-            Assert.Single(ListedTable.FindIn("Navn;Når;Info (intern)\nKor;mandag 18-20;Lederen slutter")!.UnknownHeadings)
+            Assert.Single(
+                ListedTable.FindIn("Navn;Når;Info (intern)\nKor;mandag 18-20;Lederen slutter")!.UnknownHeadings
+            )
         );
 
     [Theory]

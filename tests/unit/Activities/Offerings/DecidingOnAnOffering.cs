@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Offerings;
@@ -36,9 +34,15 @@ public class DecidingOnAnOffering
     public void creating_or_checking_sets_the_checked_date_and_editing_does_not()
     {
         Assert.Equal(new DateOnly(2026, 12, 21), published.Facts!.Checked);
-        var changed = After(published, published.ReplaceFacts(editor, group with { Price = "20 kroner" }, now.AddDays(40)));
+        var changed = After(
+            published,
+            published.ReplaceFacts(editor, group with { Price = "20 kroner" }, now.AddDays(40))
+        );
         Assert.Equal(new DateOnly(2026, 12, 21), changed.Facts!.Checked);
-        Assert.Equal(new DateOnly(2027, 1, 30), After(changed, changed.MarkAsChecked(editor, new(2027, 1, 30))).Facts!.Checked);
+        Assert.Equal(
+            new DateOnly(2027, 1, 30),
+            After(changed, changed.MarkAsChecked(editor, new(2027, 1, 30))).Facts!.Checked
+        );
     }
 
     [Fact]
@@ -81,7 +85,10 @@ public class DecidingOnAnOffering
             OfferingRefusals.NotAnEditor,
             ended.ChangeSeriesOrCorrectTexts(editor with { Role = Role.Reader }, Prepared(right), now).Refusal
         );
-        Assert.Equal(OfferingRefusals.NotFound, ended.ChangeSeriesOrCorrectTexts(stranger, Prepared(right), now).Refusal);
+        Assert.Equal(
+            OfferingRefusals.NotFound,
+            ended.ChangeSeriesOrCorrectTexts(stranger, Prepared(right), now).Refusal
+        );
     }
 
     [Theory]
@@ -90,7 +97,11 @@ public class DecidingOnAnOffering
         InlineData("Storgata 1", "50 kroner", false),
         InlineData("Sykdom", "50 kroner", true)
     ]
-    public void a_price_or_address_lost_in_a_restore_leaves_the_offering_unchecked_and_not_free(string lost, string price, bool isChecked)
+    public void a_price_or_address_lost_in_a_restore_leaves_the_offering_unchecked_and_not_free(
+        string lost,
+        string price,
+        bool isChecked
+    )
     {
         var facts = published.Facts! with
         {
@@ -103,7 +114,10 @@ public class DecidingOnAnOffering
             OfferingTexts.ToStoredTexts(facts).Where(it => it.Body != lost).ToDictionary(it => it.Hash)
         );
 
-        var restored = OfferingTexts.MarkUncheckedIfTextsLost(hashed, OfferingTexts.WithTexts(hashed, left.GetValueOrDefault));
+        var restored = OfferingTexts.MarkUncheckedIfTextsLost(
+            hashed,
+            OfferingTexts.WithTexts(hashed, left.GetValueOrDefault)
+        );
 
         Assert.Equal((price, isChecked), (restored.Price, restored.Checked is not null));
         Assert.True(restored.Times.Exceptions.Single().IsClosing);
@@ -112,7 +126,10 @@ public class DecidingOnAnOffering
     [Fact]
     public void only_editors_of_its_centre_can_create_or_change_an_offering()
     {
-        Assert.Equal(OfferingRefusals.NotAnEditor, published.ReplaceFacts(stranger, group with { Price = "1" }, now).Refusal);
+        Assert.Equal(
+            OfferingRefusals.NotAnEditor,
+            published.ReplaceFacts(stranger, group with { Price = "1" }, now).Refusal
+        );
         Assert.Equal(
             OfferingRefusals.NotAnEditor,
             Offering.None.Create(stranger, new("sagatun"), Prepared(group), publish: false, now).Refusal
@@ -144,7 +161,10 @@ public class DecidingOnAnOffering
         Assert.Empty(OfferingCounts.PastYearTotals(Counted(counted, new(2026, 12, 28), 1).Counts, new(2027, 2, 1)));
         Assert.Empty(OfferingCounts.VisibleTo(stranger, new("sagatun"), counted.Counts));
         Assert.Equal(3, OfferingCounts.VisibleTo(editor, new("sagatun"), counted.Counts).Length);
-        Assert.Equal(2, After(counted, counted.RestoreDate(editor, Prepared(group), new(2027, 1, 4), now)).Counts.Length);
+        Assert.Equal(
+            2,
+            After(counted, counted.RestoreDate(editor, Prepared(group), new(2027, 1, 4), now)).Counts.Length
+        );
     }
 
     [Fact]
@@ -167,7 +187,11 @@ public class DecidingOnAnOffering
             Place = group.Place with { Venue = Name, Address = Name },
             Times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: Name)),
         };
-        Assert.DoesNotContain(Name, JournalJson.Write(OfferingTexts.ReplaceWithHashes(written)), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            Name,
+            JournalJson.Write(OfferingTexts.ReplaceWithHashes(written)),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

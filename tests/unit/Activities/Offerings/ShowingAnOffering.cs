@@ -1,6 +1,5 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Weekly;
 
@@ -65,7 +64,10 @@ public class ShowingAnOffering
     [Theory]
     [InlineData(false, "change")]
     [InlineData(true, "member_change")]
-    public void publishing_an_offering_is_recorded_only_in_the_change_log_of_its_audience(bool isForMembers, string table)
+    public void publishing_an_offering_is_recorded_only_in_the_change_log_of_its_audience(
+        bool isForMembers,
+        string table
+    )
     {
         var change = Assert.Single(RowsOfPublishing(isForMembers), it => it.Values.Contains("offering.published"));
         Assert.True(Inserts(change, table), change.Sql);
@@ -75,7 +77,12 @@ public class ShowingAnOffering
     {
         var before = isForMembers ? draftForMembers : draft;
         OfferingMoved published = new(OfferingState.Published, now);
-        return [.. new OfferingDefinition().ReadModelRows(new(Id, published, before, before.With(published), Version: 2, now))];
+        return
+        [
+            .. new OfferingDefinition().ReadModelRows(
+                new(Id, published, before, before.With(published), Version: 2, now)
+            ),
+        ];
     }
 
     private static bool Inserts(Statement row, string table) =>

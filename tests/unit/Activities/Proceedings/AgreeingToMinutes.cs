@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Proceedings;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Proceedings.Example;
 using Held = NetworkBackend.Tests.Activities.Example;
 
@@ -63,7 +62,9 @@ public class AgreeingToMinutes
         Assert.Equal(1, Agreed(revised, 2).Agreed);
     }
 
-    /// <summary>Many agree and the minutes change, at random; who agrees to what is now there, is counted by hand.</summary>
+    /// <summary>
+    /// Many agree and the minutes change, at random; who agrees to what is now there, is counted by hand.
+    /// </summary>
     [Fact]
     public void the_agreement_count_stays_right_through_random_edits_and_a_snapshot()
     {
@@ -76,7 +77,11 @@ public class AgreeingToMinutes
             if (random.Next(12) == 0)
             {
                 proceedings = proceedings.After(state =>
-                    state.WritePart(Organiser, state.Minutes!.Version, Text(PartId.Minutes, "Referat", $"{random.Next(4)}"))
+                    state.WritePart(
+                        Organiser,
+                        state.Minutes!.Version,
+                        Text(PartId.Minutes, "Referat", $"{random.Next(4)}")
+                    )
                 );
             }
             else

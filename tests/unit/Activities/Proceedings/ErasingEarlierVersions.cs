@@ -1,13 +1,18 @@
 using NetworkBackend.Proceedings;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Proceedings.Example;
 
 namespace NetworkBackend.Tests.Proceedings;
 
 public class ErasingEarlierVersions
 {
-    private static readonly ProceedingsPart raw = Text(PartId.Minutes, "Referat", "Kari fortalte.") with { Version = 1 };
-    private static readonly ProceedingsPart now = Text(PartId.Minutes, "Referat", "En deltaker fortalte.") with { Version = 2 };
+    private static readonly ProceedingsPart raw = Text(PartId.Minutes, "Referat", "Kari fortalte.") with
+    {
+        Version = 1,
+    };
+    private static readonly ProceedingsPart now = Text(PartId.Minutes, "Referat", "En deltaker fortalte.") with
+    {
+        Version = 2,
+    };
     private static readonly ActivityProceedings corrected = ActivityProceedings
         .None.After(it => it.WritePart(Organiser, 0, raw))
         .After(it => it.WritePart(Organiser, 1, now));
@@ -52,7 +57,8 @@ public class ErasingEarlierVersions
         );
 
     [Fact]
-    public void erasing_an_unknown_version_is_refused() => Assert.Equal("proceedings.no_version", Word(Erase(corrected, 9)));
+    public void erasing_an_unknown_version_is_refused() =>
+        Assert.Equal("proceedings.no_version", Word(Erase(corrected, 9)));
 
     [Fact]
     public void an_erased_text_cannot_be_written_again() =>
@@ -65,5 +71,6 @@ public class ErasingEarlierVersions
         ActivityProceedings proceedings,
         int? version,
         params ProceedingsPart[] versions
-    ) => proceedings.RedactEarlierVersions(Organiser, new(PartId.Minutes, version, "Et navn"), versions, "reason", Noon);
+    ) =>
+        proceedings.RedactEarlierVersions(Organiser, new(PartId.Minutes, version, "Et navn"), versions, "reason", Noon);
 }

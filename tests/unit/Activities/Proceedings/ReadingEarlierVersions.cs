@@ -43,5 +43,6 @@ public class ReadingEarlierVersions
             )
         );
 
-    private static int First(ActivityProceedings of, ActivityStanding standing) => of.FirstVisibleVersion(of.Minutes!, standing);
+    private static int First(ActivityProceedings of, ActivityStanding standing) =>
+        of.FirstVisibleVersion(of.Minutes!, standing);
 }

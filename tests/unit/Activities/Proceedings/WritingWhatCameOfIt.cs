@@ -18,7 +18,10 @@ public class WritingWhatCameOfIt
     public void only_organisers_can_write_the_proceedings()
     {
         Assert.Equal("activity.not_organiser", Word(asked.WritePart(Participant, 1, Text(question, "Hva?", ""))));
-        Assert.Equal("activity.not_organiser", Word(asked.WritePart(Outsider, 7, Text(PartId.OfTable(9, 1), "Hva?", ""))));
+        Assert.Equal(
+            "activity.not_organiser",
+            Word(asked.WritePart(Outsider, 7, Text(PartId.OfTable(9, 1), "Hva?", "")))
+        );
     }
 
     [Fact]
@@ -47,22 +50,37 @@ public class WritingWhatCameOfIt
     [Fact]
     public void a_blank_or_multi_line_title_is_refused()
     {
-        Assert.Equal("proceedings.not_one_line", ProceedingsPart.NormaliseAndCreate(table, new("Bord\n3", ""), Noon).Refusal?.Code);
-        Assert.Equal("proceedings.not_one_line", ProceedingsPart.NormaliseAndCreate(table, new(" ", ""), Noon).Refusal?.Code);
+        Assert.Equal(
+            "proceedings.not_one_line",
+            ProceedingsPart.NormaliseAndCreate(table, new("Bord\n3", ""), Noon).Refusal?.Code
+        );
+        Assert.Equal(
+            "proceedings.not_one_line",
+            ProceedingsPart.NormaliseAndCreate(table, new(" ", ""), Noon).Refusal?.Code
+        );
     }
 
     [Fact]
     public void a_title_with_an_invalid_unicode_character_is_refused()
     {
-        Assert.Equal("text.unwritable", ProceedingsPart.NormaliseAndCreate(table, new("Bord \uFFFE", ""), Noon).Refusal?.Code);
-        Assert.Equal("text.unwritable", ProceedingsPart.NormaliseAndCreate(table, new("Bord \uD83D", ""), Noon).Refusal?.Code);
+        Assert.Equal(
+            "text.unwritable",
+            ProceedingsPart.NormaliseAndCreate(table, new("Bord \uFFFE", ""), Noon).Refusal?.Code
+        );
+        Assert.Equal(
+            "text.unwritable",
+            ProceedingsPart.NormaliseAndCreate(table, new("Bord \uD83D", ""), Noon).Refusal?.Code
+        );
     }
 
     [Fact]
     public void a_text_above_200000_bytes_is_refused()
     {
         Assert.Null(ProceedingsPart.NormaliseAndCreate(table, new("Bord", new string('å', 99_999)), Noon).Refusal);
-        Assert.Equal("proceedings.too_long", ProceedingsPart.NormaliseAndCreate(table, new("Bord", new string('å', 100_000)), Noon).Refusal?.Code);
+        Assert.Equal(
+            "proceedings.too_long",
+            ProceedingsPart.NormaliseAndCreate(table, new("Bord", new string('å', 100_000)), Noon).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -158,9 +176,9 @@ public class WritingWhatCameOfIt
         Assert.True(
             Assert
                 .IsType<PartWritten>(
-                    asked.WritePart(Organiser with { State = ActivityState.Reported }, 0, Text(table, "Bord", "x")).Events[
-                        0
-                    ]
+                    asked
+                        .WritePart(Organiser with { State = ActivityState.Reported }, 0, Text(table, "Bord", "x"))
+                        .Events[0]
                 )
                 .IsPublic
         );
@@ -168,8 +186,7 @@ public class WritingWhatCameOfIt
 
     [Theory]
     [InlineData("minutes"), InlineData("groupwork/1"), InlineData("groupwork/200/tables/200")]
-    public void a_valid_part_id_is_parsed_unchanged(string text) =>
-        Assert.Equal(text, PartId.Parse(text, null).Value);
+    public void a_valid_part_id_is_parsed_unchanged(string text) => Assert.Equal(text, PartId.Parse(text, null).Value);
 
     [Theory]
     [

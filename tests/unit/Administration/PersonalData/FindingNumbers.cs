@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.PersonalData;
 using NetworkBackend.Shared.PersonalData;
 using NetworkBackend.Tests.Faults;
@@ -43,7 +41,10 @@ public class FindingNumbers(ITestOutputHelper output)
         }
         select written;
 
-    /// <summary>Numbers of those who have no identity number, or none that is known: the health service's and the immigration authorities'.</summary>
+    /// <summary>
+    /// Numbers of those who have no identity number, or none that is known: the health service's and the immigration
+    /// authorities'.
+    /// </summary>
     public static IEnumerable<string> HelpNumbers =>
         [
             .. new[] { MadeUp.HelpNumber(8), MadeUp.HelpNumber(9) }.SelectMany(it =>
@@ -167,7 +168,10 @@ public class FindingNumbers(ITestOutputHelper output)
         Assert.Equal(12 * 11, IdentityNumbers.Distinct().Count());
     }
 
-    /// <summary>With the right check digits they are bank accounts all the same, whose check digit is an identity number's second one.</summary>
+    /// <summary>
+    /// With the right check digits they are bank accounts all the same, whose check digit is an identity number's
+    /// second one.
+    /// </summary>
     [Theory]
     [InlineData(31, 2, 60)]
     [InlineData(30, 2, 96)]

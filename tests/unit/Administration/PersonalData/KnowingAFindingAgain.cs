@@ -51,7 +51,8 @@ public class KnowingAFindingAgain
         Assert.Empty(Ids(Text).Intersect(PersonalDataCheck.Scan(Text, [9]).Select(it => it.Id)));
 
     [Fact]
-    public void a_finding_id_is_32_opaque_hex_digits() => Assert.All(Ids(Text), it => Assert.Matches("^[0-9a-f]{32}$", it));
+    public void a_finding_id_is_32_opaque_hex_digits() =>
+        Assert.All(Ids(Text), it => Assert.Matches("^[0-9a-f]{32}$", it));
 
     /// <summary>What somebody has looked at is all that is said there, and not only what is next to the name.</summary>
     [Theory]

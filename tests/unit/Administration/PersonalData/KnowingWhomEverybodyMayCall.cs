@@ -24,7 +24,8 @@ public class KnowingWhomEverybodyMayCall
     [InlineData("Skriv til ola@mail.example.")]
     [InlineData("Skriv til ola@ikkesenteret.example.")]
     [InlineData("Kari Hansen har schizofreni.")]
-    public void an_unknown_phone_number_address_or_health_statement_raises_a_question(string text) => Assert.Single(Unknown(text));
+    public void an_unknown_phone_number_address_or_health_statement_raises_a_question(string text) =>
+        Assert.Single(Unknown(text));
 
     private static IEnumerable<string> Unknown(string text) =>
         PersonalDataCheck.FindPassages(text).Select(it => it.What).Where(it => !known.NeedsNoReview(it));

@@ -3,14 +3,17 @@ using System.Globalization;
 namespace NetworkBackend.Tests.PersonalData;
 
 /// <summary>
-/// Numbers with the right check digits that are nobody's: of people born in the nineteenth century, of test registers, of a bank that is none.
+/// Numbers with the right check digits that are nobody's: of people born in the nineteenth century, of test registers,
+/// of a bank that is none.
 /// </summary>
 internal static class MadeUp
 {
     private static readonly int[] first = [3, 7, 6, 1, 8, 9, 4, 5, 2];
     private static readonly int[] second = [5, 4, 3, 2, 7, 6, 5, 4, 3, 2];
 
-    /// <summary>An identity number with the first possible serial from 500, as those born from 1854 to 1899 have it.</summary>
+    /// <summary>
+    /// An identity number with the first possible serial from 500, as those born from 1854 to 1899 have it.
+    /// </summary>
     public static string Person(int day, int month, int year, int skipped = 0) =>
         Enumerable
             .Range(500, 250)

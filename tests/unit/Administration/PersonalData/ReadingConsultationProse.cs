@@ -6,7 +6,10 @@ using Xunit.Abstractions;
 
 namespace NetworkBackend.Tests.PersonalData;
 
-/// <summary>What the check finds and misses today, in numbers that may only get better. The statements are few and from one hand: they are no sample.</summary>
+/// <summary>
+/// What the check finds and misses today, in numbers that may only get better. The statements are few and from one
+/// hand: they are no sample.
+/// </summary>
 public class ReadingConsultationProse(ITestOutputHelper output)
 {
     private const int MostFalseAlarms = 0;

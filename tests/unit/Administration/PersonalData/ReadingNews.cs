@@ -3,7 +3,10 @@ using NetworkBackend.Shared.PersonalData;
 
 namespace NetworkBackend.Tests.PersonalData;
 
-/// <summary>Centres announce talks and courses about illnesses every week. A question each time would be clicked away, also when it matters.</summary>
+/// <summary>
+/// Centres announce talks and courses about illnesses every week. A question each time would be clicked away, also when
+/// it matters.
+/// </summary>
 public class ReadingNews
 {
     private static readonly string[] announcements =
@@ -73,7 +76,8 @@ public class ReadingNews
         Assert.DoesNotContain(announcements, it => IsAskedAbout(it));
 
     [Fact]
-    public void a_statement_about_a_persons_own_health_raises_a_question() => Assert.All(statements, it => Assert.True(IsAskedAbout(it), it));
+    public void a_statement_about_a_persons_own_health_raises_a_question() =>
+        Assert.All(statements, it => Assert.True(IsAskedAbout(it), it));
 
     [Fact]
     public void the_news_check_finds_nearly_as_many_health_statements_as_the_response_check() =>

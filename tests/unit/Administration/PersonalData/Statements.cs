@@ -1,6 +1,9 @@
 namespace NetworkBackend.Tests.PersonalData;
 
-/// <summary>Sentences about the health of people who do not exist, as they slip into a text, and others that only look like them.</summary>
+/// <summary>
+/// Sentences about the health of people who do not exist, as they slip into a text, and others that only look like
+/// them.
+/// </summary>
 internal static class Statements
 {
     public static IReadOnlyList<string> OfPersons { get; } =
@@ -40,7 +43,8 @@ internal static class Statements
         "Vår leder, Kjell Andersen, er selv tidligere rusmisbruker.",
         "- Torill Berge, tvangsinnlagt 2019, 2021 og 2022",
         "**Erik Vik** fikk elektrosjokk som behandling mot sin vilje.",
-        // From here on it is known to miss most: rare names, a surname alone, initials, no capitals, and what stands further away.
+        // From here on it is known to miss most: rare names, a surname alone, initials, no capitals, and what stands
+        // further away.
         "Xhevdet ble innlagt på tvang i fjor.",
         "Pasienten Bråthagenseter fikk diagnosen i mai.",
         "K.H. ble tvangsmedisinert i to år.",

@@ -78,7 +78,11 @@ public class DecidingAfterAnOutage
         var resumed = asked.Of(1).ChooseUntil!.Value.AddDays(1);
 
         Assert.True(
-            asked.After(it => it.RestartAnswerDeadlines(resumed, [], resumed)).After(it => it.ApplyDueChanges(resumed)).Of(1).IsNeitherCancelledNorAttended
+            asked
+                .After(it => it.RestartAnswerDeadlines(resumed, [], resumed))
+                .After(it => it.ApplyDueChanges(resumed))
+                .Of(1)
+                .IsNeitherCancelledNorAttended
         );
     }
 

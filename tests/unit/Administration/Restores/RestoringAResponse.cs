@@ -1,5 +1,4 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Restores;

@@ -10,7 +10,12 @@ public class MergingTwoTexts
     [InlineData("En.\n\nTo.", "Ein.\n\nTo.", "En.\n\nTre.", "Ein.\n\nTre.")]
     [InlineData("En.\n\nTo.", "En.\n\nTo.", "En.\n\nTo.\n\nTre.", "En.\n\nTo.\n\nTre.")]
     [InlineData("En.\n\nTo.", "To.", "En.\n\nTo.", "To.")]
-    public void changes_to_different_paragraphs_merge_without_conflict(string before, string mine, string theirs, string both)
+    public void changes_to_different_paragraphs_merge_without_conflict(
+        string before,
+        string mine,
+        string theirs,
+        string both
+    )
     {
         var merged = MergedText.FromDifferences(SectionHistory.CompareThreeWay(before, mine, theirs));
         Assert.Equal(both, merged.WithBoth);
@@ -31,7 +36,10 @@ public class MergingTwoTexts
         Assert.Equal("Først.\n\nVi sier nei til loven.\n\nVi sier kanskje til loven.\n\nTil slutt.", merged.WithBoth);
         Assert.Equal("Først.\n\nVi sier nei til loven.\n\nTil slutt.", merged.WithMine);
         Assert.Equal("Først.\n\nVi sier kanskje til loven.\n\nTil slutt.", merged.WithTheirs);
-        Assert.Equal(("Vi sier nei til loven.", "Vi sier kanskje til loven."), Assert.Single(merged.ConflictingParagraphs));
+        Assert.Equal(
+            ("Vi sier nei til loven.", "Vi sier kanskje til loven."),
+            Assert.Single(merged.ConflictingParagraphs)
+        );
     }
 
     [Fact]
@@ -45,7 +53,10 @@ public class MergingTwoTexts
             )
         );
 
-        Assert.Equal(("Mye mindre tvang i helse.", "Mindre tvang fullt ut."), Assert.Single(merged.ConflictingParagraphs));
+        Assert.Equal(
+            ("Mye mindre tvang i helse.", "Mindre tvang fullt ut."),
+            Assert.Single(merged.ConflictingParagraphs)
+        );
         Assert.Equal("Seks sentre.\n\nMindre tvang fullt ut.", merged.WithTheirs);
     }
 
@@ -54,9 +65,16 @@ public class MergingTwoTexts
     [InlineData("Vi vil ikke ha det.", "Vi vil ha det.", "Vi vil ikke ha noe.", 1)]
     [InlineData("Vi ber. Vi takker.", "Vi krever. Vi takker.", "Vi ber. De takker.", 0)]
     [InlineData("bolig\narbeid", "hjem\narbeid", "bolig\njobb", 0)]
-    public void changes_conflict_only_within_the_same_sentence_or_line(string before, string mine, string theirs, int conflicts)
+    public void changes_conflict_only_within_the_same_sentence_or_line(
+        string before,
+        string mine,
+        string theirs,
+        int conflicts
+    )
     {
-        var parts = SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts());
+        var parts = SectionHistory.DifferencePartsOf(
+            ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()
+        );
 
         Assert.Equal(conflicts, MergedText.FromDifferences(parts).ConflictingParagraphs.Length);
     }

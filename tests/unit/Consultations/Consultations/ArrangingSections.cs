@@ -15,7 +15,10 @@ public class ArrangingSections
         Assert.Equal([2, 1], Numbers(moved));
         Assert.Equal("so", Word(moved.Response.MoveSection(Work(Editor(Kbt)), 2, 1)));
         Assert.Equal([1, 2], Numbers(moved.After(it => it.MoveSection(Work(Editor(Kbt)), 2, null))));
-        Assert.Equal([2, 1, 3], Numbers(moved.After(it => it.WriteSection(Work(Editor(Kbt)), 0, Section(3, "Til slutt.")))));
+        Assert.Equal(
+            [2, 1, 3],
+            Numbers(moved.After(it => it.WriteSection(Work(Editor(Kbt)), 0, Section(3, "Til slutt."))))
+        );
     }
 
     [Fact]
@@ -57,7 +60,10 @@ public class ArrangingSections
         var signing = deleted.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), deleted.EnforcedTimeLimits)));
         var read = signing.Says(Varres) with
         {
-            Read = [.. signing.Response.CurrentSections.Select(it => new SignedSection(it.Number, it.Version, it.Hash))],
+            Read =
+            [
+                .. signing.Response.CurrentSections.Select(it => new SignedSection(it.Number, it.Version, it.Hash)),
+            ],
         };
         Assert.Single(signing.After(signing.Judge(read)).Response.ValidSignatures);
     }
@@ -65,7 +71,9 @@ public class ArrangingSections
     [Fact]
     public void an_open_amendment_to_a_deleted_section_does_not_block_signing()
     {
-        var proposed = Begun.After(it => it.Propose(Work(Editor(Varres), Begun.EnforcedTimeLimits), new(0, 2, 1, 0, 0, "hash")));
+        var proposed = Begun.After(it =>
+            it.Propose(Work(Editor(Varres), Begun.EnforcedTimeLimits), new(0, 2, 1, 0, 0, "hash"))
+        );
         Assert.Equal(
             "response.amendments_open",
             Word(proposed.Frozen().Response.BeginSigning(Work(Editor(Kbt), proposed.EnforcedTimeLimits)))

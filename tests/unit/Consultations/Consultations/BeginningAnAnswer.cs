@@ -45,7 +45,10 @@ public class BeginningAnAnswer
         Assert.Equal("role.editor_required", Word(Discovered.DeclineToRespond(Reader(Kbt), Kbt)));
         var declined = Discovered.After(Discovered.DeclineToRespond(Editor(Kbt), Kbt));
         Assert.Equal("so", Word(declined.DeclineToRespond(Editor(Kbt), Kbt)));
-        Assert.Equal("yes", Word(declined.Open(Editor(Varres), Noon, NothingMissing with { IsNationalCoordinator = true })));
+        Assert.Equal(
+            "yes",
+            Word(declined.Open(Editor(Varres), Noon, NothingMissing with { IsNationalCoordinator = true }))
+        );
         Assert.Empty(declined.After(declined.WithdrawDecline(Editor(Kbt), Kbt)).Declined);
         Assert.Equal("so", Word(Discovered.WithdrawDecline(Editor(Kbt), Kbt)));
     }
@@ -69,7 +72,11 @@ public class BeginningAnAnswer
     [InlineData(null, "26/47", false)]
     [InlineData(null, " ", false)]
     [InlineData("tull", null, false)]
-    public void a_duplicate_consultation_is_detected_by_its_url_or_reference(string? url, string? reference, bool isSame) =>
+    public void a_duplicate_consultation_is_detected_by_its_url_or_reference(
+        string? url,
+        string? reference,
+        bool isSame
+    ) =>
         Assert.Equal(
             isSame,
             HearingMatcher.IsSameHearing(
@@ -90,7 +97,12 @@ public class BeginningAnAnswer
     [InlineData(3, 2, 2, 1)]
     [InlineData(2, 1, 1, 0)]
     [InlineData(1, 0, 0, 0)]
-    public void the_plan_is_compressed_in_order_when_the_deadline_is_near(int days, int freeze, int comments, int signOff)
+    public void the_plan_is_compressed_in_order_when_the_deadline_is_near(
+        int days,
+        int freeze,
+        int comments,
+        int signOff
+    )
     {
         var rule = Planning.FitRuleToTimeLeft(Deadline, PlanRule.Usual, Deadline.AddDays(-days).AddHours(-1));
         Assert.Equal((freeze, comments, signOff), (rule.DraftFreezeDays, rule.CommentStopDays, rule.SignOffStopDays));
@@ -106,9 +118,19 @@ public class BeginningAnAnswer
         );
         Assert.Equal(
             "yes",
-            Word(begun.Response.Comment(Work(Editor(Bikuben), begun.EnforcedTimeLimits, now.AddHours(20)), 1, null, "Nei.", "hash"))
+            Word(
+                begun.Response.Comment(
+                    Work(Editor(Bikuben), begun.EnforcedTimeLimits, now.AddHours(20)),
+                    1,
+                    null,
+                    "Nei.",
+                    "hash"
+                )
+            )
         );
-        var signing = begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.EnforcedTimeLimits, now.AddDays(1))));
+        var signing = begun
+            .Frozen()
+            .After(it => it.BeginSigning(Work(Editor(Kbt), begun.EnforcedTimeLimits, now.AddDays(1))));
         Assert.Equal("yes", Word(signing.Judge(signing.Says(Bikuben), now: now.AddDays(2))));
     }
 }

@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -33,7 +30,10 @@ public class ChangingTheParties
         var submitted = ended.After(ended.Submit());
         var full = Begun with { Response = Begun.Response with { Centres = [.. Enumerable.Repeat(Kbt, 201)] } };
 
-        Assert.Equal("response.not_lead", Word(Begun.Response.AddParty(Work(Leader(Varres), Begun.EnforcedTimeLimits), Sagatun)));
+        Assert.Equal(
+            "response.not_lead",
+            Word(Begun.Response.AddParty(Work(Leader(Varres), Begun.EnforcedTimeLimits), Sagatun))
+        );
         Assert.Equal("response.not_lead", Word(Begun.Response.HandOver(Work(Leader(Varres)), Varres, isCentre: true)));
         Assert.Equal(
             "response.not_a_party",
@@ -75,7 +75,18 @@ public class ChangingTheParties
 
         Assert.Equal(
             "consultation.not_owner",
-            Word(left.ChangeAndResumeSignOff(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon, NothingMissing))
+            Word(
+                left.ChangeAndResumeSignOff(
+                    Leader(Kbt),
+                    null,
+                    ConsultationChange.None with
+                    {
+                        Title = "Ny",
+                    },
+                    Noon,
+                    NothingMissing
+                )
+            )
         );
     }
 

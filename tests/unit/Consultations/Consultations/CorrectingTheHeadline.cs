@@ -11,7 +11,11 @@ public class CorrectingTheHeadline
     [Theory]
     [InlineData(null, "26/2", true), InlineData("", "26/2", true), InlineData(null, "", true)]
     [InlineData("26/1", "26/2", false), InlineData("26/1", "", false)]
-    public void changing_the_reference_keeps_signatures_only_if_the_old_reference_was_empty(string? read, string printed, bool staysSigned)
+    public void changing_the_reference_keeps_signatures_only_if_the_old_reference_was_empty(
+        string? read,
+        string printed,
+        bool staysSigned
+    )
     {
         GivenVerdict fromOldPage = new(Verdict.Sign, Except: [], Text: null, Hashes: []) { Reference = read ?? "" };
         Assert.All([false, true], leadFinishes =>
@@ -19,7 +23,16 @@ public class CorrectingTheHeadline
             var text = Reopened(leadFinishes) with { Profile = Profile with { Reference = read } };
 
             var changed = text.After(
-                text.ChangeAndResumeSignOff(Editor(Kbt), null, renumbering with { Reference = printed }, Noon, NothingMissing)
+                text.ChangeAndResumeSignOff(
+                    Editor(Kbt),
+                    null,
+                    renumbering with
+                    {
+                        Reference = printed,
+                    },
+                    Noon,
+                    NothingMissing
+                )
             );
 
             Assert.Equal(staysSigned, changed.Response.ValidSignatures.Any());

@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -25,7 +23,11 @@ public class DiscussingAResponse
     [InlineData("contributor", "yes", "yes")]
     [InlineData("lead", "yes", "yes")]
     [InlineData("operator", "yes", "yes")]
-    public void editors_of_parties_can_discuss_and_only_contributors_lead_or_operator_decide_amendments(string who, string says, string decides) =>
+    public void editors_of_parties_can_discuss_and_only_contributors_lead_or_operator_decide_amendments(
+        string who,
+        string says,
+        string decides
+    ) =>
         Assert.Equal(
             [("propose", says), ("comment", says), ("resolve", says), ("accept", decides), ("reject", decides)],
             steps.Select(it => (it, Word(Step(discussed, it, Who(who), Noon))))
@@ -39,7 +41,11 @@ public class DiscussingAResponse
     [InlineData(ResponseState.Ready, "response.not_discussed", "yes")]
     [InlineData(ResponseState.Submitted, "response.not_discussed", "response.not_under_way")]
     [InlineData(ResponseState.Abandoned, "response.not_discussed", "response.not_under_way")]
-    public void discussion_ends_when_signing_begins_but_comments_can_be_resolved_until_submission(ResponseState state, string says, string resolves)
+    public void discussion_ends_when_signing_begins_but_comments_can_be_resolved_until_submission(
+        ResponseState state,
+        string says,
+        string resolves
+    )
     {
         var consultation = discussed with { Response = discussed.Response with { State = state } };
         foreach (var who in new[] { "lead", "operator" })
@@ -76,7 +82,10 @@ public class DiscussingAResponse
     [InlineData("lead", "response.comments_over")]
     [InlineData("contributor", "response.comments_over")]
     [InlineData("operator", "yes")]
-    public void after_the_comment_stop_parties_can_resolve_and_decide_but_not_propose_or_comment(string who, string says)
+    public void after_the_comment_stop_parties_can_resolve_and_decide_but_not_propose_or_comment(
+        string who,
+        string says
+    )
     {
         Assert.All(steps, step => Assert.Equal((step, "yes"), (step, Word(Step(discussed, step, Who(who), stop)))));
         Assert.Equal(
@@ -108,10 +117,23 @@ public class DiscussingAResponse
     [InlineData(3, null, "Ja.", "section.not_found")]
     [InlineData(1, null, " \n", "comment.no_text")]
     [InlineData(1, 2, "Ja.", "comment.not_found")]
-    public void a_comment_needs_a_text_and_an_existing_section_and_thread(int section, int? thread, string text, string outcome) =>
+    public void a_comment_needs_a_text_and_an_existing_section_and_thread(
+        int section,
+        int? thread,
+        string text,
+        string outcome
+    ) =>
         Assert.Equal(
             outcome,
-            Word(discussed.Response.Comment(Work(Editor(Varres), discussed.EnforcedTimeLimits), section, thread, text, "stored"))
+            Word(
+                discussed.Response.Comment(
+                    Work(Editor(Varres), discussed.EnforcedTimeLimits),
+                    section,
+                    thread,
+                    text,
+                    "stored"
+                )
+            )
         );
 
     [Theory]
@@ -150,13 +172,19 @@ public class DiscussingAResponse
 
     [Fact]
     public void rejecting_an_amendment_without_a_reason_is_refused() =>
-        Assert.Equal("response.no_reason", Word(discussed.Response.RejectAmendment(Work(Editor(Varres)), 1, " ", "hash")));
+        Assert.Equal(
+            "response.no_reason",
+            Word(discussed.Response.RejectAmendment(Work(Editor(Varres)), 1, " ", "hash"))
+        );
 
     [Fact]
     public void accepting_an_amendment_writes_a_new_version_unless_the_section_changed_meanwhile()
     {
         var carried = Section(1, "Ni støtter forslaget.") with { Title = "En annen" };
-        Assert.Equal("section.written_meanwhile", Word(discussed.Response.AcceptAmendment(Work(Editor(Varres)), 1, 1, carried)));
+        Assert.Equal(
+            "section.written_meanwhile",
+            Word(discussed.Response.AcceptAmendment(Work(Editor(Varres)), 1, 1, carried))
+        );
         var accepted = discussed.After(it => it.AcceptAmendment(Work(Editor(Varres)), 1, 2, carried)).Response;
         Assert.Equal(
             (3, carried.Hash, "Del 1"),

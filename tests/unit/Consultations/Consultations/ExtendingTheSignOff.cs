@@ -13,12 +13,18 @@ public class ExtendingTheSignOff
     {
         var resumed = Changed(Signing.Signed(new[] { Kbt, Varres }[..signers]), laterStop, lastEvening);
 
-        Assert.Equal((ResponseState.Signing, signers), (resumed.Response.State, resumed.Response.ValidSignatures.Count()));
+        Assert.Equal(
+            (ResponseState.Signing, signers),
+            (resumed.Response.State, resumed.Response.ValidSignatures.Count())
+        );
         Assert.Equal("yes", Word(resumed.Judge(resumed.Says(Bikuben), now: lastEvening)));
     }
 
     [Theory, InlineData(2, ResponseState.Abandoned), InlineData(14, ResponseState.Signing)]
-    public void a_later_deadline_resumes_signing_only_if_the_new_sign_off_stop_is_in_the_future(int days, ResponseState state)
+    public void a_later_deadline_resumes_signing_only_if_the_new_sign_off_stop_is_in_the_future(
+        int days,
+        ResponseState state
+    )
     {
         var later = ConsultationChange.None with { Deadline = new(Deadline.AddDays(days), null) };
 
@@ -41,7 +47,9 @@ public class ExtendingTheSignOff
     public void a_text_that_the_lead_abandoned_after_the_stop_stays_abandoned()
     {
         var signed = Signing.Signed(Kbt, Varres);
-        var givenUp = signed.After(signed.ApplyDueSteps(lastEvening)).After(it => it.Abandon(Editor(Kbt), "Nei", "hash"));
+        var givenUp = signed
+            .After(signed.ApplyDueSteps(lastEvening))
+            .After(it => it.Abandon(Editor(Kbt), "Nei", "hash"));
 
         Assert.Equal(ResponseState.Abandoned, Changed(givenUp, laterStop, lastEvening).Response.State);
     }

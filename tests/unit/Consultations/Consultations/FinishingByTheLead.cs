@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Waiting;
 using static NetworkBackend.Tests.Consultations.Example;
 
@@ -41,7 +39,11 @@ public class FinishingByTheLead
     [Theory]
     [InlineData(Verdict.Sign, null, false), InlineData(Verdict.SignExcept, "Ikke alt.", false)]
     [InlineData(Verdict.Dissent, "Nei.", true), InlineData(Verdict.Abstain, null, true)]
-    public void a_correction_asks_all_parties_again_and_keeps_only_dissents_and_abstentions_named(Verdict verdict, string? words, bool isNamed)
+    public void a_correction_asks_all_parties_again_and_keeps_only_dissents_and_abstentions_named(
+        Verdict verdict,
+        string? words,
+        bool isNamed
+    )
     {
         var ready = asked.After(asked.Judge(asked.Says(Varres, verdict), words)).Signed(Kbt, Bikuben);
 
@@ -62,7 +64,8 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void a_party_other_than_the_lead_cannot_correct_the_text_during_signing() => Assert.Equal("response.not_drafting", Word(asked.Write(Varres, 1, "Nei.")));
+    public void a_party_other_than_the_lead_cannot_correct_the_text_during_signing() =>
+        Assert.Equal("response.not_drafting", Word(asked.Write(Varres, 1, "Nei.")));
 
     [Fact]
     public void the_text_cannot_be_corrected_after_the_sign_off_was_ended()
@@ -87,8 +90,10 @@ public class FinishingByTheLead
     }
 
     [Theory, InlineData(IfMissed.DoNotSubmit, "response.not_ready"), InlineData(IfMissed.SubmitForSigners, "yes")]
-    public void the_chosen_quorum_rule_decides_whether_too_few_signatures_allow_submission(IfMissed rule, string result) =>
-        Assert.Equal(result, Word(Asked(new(2, [], rule)).Signed(Varres).Submit()));
+    public void the_chosen_quorum_rule_decides_whether_too_few_signatures_allow_submission(
+        IfMissed rule,
+        string result
+    ) => Assert.Equal(result, Word(Asked(new(2, [], rule)).Signed(Varres).Submit()));
 
     [Theory, InlineData(1, "Høringssvar: NOU 2026: 1"), InlineData(2, "Felles høringssvar: NOU 2026: 1")]
     public void a_submission_is_announced_as_joint_only_with_several_signers(int signers, string title)
@@ -163,7 +168,8 @@ public class FinishingByTheLead
         Assert.False(StaysSigned(later with { Reference = "27/999" }));
 
         bool StaysSigned(ConsultationChange change) =>
-            text.After(text.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, now, NothingMissing)).Response.ValidSignatures.Any();
+            text.After(text.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, now, NothingMissing))
+                .Response.ValidSignatures.Any();
     }
 
     [Theory, InlineData(Verdict.Dissent, "Nei."), InlineData(Verdict.Abstain, null)]
@@ -182,7 +188,9 @@ public class FinishingByTheLead
     {
         var signed = asked.Signed(Varres);
         var change = ConsultationChange.None with { Title = "Mer tvang" };
-        var renamed = signed.After(signed.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, Noon, NothingMissing));
+        var renamed = signed.After(
+            signed.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, Noon, NothingMissing)
+        );
 
         var corrected = Corrected(renamed.Signed(Varres), "Vi avviser forslaget.");
 

@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Waiting;
 using static NetworkBackend.Tests.Consultations.Example;
 
@@ -43,7 +40,10 @@ public class FixingTheFile
         Assert.Empty(ActionsBesideSending(Leader(Varres)));
         var none = ConsultationChange.None;
         Assert.All([none with { Title = "Ny" }, none with { Issuer = "Ny" }, none with { Reference = "Ny" }], it =>
-            Assert.Equal("response.file_fixed", Word(finished.ChangeAndResumeSignOff(Caller.System, null, it, Noon, NothingMissing)))
+            Assert.Equal(
+                "response.file_fixed",
+                Word(finished.ChangeAndResumeSignOff(Caller.System, null, it, Noon, NothingMissing))
+            )
         );
 
         static IEnumerable<ResponseAction> ActionsBesideSending(Caller by) =>

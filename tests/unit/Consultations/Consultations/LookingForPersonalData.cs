@@ -1,7 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.PersonalData;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -34,7 +32,10 @@ public class LookingForPersonalData
         Assert.Equal(ResponseState.Signing, signed.Response.State);
         Assert.Equal("response.findings_open", Word(signed.Submit()));
         Assert.Equal("finding.person_required", Word(signed.Response.ConfirmFinding(Work(Editor(Kbt)), finding)));
-        Assert.Equal("finding.not_found", Word(signed.Response.ConfirmFinding(Work(Person(Kbt)), new("fnd-aaaaaaaaaaaa"))));
+        Assert.Equal(
+            "finding.not_found",
+            Word(signed.Response.ConfirmFinding(Work(Person(Kbt)), new("fnd-aaaaaaaaaaaa")))
+        );
         Assert.Equal("response.not_found", Word(signed.Response.ConfirmFinding(Work(Person(Sagatun)), finding)));
         var confirmed = signed.After(it => it.ConfirmFinding(Work(Person(Kbt)), finding));
         Assert.Equal(ResponseState.Ready, confirmed.Response.State);
@@ -63,7 +64,10 @@ public class LookingForPersonalData
         var id = answered.Response.PersonalDataFindings.Single().Finding.Id;
         Assert.Equal(ResponseState.Signing, answered.Response.State);
         Assert.Equal("finding.others_words", Word(answered.Response.ConfirmFinding(Work(Person(Kbt)), id)));
-        Assert.Equal(ResponseState.Ready, answered.After(it => it.ConfirmFinding(Work(Person(Bikuben)), id)).Response.State);
+        Assert.Equal(
+            ResponseState.Ready,
+            answered.After(it => it.ConfirmFinding(Work(Person(Bikuben)), id)).Response.State
+        );
     }
 
     [Fact]
@@ -78,7 +82,10 @@ public class LookingForPersonalData
         var placedFinding = hidden.Response.PersonalDataFindings.Single();
         Assert.Empty(hidden.Response.FindingsShownTo(Editor(Kbt)));
         Assert.Equal([placedFinding], hidden.Response.FindingsShownTo(Editor(Bikuben)));
-        Assert.Equal("finding.not_found", Word(hidden.Response.ConfirmFinding(Work(Person(Kbt)), placedFinding.Finding.Id)));
+        Assert.Equal(
+            "finding.not_found",
+            Word(hidden.Response.ConfirmFinding(Work(Person(Kbt)), placedFinding.Finding.Id))
+        );
     }
 
     [Fact]
@@ -88,7 +95,10 @@ public class LookingForPersonalData
         var over = signed.After(signed.ApplyDueSteps(signed.EnforcedTimeLimits.SignOffStop.AddDays(1)));
         Assert.Equal((ResponseState.Signing, SignOffOutcome.Met), (over.Response.State, over.Response.SignOff));
         Assert.Equal("response.findings_open", Word(over.Submit()));
-        Assert.Equal(ResponseState.Ready, over.After(it => it.ConfirmFinding(Work(Person(Kbt)), finding)).Response.State);
+        Assert.Equal(
+            ResponseState.Ready,
+            over.After(it => it.ConfirmFinding(Work(Person(Kbt)), finding)).Response.State
+        );
     }
 
     /// <summary>Who says no and does nothing more has not the last word on what the others signed.</summary>
@@ -115,7 +125,9 @@ public class LookingForPersonalData
         {
             Assert.Equal(
                 ResponseState.Ready,
-                over.After(it => it.ConfirmFinding(Work(Person(Kbt)), it.PersonalDataFindings.Single().Finding.Id)).Response.State
+                over.After(it =>
+                    it.ConfirmFinding(Work(Person(Kbt)), it.PersonalDataFindings.Single().Finding.Id)
+                ).Response.State
             );
         }
     }
@@ -129,7 +141,10 @@ public class LookingForPersonalData
 
     [Theory]
     [InlineData(LockingStep.Freeze, ResponseState.Frozen), InlineData(LockingStep.BeginSigning, ResponseState.Signing)]
-    public void the_lead_can_confirm_findings_and_freeze_or_begin_signing_in_one_decision(LockingStep step, ResponseState reached)
+    public void the_lead_can_confirm_findings_and_freeze_or_begin_signing_in_one_decision(
+        LockingStep step,
+        ResponseState reached
+    )
     {
         var before = step == LockingStep.Freeze ? found : found.Frozen();
         Assert.Equal("response.findings_open", Word(Advance(before, Person(Kbt), step)));

@@ -74,7 +74,10 @@ public class WhatTheClockDoes
     public void the_draft_is_frozen_at_the_planned_time()
     {
         Assert.Equal("so", Word(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze.AddMicroseconds(-1))));
-        Assert.Equal(ResponseState.Frozen, Begun.After(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze)).Response.State);
+        Assert.Equal(
+            ResponseState.Frozen,
+            Begun.After(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze)).Response.State
+        );
     }
 
     [Fact]
@@ -82,7 +85,9 @@ public class WhatTheClockDoes
     {
         var later = Begun.EnforcedTimeLimits.DraftFreeze.AddDays(1);
         var frozen = Begun.After(Begun.ApplyDueSteps(later));
-        var reopened = frozen.After(it => it.Reopen(Work(Editor(Kbt), frozen.EnforcedTimeLimits, later), "Nytt forslag", "hash"));
+        var reopened = frozen.After(it =>
+            it.Reopen(Work(Editor(Kbt), frozen.EnforcedTimeLimits, later), "Nytt forslag", "hash")
+        );
         Assert.Equal("so", Word(reopened.ApplyDueSteps(later.AddDays(1))));
         Assert.Equal(ResponseState.Drafting, reopened.Response.State);
     }
@@ -109,14 +114,20 @@ public class WhatTheClockDoes
         Assert.Equal("so", Word(asked.After(asked.ApplyDueSteps(first)).ApplyDueSteps(first.AddHours(1))));
     }
 
-    /// <summary>Nobody is reminded of what was asked just now, nor twice at once of what passed while nothing ran.</summary>
+    /// <summary>
+    /// Nobody is reminded of what was asked just now, nor twice at once of what passed while nothing ran.
+    /// </summary>
     [Fact]
     public void reminders_due_before_signing_are_skipped_and_missed_reminders_are_sent_as_one()
     {
         var reminders = Planning.ReminderTimes(Deadline, PlanRule.Usual);
-        var late = Begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits, reminders[0].AddHours(1))));
+        var late = Begun
+            .Frozen()
+            .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits, reminders[0].AddHours(1))));
         Assert.Equal("so", Word(late.ApplyDueSteps(reminders[0].AddHours(2))));
-        var missed = Assert.IsType<CentresReminded>(Assert.Single(Signing.ApplyDueSteps(reminders[2].AddHours(1)).Events));
+        var missed = Assert.IsType<CentresReminded>(
+            Assert.Single(Signing.ApplyDueSteps(reminders[2].AddHours(1)).Events)
+        );
         Assert.Equal(reminders[2], missed.For);
     }
 
@@ -153,7 +164,9 @@ public class WhatTheClockDoes
     public void a_reopened_draft_is_abandoned_when_the_sign_off_stop_moves_into_the_past()
     {
         var later = Noon.AddDays(50);
-        var reopened = Signing.After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits, later), "Nytt", "hash"));
+        var reopened = Signing.After(it =>
+            it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits, later), "Nytt", "hash")
+        );
         var moved = reopened.After(
             reopened.ChangeAndResumeSignOff(
                 Editor(Kbt),

@@ -1,16 +1,12 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Faults;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>
-/// Long stories of random commands from many centres against a model that knows no hashes and no events: it keeps what was written and what each centre had
-/// before its eyes when it signed, word for word.
+/// Long stories of random commands from many centres against a model that knows no hashes and no events: it keeps what
+/// was written and what each centre had before its eyes when it signed, word for word.
 /// </summary>
 public class RandomHistories
 {
@@ -172,7 +168,8 @@ public class RandomHistories
                 coordinates: false
             );
             var isPublic =
-                outsider.Response is not null || SubmissionOutbox.OutboxMessageForChange(Consultation.None, _it) is not null;
+                outsider.Response is not null
+                || SubmissionOutbox.OutboxMessageForChange(Consultation.None, _it) is not null;
             if (isPublic != (_sent is not null))
             {
                 return "it is public without being sent, or sent without being public";
@@ -292,7 +289,10 @@ public class RandomHistories
             {
                 return Take(
                     "add",
-                    Response.AddParty(Work(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal), centre),
+                    Response.AddParty(
+                        Work(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal),
+                        centre
+                    ),
                     () => _parties.Add(centre)
                 );
             }
@@ -311,7 +311,9 @@ public class RandomHistories
             });
         }
 
-        /// <summary>An answer belongs to the heading that was read. Only a missing case number can be filled in.</summary>
+        /// <summary>
+        /// An answer belongs to the heading that was read. Only a missing case number can be filled in.
+        /// </summary>
         private string Rename()
         {
             var other = $"{_random.Next()}";

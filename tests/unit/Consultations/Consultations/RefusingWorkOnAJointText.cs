@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Consultations.ConsultationRefusals;
 using static NetworkBackend.Tests.Consultations.Example;
 
@@ -48,24 +44,61 @@ public class RefusingWorkOnAJointText
 
         Refuses(
             NotTheOwner,
-            Signing.ChangeAndResumeSignOff(Editor(Varres), 99, renaming with { Deadline = skippedHour }, Noon, NothingMissing)
+            Signing.ChangeAndResumeSignOff(
+                Editor(Varres),
+                99,
+                renaming with
+                {
+                    Deadline = skippedHour,
+                },
+                Noon,
+                NothingMissing
+            )
         );
         Refuses(
             notATime,
-            Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Deadline = skippedHour, Issuer = "" }, Noon, NothingMissing)
+            Signing.ChangeAndResumeSignOff(
+                lead,
+                99,
+                renaming with
+                {
+                    Deadline = skippedHour,
+                    Issuer = "",
+                },
+                Noon,
+                NothingMissing
+            )
         );
-        Refuses(notATime, Signing.ChangeAndResumeSignOff(lead, 99, renaming with { HeldAt = skippedHour }, Noon, NothingMissing));
-        Refuses(notATime, Signing.ChangeAndResumeSignOff(lead, 99, renaming with { NotesDue = skippedHour }, Noon, NothingMissing));
-        Refuses(NoIssuer, Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Issuer = "" }, Noon, NothingMissing));
+        Refuses(
+            notATime,
+            Signing.ChangeAndResumeSignOff(lead, 99, renaming with { HeldAt = skippedHour }, Noon, NothingMissing)
+        );
+        Refuses(
+            notATime,
+            Signing.ChangeAndResumeSignOff(lead, 99, renaming with { NotesDue = skippedHour }, Noon, NothingMissing)
+        );
+        Refuses(
+            NoIssuer,
+            Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Issuer = "" }, Noon, NothingMissing)
+        );
         Refuses(
             DeadlinePast,
             Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon, NothingMissing)
         );
-        Refuses(Stale(Signing.Revision), Signing.ChangeAndResumeSignOff(lead, 99, ConsultationChange.None, Noon, NothingMissing));
+        Refuses(
+            Stale(Signing.Revision),
+            Signing.ChangeAndResumeSignOff(lead, 99, ConsultationChange.None, Noon, NothingMissing)
+        );
         Refuses(IsClosed, closedByHand.ChangeAndResumeSignOff(lead, null, renaming, Noon, NothingMissing));
         Refuses(IsSubmitted, closedByHand.ChangeAndResumeSignOff(Caller.System, null, renaming, Noon, NothingMissing));
-        Refuses(BeingSigned, ready.After(ready.ApplyDueSteps(late)).ChangeAndResumeSignOff(lead, null, renaming, late, NothingMissing));
-        Refuses(IsClosed, Opened.After(Opened.ApplyDueSteps(late)).ChangeAndResumeSignOff(lead, null, renaming, late, NothingMissing));
+        Refuses(
+            BeingSigned,
+            ready.After(ready.ApplyDueSteps(late)).ChangeAndResumeSignOff(lead, null, renaming, late, NothingMissing)
+        );
+        Refuses(
+            IsClosed,
+            Opened.After(Opened.ApplyDueSteps(late)).ChangeAndResumeSignOff(lead, null, renaming, late, NothingMissing)
+        );
     }
 
     [Fact]
@@ -137,7 +170,10 @@ public class RefusingWorkOnAJointText
         Assert.Equal(NoAmendment, amended.CheckCanDecideAmendment(Work(lead), 0));
         Assert.Equal(AmendmentDecided, amended.CheckCanDecideAmendment(Work(lead), 1));
         Assert.Equal(NotDiscussed, amended.CheckCanDecideAmendment(Work(lead), 2));
-        Assert.Equal(NotTheLead, (amended with { LeadFinishes = true }).CheckCanDecideAmendment(Work(Editor(Varres)), 2));
+        Assert.Equal(
+            NotTheLead,
+            (amended with { LeadFinishes = true }).CheckCanDecideAmendment(Work(Editor(Varres)), 2)
+        );
         Refuses(IsClosed, submitted.Response.ResolveThread(Work(lead, notOpen: IsClosed), 1));
         Refuses(NotUnderWay, submitted.Response.ResolveThread(Work(lead), 1));
         Refuses(NoThread, Begun.Response.ResolveThread(Work(lead), 0));

@@ -12,7 +12,9 @@ public class ReplacingAText
         .After(it => it.WriteSection(Work(Editor(Kbt)), 2, Section(1, "Vi sier nei."), Varres));
 
     private static IEnumerable<ResponseStep> Steps(Consultation of) =>
-        of.Response.PendingStepsFor(Varres, of.EnforcedTimeLimits, of.Deadline, false).Where(it => it.Type == WaitingTypes.Replaced);
+        of
+            .Response.PendingStepsFor(Varres, of.EnforcedTimeLimits, of.Deadline, false)
+            .Where(it => it.Type == WaitingTypes.Replaced);
 
     [Fact]
     public void replacing_another_organisations_text_gives_that_organisation_a_task() =>
@@ -24,7 +26,9 @@ public class ReplacingAText
     [Fact]
     public void an_organisation_replacing_its_own_text_gets_no_task() =>
         Assert.Empty(
-            Begun.After(it => it.WriteSection(Work(Editor(Varres)), 1, Section(1, "Vi sier ja."), Varres)).Response.Replaced
+            Begun
+                .After(it => it.WriteSection(Work(Editor(Varres)), 1, Section(1, "Vi sier ja."), Varres))
+                .Response.Replaced
         );
 
     [Fact]
@@ -38,7 +42,9 @@ public class ReplacingAText
 
     [Fact]
     public void the_task_ends_when_the_organisation_writes_the_section_again() =>
-        Assert.Empty(Steps(replaced.After(it => it.WriteSection(Work(Editor(Varres)), 3, Section(1, "Vi sier kanskje.")))));
+        Assert.Empty(
+            Steps(replaced.After(it => it.WriteSection(Work(Editor(Varres)), 3, Section(1, "Vi sier kanskje."))))
+        );
 
     [Fact]
     public void a_second_replacement_adds_no_second_task() =>

@@ -1,4 +1,3 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using static NetworkBackend.Tests.Consultations.Example;
 
@@ -20,11 +19,29 @@ public class SigningAResponse
         );
         Assert.Equal(
             "response.not_found",
-            Word(Signing.Response.Judge(Work(Leader(Sagatun), Signing.EnforcedTimeLimits), verdict with { Centre = Sagatun }, null))
+            Word(
+                Signing.Response.Judge(
+                    Work(Leader(Sagatun), Signing.EnforcedTimeLimits),
+                    verdict with
+                    {
+                        Centre = Sagatun,
+                    },
+                    null
+                )
+            )
         );
         Assert.Equal(
             "verdict.not_taking_part",
-            Word(Signing.Response.Judge(Work(Caller.System, Signing.EnforcedTimeLimits), verdict with { Centre = Sagatun }, null))
+            Word(
+                Signing.Response.Judge(
+                    Work(Caller.System, Signing.EnforcedTimeLimits),
+                    verdict with
+                    {
+                        Centre = Sagatun,
+                    },
+                    null
+                )
+            )
         );
         Assert.Equal("yes", Word(Signing.Judge(verdict)));
     }
@@ -53,8 +70,12 @@ public class SigningAResponse
     [InlineData(Verdict.Dissent, new int[0], "Vi er uenige.", "yes")]
     [InlineData(Verdict.Abstain, new int[0], "Vi står utenfor.", "verdict.words_of_nothing")]
     [InlineData(Verdict.NoComment, new int[0], null, "yes")]
-    public void the_exceptions_and_text_of_a_verdict_must_fit_its_kind(Verdict verdict, int[] except, string? text, string outcome) =>
-        Assert.Equal(outcome, Word(Signing.Judge(Signing.Says(Varres, verdict, [.. except]), text)));
+    public void the_exceptions_and_text_of_a_verdict_must_fit_its_kind(
+        Verdict verdict,
+        int[] except,
+        string? text,
+        string outcome
+    ) => Assert.Equal(outcome, Word(Signing.Judge(Signing.Says(Varres, verdict, [.. except]), text)));
 
     [Fact]
     public void a_verdict_before_signing_begins_is_refused() =>
@@ -78,7 +99,9 @@ public class SigningAResponse
                 .LapsedSections(changed.Response.Sections)
                 .AsEnumerable()
         );
-        Assert.Empty(changed.Response.Verdicts.Single(it => it.Centre == Bikuben).LapsedSections(changed.Response.Sections));
+        Assert.Empty(
+            changed.Response.Verdicts.Single(it => it.Centre == Bikuben).LapsedSections(changed.Response.Sections)
+        );
     }
 
     /// <summary>Where a title could break a line, the same bytes could be another title with another text.</summary>
@@ -112,7 +135,13 @@ public class SigningAResponse
         Assert.Equal(ResponseState.Ready, over.Response.State);
         Assert.Equal(
             "response.sign_off_over",
-            Word(over.Response.Judge(Work(Caller.System, over.EnforcedTimeLimits), over.Says(Varres, Verdict.NoComment), null))
+            Word(
+                over.Response.Judge(
+                    Work(Caller.System, over.EnforcedTimeLimits),
+                    over.Says(Varres, Verdict.NoComment),
+                    null
+                )
+            )
         );
     }
 
@@ -122,7 +151,10 @@ public class SigningAResponse
         var reopened = Signing
             .Signed(Varres)
             .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tittel", "hash"));
-        var (renamed, _, _) = ResponseTexts.PrepareSection(2, new("Helt andre innvendinger", "Vi har innvendinger.", null));
+        var (renamed, _, _) = ResponseTexts.PrepareSection(
+            2,
+            new("Helt andre innvendinger", "Vi har innvendinger.", null)
+        );
         var changed = reopened.After(it => it.WriteSection(Work(Editor(Kbt)), 1, renamed!));
         Assert.Equal([2], changed.Response.Verdicts[0].LapsedSections(changed.Response.Sections).AsEnumerable());
     }
@@ -211,7 +243,10 @@ public class TheQuorum
             without.After(without.ApplyDueSteps(without.EnforcedTimeLimits.SignOffStop.AddDays(1))).Response.State
         );
         var with = must.Signed(Varres);
-        Assert.Equal(ResponseState.Ready, with.After(with.ApplyDueSteps(with.EnforcedTimeLimits.SignOffStop.AddDays(1))).Response.State);
+        Assert.Equal(
+            ResponseState.Ready,
+            with.After(with.ApplyDueSteps(with.EnforcedTimeLimits.SignOffStop.AddDays(1))).Response.State
+        );
     }
 
     [Theory]
@@ -219,7 +254,12 @@ public class TheQuorum
     [InlineData(4, new string[0], IfMissed.DoNotSubmit, "response.quorum_out_of_reach")]
     [InlineData(1, new[] { "sagatun" }, IfMissed.DoNotSubmit, "response.must_sign_not_there")]
     [InlineData(1, new string[0], IfMissed.None, "response.no_if_missed")]
-    public void an_unreachable_or_incomplete_quorum_rule_is_refused(int atLeast, string[] mustSign, IfMissed ifMissed, string code)
+    public void an_unreachable_or_incomplete_quorum_rule_is_refused(
+        int atLeast,
+        string[] mustSign,
+        IfMissed ifMissed,
+        string code
+    )
     {
         NewResponse response = new(
             Kbt,

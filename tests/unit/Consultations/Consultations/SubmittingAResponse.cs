@@ -87,7 +87,11 @@ public class SubmittingAResponse
     [InlineData("E-post", "regjeringen.no", "submission.published_url")]
     [InlineData("E-post", "javascript:alert(1)", "submission.published_url")]
     [InlineData("E-post", "https://regjeringen.no/svar", "yes")]
-    public void a_submission_needs_a_one_line_channel_and_a_valid_published_url(string channel, string? url, string outcome)
+    public void a_submission_needs_a_one_line_channel_and_a_valid_published_url(
+        string channel,
+        string? url,
+        string outcome
+    )
     {
         Assert.Equal(
             outcome,

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Start;
 using static NetworkBackend.Tests.Consultations.Example;
 
@@ -74,7 +73,12 @@ public partial class TellingTheCentres
             ""
         ),
         new("freezes", Begun, it => it.Response.Freeze(Work(Editor(Kbt))), $"response.frozen: {All}"),
-        new("freezes as planned", Begun, it => it.ApplyDueSteps(it.EnforcedTimeLimits.DraftFreeze), $"response.frozen: {All}"),
+        new(
+            "freezes as planned",
+            Begun,
+            it => it.ApplyDueSteps(it.EnforcedTimeLimits.DraftFreeze),
+            $"response.frozen: {All}"
+        ),
         new("begins the signing", Begun.Frozen(), BeginSigning, $"response.signing: {All}"),
         new(
             "begins the signing of what all signed before",
@@ -263,10 +267,14 @@ public partial class TellingTheCentres
     }
 
     private static Consultation Sign(Consultation consultation) =>
-        consultation.Frozen().After(response => response.BeginSigning(Work(Editor(Kbt), consultation.EnforcedTimeLimits)));
+        consultation
+            .Frozen()
+            .After(response => response.BeginSigning(Work(Editor(Kbt), consultation.EnforcedTimeLimits)));
 
     private static Consultation Reopened(Consultation consultation) =>
-        consultation.After(response => response.Reopen(Work(Editor(Kbt), consultation.EnforcedTimeLimits), "Feil tall", "hash"));
+        consultation.After(response =>
+            response.Reopen(Work(Editor(Kbt), consultation.EnforcedTimeLimits), "Feil tall", "hash")
+        );
 
     private static Decision<ConsultationEvent> Begin(Consultation consultation) =>
         consultation.Response.Begin(

@@ -1,5 +1,4 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Waiting;
 using static NetworkBackend.Tests.Consultations.Example;
 
@@ -16,7 +15,10 @@ public class TellingThePartiesOfTheEnd
     [Theory]
     [InlineData(WaitingTypes.Sent, false), InlineData(WaitingTypes.Sent, true)]
     [InlineData(WaitingTypes.GivenUp, false), InlineData(WaitingTypes.GivenUp, true)]
-    public void each_other_party_has_one_notice_of_the_submission_or_abandonment_until_marked_as_seen(string type, bool isLate)
+    public void each_other_party_has_one_notice_of_the_submission_or_abandonment_until_marked_as_seen(
+        string type,
+        bool isLate
+    )
     {
         var now = isLate ? dayAfter : Noon;
         var text = asked.After(asked.ApplyDueSteps(now));

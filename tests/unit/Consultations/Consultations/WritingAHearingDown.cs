@@ -1,4 +1,3 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using static NetworkBackend.Tests.Consultations.Example;
 
@@ -149,7 +148,10 @@ public class WritingAHearingDown
         var empty = Opened.After(it => it.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon));
         Assert.Equal("response.nothing_written", Word(empty.Response.Freeze(Work(Editor(Kbt)))));
         var planned = empty.After(empty.ApplyDueSteps(empty.EnforcedTimeLimits.DraftFreeze));
-        Assert.Equal("response.nothing_written", Word(planned.Response.BeginSigning(Work(Editor(Kbt), planned.EnforcedTimeLimits))));
+        Assert.Equal(
+            "response.nothing_written",
+            Word(planned.Response.BeginSigning(Work(Editor(Kbt), planned.EnforcedTimeLimits)))
+        );
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Shared.Exports;
-using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -61,7 +60,9 @@ public class WritingOtherKinds
         Assert.Equal(Deadline.AddDays(27), signing.EnforcedTimeLimits.SignOffStop);
         Assert.Equal(
             Deadline.AddDays(40),
-            finished.After(finished.ChangeAndResumeSignOff(Editor(Kbt), null, moved, late, NothingMissing)).ResponseReadyBy
+            finished
+                .After(finished.ChangeAndResumeSignOff(Editor(Kbt), null, moved, late, NothingMissing))
+                .ResponseReadyBy
         );
         Assert.Equal(
             "response.is_submitted",
@@ -75,11 +76,18 @@ public class WritingOtherKinds
         var ready = SigningOf(oral with { HeldAt = oral.Deadline }).Signed(Kbt, Varres);
         var moved = ConsultationChange.None with { HeldAt = oral.HeldAt, Deadline = oral.HeldAt };
 
-        Assert.Equal("yes", Word(ready.After(ready.Submit()).ChangeAndResumeSignOff(Editor(Kbt), null, moved, Noon, NothingMissing)));
+        Assert.Equal(
+            "yes",
+            Word(ready.After(ready.Submit()).ChangeAndResumeSignOff(Editor(Kbt), null, moved, Noon, NothingMissing))
+        );
     }
 
     [Theory, InlineData(0, 9, 9), InlineData(0, -2, -2), InlineData(30, 9, 0), InlineData(30, -2, -2)]
-    public void the_deadline_follows_a_moved_hearing_only_if_equal_to_the_old_date_or_after_the_new(int from, int to, int deadline)
+    public void the_deadline_follows_a_moved_hearing_only_if_equal_to_the_old_date_or_after_the_new(
+        int from,
+        int to,
+        int deadline
+    )
     {
         var moved = Moved(SigningOf(oral with { HeldAt = new(Deadline.AddDays(from), null) }), to);
 
@@ -162,13 +170,24 @@ public class WritingOtherKinds
 
         Assert.Equal(2, erased.Response.ValidSignatures.Count());
         Assert.Equal("so", Word(erased.RedactResponseTextOrTitle(Editor(Kbt), title, ["stored"])));
-        Assert.Equal(ConsultationRefusals.NotTheLead, printed.RedactResponseTextOrTitle(Editor(Varres), title, []).Refusal);
-        Assert.Equal(ConsultationRefusals.TextStillStands, ready.RedactResponseTextOrTitle(Editor(Kbt), title, []).Refusal);
+        Assert.Equal(
+            ConsultationRefusals.NotTheLead,
+            printed.RedactResponseTextOrTitle(Editor(Varres), title, []).Refusal
+        );
+        Assert.Equal(
+            ConsultationRefusals.TextStillStands,
+            ready.RedactResponseTextOrTitle(Editor(Kbt), title, []).Refusal
+        );
         Assert.Equal(ConsultationRefusals.NoSuchText, Begun.RedactResponseTextOrTitle(Editor(Kbt), title, []).Refusal);
 
         ResponseRemovals removals = new();
-        var step = Assert.Single(removals.RemovalsIn(new(printed, erasure.Events, erased, Editor(Kbt), DateOnly.MinValue)));
-        Assert.Equal("Uten tittel", printed.After(removals.RepeatRemoval(printed, step, new("stream", Noon))).Profile.Title);
+        var step = Assert.Single(
+            removals.RemovalsIn(new(printed, erasure.Events, erased, Editor(Kbt), DateOnly.MinValue))
+        );
+        Assert.Equal(
+            "Uten tittel",
+            printed.After(removals.RepeatRemoval(printed, step, new("stream", Noon))).Profile.Title
+        );
     }
 
     [Theory]

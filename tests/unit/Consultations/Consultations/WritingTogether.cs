@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Outcomes;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -26,7 +24,9 @@ public class WritingTogether
     [Fact]
     public void only_contributors_write_a_section_and_only_the_lead_adds_sections_or_contributors()
     {
-        var mine = Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Kbt, Varres)));
+        var mine = Begun.After(it =>
+            it.WriteSection(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Kbt, Varres))
+        );
         Assert.Equal("yes", Word(mine.Write(Varres, 1, "Ja.")));
         Assert.Equal("section.not_contributor", Word(mine.Write(Bikuben, 1, "Nei.")));
         Assert.Equal(
@@ -124,13 +124,19 @@ public class TheStatesOfAResponse
 
     [Fact]
     public void reopening_without_a_reason_is_refused() =>
-        Assert.Equal("response.no_reason", Word(Signing.Response.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), " ", "hash")));
+        Assert.Equal(
+            "response.no_reason",
+            Word(Signing.Response.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), " ", "hash"))
+        );
 
     [Theory]
     [InlineData(ConsultationState.Discovered, "consultation.not_open")]
     [InlineData(ConsultationState.Open, "yes")]
     [InlineData(ConsultationState.Closed, "consultation.is_closed")]
-    public void a_response_begins_only_in_an_open_consultation_except_by_the_operator(ConsultationState state, string outcome)
+    public void a_response_begins_only_in_an_open_consultation_except_by_the_operator(
+        ConsultationState state,
+        string outcome
+    )
     {
         NewResponse response = new(Kbt, [Varres], "nb", new(1, [], IfMissed.DoNotSubmit), false, []);
         var consultation = Opened with { State = state };
@@ -173,7 +179,10 @@ public class TheStatesOfAResponse
     public void work_is_accepted_at_the_deadline_and_refused_just_after()
     {
         Assert.Null(Opened.CheckOpenForWork(Editor(Kbt), Deadline));
-        Assert.Equal("consultation.deadline_passed", Opened.CheckOpenForWork(Editor(Kbt), Deadline.AddMicroseconds(1))?.Code);
+        Assert.Equal(
+            "consultation.deadline_passed",
+            Opened.CheckOpenForWork(Editor(Kbt), Deadline.AddMicroseconds(1))?.Code
+        );
     }
 
     private static NetworkBackend.Shared.Journals.Decision<ConsultationEvent> Step(

@@ -18,7 +18,8 @@ public class ReadingHearings
     [Theory]
     [InlineData("<p>Publisert 06.02.2027</p>")]
     [InlineData("<p>Høringsfrist: 31.02.2027</p>")]
-    public void a_page_without_a_valid_deadline_gives_no_deadline(string html) => Assert.Null(HearingReader.DeadlineOf(html));
+    public void a_page_without_a_valid_deadline_gives_no_deadline(string html) =>
+        Assert.Null(HearingReader.DeadlineOf(html));
 
     [Fact]
     public void the_case_number_is_read_from_a_consultation_page() =>
@@ -106,7 +107,10 @@ public class ReadingHearings
     [InlineData("https://data.stortinget.no/eksport/horinger?sesjonid=2026-2027")]
     [InlineData("https://www.regjeringen.no/no/rss/Rss/2581966/")]
     public void a_list_with_a_fixed_session_or_from_another_source_is_read_as_configured(string list) =>
-        Assert.Equal([new(list)], new HearingLists([new(list)]).AddressesToRead(new(2027, 9, 15, 12, 0, 0, TimeSpan.Zero)));
+        Assert.Equal(
+            [new(list)],
+            new HearingLists([new(list)]).AddressesToRead(new(2027, 9, 15, 12, 0, 0, TimeSpan.Zero))
+        );
 
     [Fact]
     public void tracking_parameters_are_removed_from_a_hearings_url()

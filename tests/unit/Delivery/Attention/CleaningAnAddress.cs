@@ -30,7 +30,8 @@ public class CleaningAnAddress
     [InlineData("<a@senteret.example> <b@senteret.example>")]
     [InlineData("o'brien@senteret.example")]
     [InlineData("")]
-    public void an_ambiguous_or_already_clean_address_is_left_unchanged(string typed) => Assert.Equal(typed, EmailAddress.Clean(typed));
+    public void an_ambiguous_or_already_clean_address_is_left_unchanged(string typed) =>
+        Assert.Equal(typed, EmailAddress.Clean(typed));
 
     [Theory]
     [
@@ -55,7 +56,8 @@ public class CleaningAnAddress
         InlineData("k@a.b.kommune.no"),
         InlineData("kari@xn--p1ai.xn--p1ai")
     ]
-    public void an_unusual_but_valid_email_address_is_accepted(string typed) => Assert.True(EmailAddress.IsPossible(typed));
+    public void an_unusual_but_valid_email_address_is_accepted(string typed) =>
+        Assert.True(EmailAddress.IsPossible(typed));
 
     [Theory, InlineData("kari@example.c"), InlineData("mailto:kari%20n@example.no")]
     public void the_api_still_accepts_doubtful_addresses_in_a_registration(string sent) =>

@@ -1,7 +1,5 @@
 using NetworkBackend.Attention.SignInByMail;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Tests.Attention;
@@ -22,7 +20,13 @@ public class DecidingOnSignInMail
         ProposedOrConfirmedAt = noon,
     };
 
-    private static readonly Caller kari = new(mailbox.Person, mailbox.Organisation, Role.Editor, [], mailbox.ProposingSession);
+    private static readonly Caller kari = new(
+        mailbox.Person,
+        mailbox.Organisation,
+        Role.Editor,
+        [],
+        mailbox.ProposingSession
+    );
 
     [Theory]
     [InlineData("kari+desk@fyret.example", null)]
@@ -48,7 +52,12 @@ public class DecidingOnSignInMail
         Assert.Equal(
             refusal,
             pending
-                .CheckPendingAddress(kari, [own, colleagues], new(["Post@Fyret.example."], ["Felles+ola@Fyret.example"]), noon)
+                .CheckPendingAddress(
+                    kari,
+                    [own, colleagues],
+                    new(["Post@Fyret.example."], ["Felles+ola@Fyret.example"]),
+                    noon
+                )
                 ?.Code
         );
     }
@@ -66,13 +75,22 @@ public class DecidingOnSignInMail
     ]
     [InlineData("/desk/fyret/\\other.example", false), InlineData("/desk/fyret/?gjort=lagret", false)]
     [InlineData("https://other.example/desk/fyret", false), InlineData("/drift", false), InlineData(null, false)]
-    public void a_repeated_request_keeps_the_link_and_accepts_only_a_return_page_on_the_persons_desk(string? page, bool isTaken)
+    public void a_repeated_request_keeps_the_link_and_accepts_only_a_return_page_on_the_persons_desk(
+        string? page,
+        bool isTaken
+    )
     {
         var first = Request(mailbox, new("/desk/fyret/meg", IsFromSession: true, noon)).Value!;
 
         var second = Request(first, new(page, IsFromSession: false, noon.AddMinutes(14))).Value!;
 
-        Assert.Equal(first.LastRequestedLink! with { ReturnPath = isTaken ? page : "/desk/fyret/meg" }, second.LastRequestedLink);
+        Assert.Equal(
+            first.LastRequestedLink! with
+            {
+                ReturnPath = isTaken ? page : "/desk/fyret/meg",
+            },
+            second.LastRequestedLink
+        );
     }
 
     [Theory, InlineData(1, 1), InlineData(59, 1), InlineData(60, 2), InlineData(899, 2)]

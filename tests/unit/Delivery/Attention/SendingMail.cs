@@ -334,7 +334,9 @@ public class SendingMail
 
     [Fact]
     public void a_mail_setting_without_a_public_url_is_refused_at_startup() =>
-        Assert.Throws<SiloRefusedException>(() => MailServer.CreateSender("smtp://a%40b.example:c@smtp.example.org", null));
+        Assert.Throws<SiloRefusedException>(() =>
+            MailServer.CreateSender("smtp://a%40b.example:c@smtp.example.org", null)
+        );
 
     [Theory]
     [InlineData("post@example.org:hemmelig", "hemmelig"), InlineData("post%40example.org:a%23b%2F%25", "a#b/%")]
@@ -342,10 +344,14 @@ public class SendingMail
     [InlineData(@"post@example.org:blå\[bær]100%", @"blå\[bær]100%")]
     public void the_smtp_user_name_can_be_an_email_address(string account, string password)
     {
-        var server = (MailServer)MailServer.CreateSender($"smtps://{account}@smtp.example.org:465?from=fra@example.org", site);
+        var server = (MailServer)
+            MailServer.CreateSender($"smtps://{account}@smtp.example.org:465?from=fra@example.org", site);
 
         Assert.Equal(["post@example.org", password], server.Credentials);
-        Assert.Equal(("smtp.example.org:465", "fra@example.org"), (server.SmtpUrl.Authority, server.SenderAddress.Address));
+        Assert.Equal(
+            ("smtp.example.org:465", "fra@example.org"),
+            (server.SmtpUrl.Authority, server.SenderAddress.Address)
+        );
     }
 
     [Theory, InlineData("hemmelig#1"), InlineData("25/hemmelig"), InlineData("587?hemmelig")]

@@ -2,7 +2,10 @@ using NetworkBackend.Attention;
 
 namespace NetworkBackend.Tests.Attention;
 
-/// <summary>RFC 5321, section 4.5.4.1: at least 30 minutes between two attempts after the first ones, and four to five days until the end.</summary>
+/// <summary>
+/// RFC 5321, section 4.5.4.1: at least 30 minutes between two attempts after the first ones, and four to five days
+/// until the end.
+/// </summary>
 public class TryingMailAgain
 {
     private static readonly TimeSpan[] waits =

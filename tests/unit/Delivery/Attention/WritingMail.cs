@@ -117,7 +117,11 @@ public class WritingMail
         InlineData(ActivityState.Cancelled, "nb", "Avlyst: avtale 15.9.2026"),
         InlineData(ActivityState.Postponed, "nn", "Utsett: avtale 15.9.2026")
     ]
-    public void a_cancellation_or_postponement_is_in_the_subject_and_its_reason_after_the_place(ActivityState state, string language, string subject)
+    public void a_cancellation_or_postponement_is_in_the_subject_and_its_reason_after_the_place(
+        ActivityState state,
+        string language,
+        string subject
+    )
     {
         var off = activity with
         {
@@ -152,7 +156,12 @@ public class WritingMail
         InlineData("activity.message x", RegistrationState.Registered, 400, true),
         InlineData("activity.message x", RegistrationState.Waitlisted, 0, false)
     ]
-    public void a_queued_mail_is_outdated_once_the_registration_or_date_no_longer_fits(string type, RegistrationState state, int daysLater, bool isTrue) =>
+    public void a_queued_mail_is_outdated_once_the_registration_or_date_no_longer_fits(
+        string type,
+        RegistrationState state,
+        int daysLater,
+        bool isTrue
+    ) =>
         Assert.Equal(
             isTrue,
             SignUpMail.IsStillRelevant(type, On(activity, Noon.AddDays(daysLater)), registration with { State = state })

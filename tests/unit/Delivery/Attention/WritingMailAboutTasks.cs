@@ -21,10 +21,7 @@ public class WritingMailAboutTasks
         };
 
     [Theory, InlineData("nb", "fra"), InlineData("nn", "frå"), InlineData("en", "from")]
-    public void every_task_subject_has_the_desks_heading_and_the_sender_but_no_title(
-        string language,
-        string from
-    )
+    public void every_task_subject_has_the_desks_heading_and_the_sender_but_no_title(string language, string from)
     {
         foreach (var task in EveryTask)
         {
@@ -101,7 +98,9 @@ public class WritingMailAboutTasks
         Assert.Empty(told.UnmailedRequestsAmong([request with { Change = 1 }]));
         Assert.Single(told.UnmailedRequestsAmong([request with { IsAskedAgain = true }]));
         Assert.Single(told.WithRequestsMailed([]).UnmailedRequestsAmong([request]));
-        Assert.Empty(untold.UnmailedRequestsAmong([request with { AskedBy = null }, request with { Type = WaitingTypes.Untold }]));
+        Assert.Empty(
+            untold.UnmailedRequestsAmong([request with { AskedBy = null }, request with { Type = WaitingTypes.Untold }])
+        );
     }
 
     private static (string Subject, string Text) Write(TaskMailRecipient to, params WaitingTask[] tasks) =>

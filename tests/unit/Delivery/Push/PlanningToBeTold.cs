@@ -34,7 +34,10 @@ public class PlanningToBeTold
         Assert.DoesNotContain(TokenOf(one), one.Token, StringComparison.Ordinal);
         Assert.Equal(64, plan.DecryptSecret(source, one)!.Length);
         Assert.DoesNotContain(plan.DecryptSecret(source, one)!, one.Secret, StringComparison.Ordinal);
-        Assert.NotEqual((TokenOf(one), plan.DecryptSecret(source, one)), (TokenOf(two), plan.DecryptSecret(source, two)));
+        Assert.NotEqual(
+            (TokenOf(one), plan.DecryptSecret(source, one)),
+            (TokenOf(two), plan.DecryptSecret(source, two))
+        );
     }
 
     [Fact]
@@ -79,7 +82,10 @@ public class PlanningToBeTold
     {
         Assert.Equal(now, plan.RecordForNextRequest(Asked(), offer, source, now.AddMinutes(59))!.Asked);
         Assert.Equal(now.AddHours(1), plan.RecordForNextRequest(Asked(), offer, source, now.AddHours(1))!.Asked);
-        var denied = PushPlan.RecordAfterDenial(PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromDays(10), now), now);
+        var denied = PushPlan.RecordAfterDenial(
+            PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromDays(10), now),
+            now
+        );
         Assert.Null(denied.Until);
         Assert.Equal(now, plan.RecordForNextRequest(denied, offer, source, now.AddHours(23))!.Asked);
         Assert.Equal(now.AddDays(1), plan.RecordForNextRequest(denied, offer, source, now.AddDays(1))!.Asked);
@@ -155,7 +161,8 @@ public class PlanningToBeTold
 
     private static HubSubscriptionRecord Asked() => plan.RecordForNextRequest(null, offer, source, now)!;
 
-    private static PushPlan Plan(Uri? address) => new(new(new Key()), new OutboundOptions { InstallationUrl = address });
+    private static PushPlan Plan(Uri? address) =>
+        new(new(new Key()), new OutboundOptions { InstallationUrl = address });
 
     private sealed class Key : ISealingKey
     {

@@ -1,4 +1,3 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Tests.Webhooks;

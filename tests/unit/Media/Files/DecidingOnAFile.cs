@@ -1,4 +1,3 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
 
 namespace NetworkBackend.Tests.Files;

@@ -58,8 +58,11 @@ public class SeeingWhatReadersSee
         };
 
     [Theory, MemberData(nameof(Places))]
-    public void every_part_of_an_office_document_is_checked_for_personal_data_but_only_the_text_is_indexed(string part, string xml, bool isSearched) =>
-        AssertChecked(Read(Office, Papers.Zip(part, $"<root>{xml}</root>")), isSearched);
+    public void every_part_of_an_office_document_is_checked_for_personal_data_but_only_the_text_is_indexed(
+        string part,
+        string xml,
+        bool isSearched
+    ) => AssertChecked(Read(Office, Papers.Zip(part, $"<root>{xml}</root>")), isSearched);
 
     [Theory]
     [InlineData("", $"/Subtype /Widget /FT /Tx /T (svar) /V ({Number})", true)]
@@ -158,8 +161,11 @@ public class SeeingWhatReadersSee
         FileReading.Nothing
     )]
     [InlineData("word/embeddings/oleObject1.bin", "", FileReading.Nothing)]
-    public void a_document_with_a_page_sized_picture_is_marked_as_not_fully_read(string part, string xml, FileReading reading) =>
-        Assert.Equal(reading, Read(Office, Papers.Zip(part, $"<root>{xml}</root>")).Reading);
+    public void a_document_with_a_page_sized_picture_is_marked_as_not_fully_read(
+        string part,
+        string xml,
+        FileReading reading
+    ) => Assert.Equal(reading, Read(Office, Papers.Zip(part, $"<root>{xml}</root>")).Reading);
 
     [Fact]
     public void a_document_with_too_many_comments_is_marked_as_partly_read()

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Files;
 using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Files;

@@ -36,7 +36,10 @@ public class EncodingPictures
     [InlineData("<svg xmlns='http://www.w3.org/2000/svg'/>")]
     [InlineData("\u0089PNG\r\n\u001a\n and then nothing")]
     public void a_file_that_is_not_a_picture_is_refused(string text) =>
-        Assert.Equal("picture.unreadable", PictureEncoder.EncodeJpegsInAllSizes([.. text.Select(it => (byte)it)]).Problem?.Code);
+        Assert.Equal(
+            "picture.unreadable",
+            PictureEncoder.EncodeJpegsInAllSizes([.. text.Select(it => (byte)it)]).Problem?.Code
+        );
 
     [Theory]
     [InlineData(30), InlineData(255)]
@@ -63,14 +66,12 @@ public class EncodingPictures
         InlineData(0xC2, 3, "picture.too_many_pixels"),
         InlineData(0xC0, 1, "picture.too_many_pixels")
     ]
-    public void a_huge_progressive_or_multi_scan_jpeg_is_refused(
-        byte frame,
-        byte componentsInScan,
-        string? problem
-    ) =>
+    public void a_huge_progressive_or_multi_scan_jpeg_is_refused(byte frame, byte componentsInScan, string? problem) =>
         Assert.Equal(
             problem,
-            PictureEncoder.EncodeJpegsInAllSizes(Drawings.ClaimingToBe(16_320, 12_240, frame, componentsInScan)).Problem?.Code
+            PictureEncoder
+                .EncodeJpegsInAllSizes(Drawings.ClaimingToBe(16_320, 12_240, frame, componentsInScan))
+                .Problem?.Code
         );
 
     [Fact]

@@ -1,5 +1,4 @@
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Updates.Example;
 
@@ -145,7 +144,11 @@ public class ChangingWithAnUpdate
     [Fact]
     public void a_refused_or_repeated_publication_records_no_feed_events()
     {
-        Assert.Null(FeedChanges.AddToDecision(id, Published, Published.Publish(Editor(Kbt), NothingMissing, Noon)).SharedEvents);
-        Assert.Null(FeedChanges.AddToDecision(id, Inviting, Inviting.Publish(Editor(Varres), NothingMissing, Noon)).SharedEvents);
+        Assert.Null(
+            FeedChanges.AddToDecision(id, Published, Published.Publish(Editor(Kbt), NothingMissing, Noon)).SharedEvents
+        );
+        Assert.Null(
+            FeedChanges.AddToDecision(id, Inviting, Inviting.Publish(Editor(Varres), NothingMissing, Noon)).SharedEvents
+        );
     }
 }

@@ -1,10 +1,6 @@
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Feeds;
@@ -105,7 +101,8 @@ public class PinningAnEntry
     public void a_pin_ends_when_its_entry_leaves_the_feed() => Assert.Empty(pinned.With(new EntryLeft(update, 4)).Pins);
 
     [Fact]
-    public void a_pin_stays_when_its_entry_is_revised() => Assert.Single(pinned.With(new EntryChanged(update, 4, 2)).Pins);
+    public void a_pin_stays_when_its_entry_is_revised() =>
+        Assert.Single(pinned.With(new EntryChanged(update, 4, 2)).Pins);
 
     [Fact]
     public void a_pin_expires_exactly_at_its_end_time()
@@ -152,7 +149,9 @@ public class PinningAnEntry
                 MembershipRefusals.Closed,
                 Pin(editor with { Feed = feed, IsCoordinator = true, IsNetworkClosed = true })
             );
-            Assert.Null(pinned.Unpin(editor with { Feed = feed, IsCoordinator = true, IsNetworkClosed = true }, update).Refusal);
+            Assert.Null(
+                pinned.Unpin(editor with { Feed = feed, IsCoordinator = true, IsNetworkClosed = true }, update).Refusal
+            );
         }
     }
 
@@ -188,23 +187,30 @@ public class PinningAnEntry
         FeedDefinition concept = new();
         Assert.Equal(
             [kbt],
-            concept.AffectedOrganisations(new(centre.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon))
+            concept.AffectedOrganisations(
+                new(centre.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon)
+            )
         );
         Assert.Equal(
             [kbt],
             concept.AffectedOrganisations(new(centre.Value, new EntryUnpinned(update), Feed.Empty, Feed.Empty, 7, noon))
         );
-        Assert.Empty(concept.AffectedOrganisations(new(centre.Value, new EntryLeft(update, 2), Feed.Empty, Feed.Empty, 7, noon)));
         Assert.Empty(
-            concept.AffectedOrganisations(new(network.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon))
+            concept.AffectedOrganisations(new(centre.Value, new EntryLeft(update, 2), Feed.Empty, Feed.Empty, 7, noon))
+        );
+        Assert.Empty(
+            concept.AffectedOrganisations(
+                new(network.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon)
+            )
         );
     }
 
     [Fact]
     public void pinning_and_unpinning_require_the_entrys_database_row() =>
         Assert.All(new FeedEvent[] { new EntryPinned(update, noon), new EntryUnpinned(update) }, change =>
-            Assert.Single(new FeedDefinition().ReadModelRows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)), row =>
-                row.ConstraintName == FeedDefinition.NoSuchEntry
+            Assert.Single(
+                new FeedDefinition().ReadModelRows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)),
+                row => row.ConstraintName == FeedDefinition.NoSuchEntry
             )
         );
 }

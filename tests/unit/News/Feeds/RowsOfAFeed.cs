@@ -1,5 +1,4 @@
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;
 
@@ -20,8 +19,9 @@ public class RowsOfAFeed
             new EntryLeft(update, 3),
         ];
         Assert.All(history, change =>
-            Assert.Single(new FeedDefinition().ReadModelRows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)), row =>
-                row.ConstraintName == FeedDefinition.OlderNews
+            Assert.Single(
+                new FeedDefinition().ReadModelRows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)),
+                row => row.ConstraintName == FeedDefinition.OlderNews
             )
         );
     }

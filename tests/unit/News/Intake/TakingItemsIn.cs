@@ -1,18 +1,20 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Intake;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources;
 
 namespace NetworkBackend.Tests.Intake;
 
-/// <summary>What a centre's intake decides by itself: what is proposed once and never again, and who may say no.</summary>
+/// <summary>
+/// What a centre's intake decides by itself: what is proposed once and never again, and who may say no.
+/// </summary>
 public class TakingItemsIn
 {
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly SourceId source = new("src-a");
     private static readonly MergePair pair = new(new("upd-imported"), new("upd-own"));
-    private static readonly CentreIntake proposed = After(CentreIntake.None, CentreIntake.None.ProposeMerge(pair, source));
+    private static readonly CentreIntake proposed = After(
+        CentreIntake.None,
+        CentreIntake.None.ProposeMerge(pair, source)
+    );
 
     [Fact]
     public void an_item_whose_keys_are_all_known_records_no_event() =>
@@ -22,7 +24,10 @@ public class TakingItemsIn
     public void a_duplicate_pair_is_proposed_only_once() =>
         Assert.Equal(
             (1, 0),
-            (CentreIntake.None.ProposeMerge(pair, source).Events.Length, proposed.ProposeMerge(pair, source).Events.Length)
+            (
+                CentreIntake.None.ProposeMerge(pair, source).Events.Length,
+                proposed.ProposeMerge(pair, source).Events.Length
+            )
         );
 
     [Fact]
@@ -43,8 +48,11 @@ public class TakingItemsIn
     [InlineData("kbt", Role.Leader, null)]
     [InlineData("kbt", Role.Reader, "role.editor_required")]
     [InlineData("varres", Role.Leader, "proposal.not_found")]
-    public void only_the_centres_editors_can_dismiss_a_duplicate_proposal(string organisation, Role role, string? code) =>
-        Assert.Equal(code, proposed.Dismiss(As(role, organisation), kbt, pair).Refusal?.Code);
+    public void only_the_centres_editors_can_dismiss_a_duplicate_proposal(
+        string organisation,
+        Role role,
+        string? code
+    ) => Assert.Equal(code, proposed.Dismiss(As(role, organisation), kbt, pair).Refusal?.Code);
 
     [Fact]
     public void dismissing_a_pair_that_was_never_proposed_is_not_found() =>

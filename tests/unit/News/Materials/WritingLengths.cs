@@ -10,8 +10,11 @@ public class WritingLengths
     [InlineData("12", 720, "12:00")]
     [InlineData("12 min", 720, "12:00")]
     [InlineData("1:02:03", 3723, "1:02:03")]
-    public void a_typed_duration_is_parsed_to_seconds_and_shown_as_a_clock_time(string typed, int seconds, string shown) =>
-        Assert.Equal((seconds, shown), (MaterialWords.ParseDuration(typed), MaterialWords.FormatDuration(seconds)));
+    public void a_typed_duration_is_parsed_to_seconds_and_shown_as_a_clock_time(
+        string typed,
+        int seconds,
+        string shown
+    ) => Assert.Equal((seconds, shown), (MaterialWords.ParseDuration(typed), MaterialWords.FormatDuration(seconds)));
 
     [Theory]
     [InlineData("")]

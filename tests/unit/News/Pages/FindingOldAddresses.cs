@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Pages;
 
 namespace NetworkBackend.Tests.Pages;
@@ -27,8 +26,11 @@ public class FindingOldAddresses
     [InlineData("/kontakt", "nettverk.example", "/sok?q=kontakt")]
     [InlineData("/2019/05", "nettverk.example", "/nyheter?maned=2019-05")]
     [InlineData("/ukjent", "a.example", null)]
-    public void an_old_path_redirects_to_the_page_imported_from_the_requested_host(string address, string host, string? target) =>
-        Assert.Equal(target, Choose(address, host));
+    public void an_old_path_redirects_to_the_page_imported_from_the_requested_host(
+        string address,
+        string host,
+        string? target
+    ) => Assert.Equal(target, Choose(address, host));
 
     [Theory]
     [InlineData("/kurs/page/2/", "/sider/a-kurs")]

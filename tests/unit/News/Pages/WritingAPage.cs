@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Files;
-using NetworkBackend.Members;
 using NetworkBackend.Pages;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;

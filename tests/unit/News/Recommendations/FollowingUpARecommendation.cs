@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Recommendations;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
 
@@ -68,7 +65,10 @@ public class FollowingUpARecommendation
     {
         Assert.Equal("recommendations.not_service", Word(Answer(written, 1, will, Editor(Sagatun))));
         Assert.Equal(Bikuben, answered.Find(1)!.Entries[^1].By);
-        Assert.Equal("yes", Word(Answer(written, 1, will, Editor(Sagatun), report with { ServicesWithoutStaff = [Bikuben] })));
+        Assert.Equal(
+            "yes",
+            Word(Answer(written, 1, will, Editor(Sagatun), report with { ServicesWithoutStaff = [Bikuben] }))
+        );
         Assert.Equal("recommendations.not_service", Word(Answer(written, 2, will, Editor(Bikuben))));
         Assert.Equal(Sagatun, After(written, it => Answer(it, 2, will, Editor(Sagatun))).Find(2)!.Entries[^1].By);
     }

@@ -1,11 +1,10 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources;
 
 namespace NetworkBackend.Tests.Sources;
 
-/// <summary>What one source decides: who may say where a centre's news is taken from, and what follows from how reading it went.</summary>
+/// <summary>
+/// What one source decides: who may say where a centre's news is taken from, and what follows from how reading it went.
+/// </summary>
 public class DecidingAboutASource
 {
     private static readonly OrganisationId kbt = new("kbt");
@@ -107,11 +106,19 @@ public class DecidingAboutASource
     [Theory]
     [InlineData("kbt", Role.Reader, "role.editor_required")]
     [InlineData("varres", Role.Leader, "source.not_found")]
-    public void only_the_centres_own_editors_can_change_remove_or_poll_a_source(string organisation, Role role, string code)
+    public void only_the_centres_own_editors_can_change_remove_or_poll_a_source(
+        string organisation,
+        Role role,
+        string code
+    )
     {
         var by = As(role, organisation);
         Assert.All(
-            [healthy.Change(by, nothing, closedCentres: []).Refusal, healthy.Remove(by).Refusal, healthy.CheckCanPoll(by)],
+            [
+                healthy.Change(by, nothing, closedCentres: []).Refusal,
+                healthy.Remove(by).Refusal,
+                healthy.CheckCanPoll(by),
+            ],
             it => Assert.Equal(code, it?.Code)
         );
     }
@@ -166,7 +173,9 @@ public class DecidingAboutASource
     {
         var gone = After(
             healthy,
-            healthy.RecordPollResult(new(FailureCode: "source.gone", ConsecutiveFailures: 1, IsGone: true, MovedTo: null, SilentSince: null))
+            healthy.RecordPollResult(
+                new(FailureCode: "source.gone", ConsecutiveFailures: 1, IsGone: true, MovedTo: null, SilentSince: null)
+            )
         );
         Assert.Equal((SourceState.Stopped, "source.gone"), StateOf(gone));
         Assert.Empty(gone.RecordPollResult(well).Events);
@@ -192,7 +201,13 @@ public class DecidingAboutASource
         Assert.All([stopped, removed, Source.None], it => Assert.Empty(it.RecordPollResult(Failed(9)).Events));
 
     private static PollAttempt Failed(int times) =>
-        new(FailureCode: "source.timed_out", ConsecutiveFailures: times, IsGone: false, MovedTo: null, SilentSince: null);
+        new(
+            FailureCode: "source.timed_out",
+            ConsecutiveFailures: times,
+            IsGone: false,
+            MovedTo: null,
+            SilentSince: null
+        );
 
     private static (SourceState State, string? Reason) StateOf(Source source) => (source.State, source.Reason);
 

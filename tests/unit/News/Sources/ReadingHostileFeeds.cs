@@ -8,7 +8,10 @@ using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Sources;
 
-/// <summary>Whatever is sent, it is read without an exception, and nothing that comes out of it runs, leads inside, or takes long.</summary>
+/// <summary>
+/// Whatever is sent, it is read without an exception, and nothing that comes out of it runs, leads inside, or takes
+/// long.
+/// </summary>
 public partial class ReadingHostileFeeds
 {
     private static readonly string atom = """

@@ -24,7 +24,10 @@ public class ReadingWhatChanged
         );
         Assert.Equal(
             (3, 0),
-            (reading.NewOrChangedItems.Select(it => it.Keys[0]).Distinct().Count(), reading.NextPollRecord.Dropped.Length)
+            (
+                reading.NewOrChangedItems.Select(it => it.Keys[0]).Distinct().Count(),
+                reading.NextPollRecord.Dropped.Length
+            )
         );
     }
 
@@ -52,7 +55,9 @@ public class ReadingWhatChanged
     {
         var first = Read(PollRecord.None, Item("a1", "Yoga") + Item("a2", "Kor"));
         var second = Read(first.NextPollRecord, Item("b1", "Yoga") + Item("b2", "Kor"));
-        Assert.All(second.NewOrChangedItems, it => Assert.Contains(it.Keys, key => first.NewOrChangedItems.Any(old => old.Keys[0] == key)));
+        Assert.All(second.NewOrChangedItems, it =>
+            Assert.Contains(it.Keys, key => first.NewOrChangedItems.Any(old => old.Keys[0] == key))
+        );
     }
 
     [Theory]
@@ -69,7 +74,9 @@ public class ReadingWhatChanged
     {
         var first = Read(beforeItemsWereKept, Item("1", "Yoga"));
         Assert.Equal("Yoga\nMeld deg på i resepsjonen.", first.NewOrChangedItems.Single().Words);
-        Assert.All(Read(first.NextPollRecord, Item("1", "Yoga på mandag")).NewOrChangedItems, it => Assert.Null(it.Words));
+        Assert.All(Read(first.NextPollRecord, Item("1", "Yoga på mandag")).NewOrChangedItems, it =>
+            Assert.Null(it.Words)
+        );
     }
 
     [Fact]

@@ -28,7 +28,10 @@ public class ReadingWhatFetchRssWrites
         var (items, _) = Read("bikuben", "Bikuben Regionalt Brukerstyrt senter");
         var item = Assert.Single(items);
         Assert.Equal("Kurs i selvstyrking på nyåret & plass til flere", item.Title);
-        Assert.Equal("Kurs i selvstyrking på nyåret & plass til flere. Meld deg på innen 15. desember.", item.MarkdownBody);
+        Assert.Equal(
+            "Kurs i selvstyrking på nyåret & plass til flere. Meld deg på innen 15. desember.",
+            item.MarkdownBody
+        );
     }
 
     [Fact]

@@ -1,12 +1,12 @@
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Updates.Example;
 
 namespace NetworkBackend.Tests.Updates;
 
-/// <summary>What the network wanted from the start, through the pure states alone: one item, many feeds, each centre's own word.</summary>
+/// <summary>
+/// What the network wanted from the start, through the pure states alone: one item, many feeds, each centre's own word.
+/// </summary>
 public class AStory
 {
     private static readonly OrganisationId[] invited =

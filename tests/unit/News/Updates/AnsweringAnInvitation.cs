@@ -1,5 +1,4 @@
 using NetworkBackend.Feeds;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Updates.Example;
 
@@ -63,7 +62,8 @@ public class AnsweringAnInvitation
         Assert.Empty(new[] { FeedId.OfCentre(Varres), FeedId.Joint }.Except(Accepted.Feeds));
 
     [Fact]
-    public void declining_keeps_the_update_out_of_the_centres_feed() => Assert.DoesNotContain(FeedId.OfCentre(Varres), Declined.Feeds);
+    public void declining_keeps_the_update_out_of_the_centres_feed() =>
+        Assert.DoesNotContain(FeedId.OfCentre(Varres), Declined.Feeds);
 
     [Fact]
     public void withdrawing_consent_removes_the_update_from_the_centres_feed() =>

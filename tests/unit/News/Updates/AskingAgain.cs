@@ -8,7 +8,8 @@ public class AskingAgain
     private static readonly Update declined = Answered(Published, ConsentAnswer.Decline);
 
     [Fact]
-    public void a_centre_that_declined_cannot_be_asked_again_about_the_same_text() => Assert.Equal("consent.cannot_ask_again", Asking(declined));
+    public void a_centre_that_declined_cannot_be_asked_again_about_the_same_text() =>
+        Assert.Equal("consent.cannot_ask_again", Asking(declined));
 
     [Fact]
     public void a_new_tag_does_not_allow_asking_a_declining_centre_again()
@@ -46,11 +47,17 @@ public class AskingAgain
 
     [Fact]
     public void a_centre_that_was_never_invited_cannot_be_asked_again() =>
-        Assert.Equal(UpdateRefusals.CannotAskAgain, Rewritten(declined).ReinviteDeclined(Editor(Kbt), [Bikuben]).Refusal);
+        Assert.Equal(
+            UpdateRefusals.CannotAskAgain,
+            Rewritten(declined).ReinviteDeclined(Editor(Kbt), [Bikuben]).Refusal
+        );
 
     [Fact]
     public void only_the_owner_can_ask_again() =>
-        Assert.Equal(UpdateRefusals.NotTheOwner, Rewritten(declined).ReinviteDeclined(Editor(Varres), [Varres]).Refusal);
+        Assert.Equal(
+            UpdateRefusals.NotTheOwner,
+            Rewritten(declined).ReinviteDeclined(Editor(Varres), [Varres]).Refusal
+        );
 
     private static string Asking(Update update) => Word(update.ReinviteDeclined(Editor(Kbt), [Varres]));
 

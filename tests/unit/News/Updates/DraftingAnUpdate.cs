@@ -1,5 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Updates.Example;
 
@@ -14,7 +12,8 @@ public class DraftingAnUpdate
     public void a_new_update_starts_as_a_draft() => Assert.Equal(UpdateState.Draft, Draft.State);
 
     [Fact]
-    public void a_new_update_with_invitations_starts_as_inviting() => Assert.Equal(UpdateState.Inviting, Inviting.State);
+    public void a_new_update_with_invitations_starts_as_inviting() =>
+        Assert.Equal(UpdateState.Inviting, Inviting.State);
 
     [Fact]
     public void a_new_update_starts_at_revision_one() => Assert.Equal(1, Draft.Revision);

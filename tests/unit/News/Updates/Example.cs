@@ -1,14 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Updates;
 
-/// <summary>One update in each state, and those who might do something with it: kbt owns it, varres is invited, bikuben is not.</summary>
+/// <summary>
+/// One update in each state, and those who might do something with it: kbt owns it, varres is invited, bikuben is not.
+/// </summary>
 internal static class Example
 {
     public static readonly OrganisationId Kbt = new("kbt");
@@ -134,7 +131,10 @@ internal static class Example
             _ => throw new ArgumentOutOfRangeException(nameof(caller)),
         };
 
-    /// <summary>What came of a decision, as it stands in a table: the refusal's code, <c>so</c> for nothing to do, or <c>yes</c>.</summary>
+    /// <summary>
+    /// What came of a decision, as it stands in a table: the refusal's code, <c>so</c> for nothing to do, or
+    /// <c>yes</c>.
+    /// </summary>
     public static string Word(Decision<UpdateEvent> decision) =>
         decision.Refusal?.Code ?? (decision.Events.IsEmpty ? "so" : "yes");
 

@@ -15,7 +15,11 @@ public class FollowingAMirror
 
     [Fact]
     public void new_labels_with_a_picture_lock_the_post() =>
-        Assert.True(mirrored.With(mirrored.CreateContentEvent(labelled with { Picture = new("pic-aaaaaaaa") }, Noon)).IsLockedAgainstMirroring);
+        Assert.True(
+            mirrored
+                .With(mirrored.CreateContentEvent(labelled with { Picture = new("pic-aaaaaaaa") }, Noon))
+                .IsLockedAgainstMirroring
+        );
 
     [Fact]
     public void a_post_locked_by_labels_in_an_earlier_release_stays_locked() =>

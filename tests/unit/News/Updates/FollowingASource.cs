@@ -1,5 +1,4 @@
 using NetworkBackend.Feeds;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Texts;
@@ -91,7 +90,11 @@ public class FollowingASource
     }
 
     [Theory, InlineData(false, false, true), InlineData(true, false, false), InlineData(false, true, false)]
-    public void a_staff_edit_is_kept_unless_the_source_replaces_or_erases_the_text(bool replaces, bool erases, bool stays)
+    public void a_staff_edit_is_kept_unless_the_source_replaces_or_erases_the_text(
+        bool replaces,
+        bool erases,
+        bool stays
+    )
     {
         var edited = published with { Hashes = published.Hashes with { Texts = [edit] } };
         var after = Follow(edited, cancellation with { ReplacesEdits = replaces, ErasesEarlier = erases });
@@ -111,7 +114,10 @@ public class FollowingASource
     {
         var events = new AnnouncementDecision(invitation, [], now).Decide(Update.None);
         var completed = Follow(Update.None.With(events[..steps]), invitation);
-        Assert.Equal((UpdateState.Published, ConsentState.Accepted), (completed.State, completed.Others.ConsentOf(partner)));
+        Assert.Equal(
+            (UpdateState.Published, ConsentState.Accepted),
+            (completed.State, completed.Others.ConsentOf(partner))
+        );
     }
 
     private static TextHash HashOf(Announcement wanted) =>

@@ -1,4 +1,3 @@
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
@@ -6,7 +5,10 @@ using static NetworkBackend.Tests.Updates.Example;
 
 namespace NetworkBackend.Tests.Updates;
 
-/// <summary>What becomes of an update that came from a source: what its source says next, what a person says, and a twin of the centre's own.</summary>
+/// <summary>
+/// What becomes of an update that came from a source: what its source says next, what a person says, and a twin of the
+/// centre's own.
+/// </summary>
 public class ImportingAnUpdate
 {
     private static readonly ContentHashes first = SaidIn(
@@ -65,7 +67,8 @@ public class ImportingAnUpdate
         );
 
     [Fact]
-    public void a_different_text_from_another_source_changes_nothing() => Assert.Empty(ImportFromB(imported, second).Events);
+    public void a_different_text_from_another_source_changes_nothing() =>
+        Assert.Empty(ImportFromB(imported, second).Events);
 
     [Theory]
     [InlineData(false)]
@@ -118,8 +121,7 @@ public class ImportingAnUpdate
         );
 
     [Fact]
-    public void a_centres_own_update_is_not_changed_by_a_source() =>
-        Assert.Empty(Import(Published, second).Events);
+    public void a_centres_own_update_is_not_changed_by_a_source() => Assert.Empty(Import(Published, second).Events);
 
     [Fact]
     public void a_source_link_that_returns_becomes_current_and_is_no_longer_a_former_link()
@@ -158,7 +160,11 @@ public class ImportingAnUpdate
     [Theory]
     [InlineData("published", true, "update.not_imported")]
     [InlineData("imported", false, "update.no_twin")]
-    public void merging_needs_an_imported_update_and_a_duplicate_of_the_same_centre(string which, bool isOfTheCentre, string code) =>
+    public void merging_needs_an_imported_update_and_a_duplicate_of_the_same_centre(
+        string which,
+        bool isOfTheCentre,
+        string code
+    ) =>
         Assert.Equal(
             code,
             (which == "imported" ? imported : Published)

@@ -1,4 +1,3 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Updates.Example;
 

@@ -17,7 +17,10 @@ public class RestoringAMirroredUpdate
     [InlineData(false, true)]
     [InlineData(false, false)]
     [InlineData(true, false)]
-    public void a_restore_repeats_a_withdrawal_and_locks_the_post_only_if_staff_withdrew_the_post(bool wasDeleted, bool isAtSource)
+    public void a_restore_repeats_a_withdrawal_and_locks_the_post_only_if_staff_withdrew_the_post(
+        bool wasDeleted,
+        bool isAtSource
+    )
     {
         var backup = wasDeleted ? published.With(new UpdateWithdrawn("first", noon, AtSource: true)) : published;
         UpdateWithdrawn lost = new("second", noon, isAtSource);
@@ -29,7 +32,9 @@ public class RestoringAMirroredUpdate
         var restored = backup;
         foreach (var step in steps)
         {
-            var events = removals.RepeatRemoval(restored, step, new RemovalContext("update/u:upd-aaaaaaaa", noon)).Events;
+            var events = removals
+                .RepeatRemoval(restored, step, new RemovalContext("update/u:upd-aaaaaaaa", noon))
+                .Events;
             restored = events.IsDefaultOrEmpty ? restored : restored.With(events);
         }
 

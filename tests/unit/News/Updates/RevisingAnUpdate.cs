@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Updates.Example;
 

@@ -1,10 +1,12 @@
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Updates.Example;
 
 namespace NetworkBackend.Tests.Updates;
 
-/// <summary>Every caller against every state. What somebody may not know of is not found; what they may know of is refused by its reason.</summary>
+/// <summary>
+/// Every caller against every state. What somebody may not know of is not found; what they may know of is refused by
+/// its reason.
+/// </summary>
 public class WhoMayDoWhat
 {
     private static readonly string[] states = ["unknown", "draft", "inviting", "published", "withdrawn", "dropped"];
@@ -242,8 +244,10 @@ public class WhoMayDoWhat
         "update.not_found"
     )]
     [InlineData("operator", "update.not_found", "yes", "yes", "yes", "so", "so")]
-    public void withdrawing_an_update_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
-        Assert.Equal(expected, states.Select(it => Word(In(it).Withdraw(As(caller), "Feil", "hash", Noon))));
+    public void withdrawing_an_update_follows_the_table_of_callers_and_states(
+        string caller,
+        params string[] expected
+    ) => Assert.Equal(expected, states.Select(it => Word(In(it).Withdraw(As(caller), "Feil", "hash", Noon))));
 
     [Theory]
     [InlineData(
@@ -318,8 +322,10 @@ public class WhoMayDoWhat
         "update.is_withdrawn",
         "update.is_withdrawn"
     )]
-    public void accepting_for_an_invited_centre_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
-        Assert.Equal(expected, states.Select(it => Word(In(it).Answer(As(caller), Varres, ConsentAnswer.Accept))));
+    public void accepting_for_an_invited_centre_follows_the_table_of_callers_and_states(
+        string caller,
+        params string[] expected
+    ) => Assert.Equal(expected, states.Select(it => Word(In(it).Answer(As(caller), Varres, ConsentAnswer.Accept))));
 
     [Theory]
     [InlineData(
@@ -362,7 +368,11 @@ public class WhoMayDoWhat
         "consent.owner",
         "consent.owner"
     )]
-    public void accepting_for_an_uninvited_centre_follows_the_table_of_callers_and_states(string centre, string caller, params string[] expected) =>
+    public void accepting_for_an_uninvited_centre_follows_the_table_of_callers_and_states(
+        string centre,
+        string caller,
+        params string[] expected
+    ) =>
         Assert.Equal(
             expected,
             states.Select(it => Word(In(it).Answer(As(caller), new OrganisationId(centre), ConsentAnswer.Accept)))
@@ -415,7 +425,10 @@ public class WhoMayDoWhat
         "update.not_found"
     )]
     [InlineData("operator", "yes", "update.exists", "update.exists", "update.exists", "update.exists", "update.exists")]
-    public void drafting_under_an_updates_id_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
+    public void drafting_under_an_updates_id_follows_the_table_of_callers_and_states(
+        string caller,
+        params string[] expected
+    ) =>
         Assert.Equal(
             expected,
             states.Select(it => Word(In(it).Draft(As(caller), Written, SaidIn(Content), NothingMissing, Noon)))
@@ -431,5 +444,6 @@ public class WhoMayDoWhat
         Assert.Equal(expected, Published.IsInvolved(As(caller)));
 
     [Fact]
-    public void an_unknown_update_has_no_details_even_for_the_operator() => Assert.False(Update.None.IsInvolved(As("operator")));
+    public void an_unknown_update_has_no_details_even_for_the_operator() =>
+        Assert.False(Update.None.IsInvolved(As("operator")));
 }

@@ -47,10 +47,12 @@ public class WritingAText
     [InlineData("<script>alert(1)</script>", "")]
     [InlineData("1 &lt; 2 &amp; 3", "1 < 2 & 3")]
     [InlineData("`kode`", "kode")]
-    public void the_summary_is_the_body_as_plain_text(string body, string summary) => Assert.Equal(summary, WrittenText.Summarise(body));
+    public void the_summary_is_the_body_as_plain_text(string body, string summary) =>
+        Assert.Equal(summary, WrittenText.Summarise(body));
 
     [Fact]
-    public void a_summary_of_280_characters_is_not_cut() => Assert.Equal(280, WrittenText.Summarise(new string('a', 280)).Length);
+    public void a_summary_of_280_characters_is_not_cut() =>
+        Assert.Equal(280, WrittenText.Summarise(new string('a', 280)).Length);
 
     [Fact]
     public void a_summary_above_280_characters_is_cut_with_an_ellipsis() =>
@@ -103,5 +105,7 @@ public class WritingAText
     [InlineData("*a ")]
     [InlineData("<b>")]
     public void a_deeply_nested_body_still_gets_a_summary(string nesting) =>
-        Assert.True(WrittenText.ToStored("Tittel", string.Concat(Enumerable.Repeat(nesting, 20_000))).Summary.Length <= 280);
+        Assert.True(
+            WrittenText.ToStored("Tittel", string.Concat(Enumerable.Repeat(nesting, 20_000))).Summary.Length <= 280
+        );
 }

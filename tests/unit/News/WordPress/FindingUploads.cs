@@ -77,13 +77,16 @@ public sealed class FindingUploads : IDisposable
     [InlineData("<img src='http://www.gammel.example/@/image.jpg'>", "1")]
     public void only_pictures_that_a_post_certainly_displayed_are_imported(string stored, string ids)
     {
-        var text = WordPressText.Render(stored.Replace("@", "wp-content/uploads/2019/05", StringComparison.Ordinal), _ =>
-            null
+        var text = WordPressText.Render(
+            stored.Replace("@", "wp-content/uploads/2019/05", StringComparison.Ordinal),
+            _ => null
         );
         var addresses = NetworkBackend.Sources.Cleaning.CleanText.FromHtml(text.Html, new(Site), null).PictureUrls;
         var uploads = Uploads(null);
 
-        var taken = uploads.PicturesShownIn(Item(0, ""), text, addresses).Where(it => uploads.RestrictionReason(it) is null);
+        var taken = uploads
+            .PicturesShownIn(Item(0, ""), text, addresses)
+            .Where(it => uploads.RestrictionReason(it) is null);
 
         Assert.Equal(ids, string.Join(' ', taken.Select(it => it.Id)));
     }

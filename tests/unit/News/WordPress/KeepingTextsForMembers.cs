@@ -92,7 +92,11 @@ public sealed class KeepingTextsForMembers : IDisposable
     )]
     [InlineData("_elementor_data", "[{\"settings\":{\"hide_mobile\":\"hidden-mobile\"}}]", false)]
     [InlineData("_thumbnail_id", "5", false)]
-    public void a_membership_plugins_custom_field_marks_a_post_as_restricted(string field, string value, bool isRestricted)
+    public void a_membership_plugins_custom_field_marks_a_post_as_restricted(
+        string field,
+        string value,
+        bool isRestricted
+    )
     {
         site.Add("En", "A", "en", more: WordPressFile.Field(field, value));
         Assert.Equal(isRestricted ? field : null, Assert.Single(Read().Items).RestrictingField);
@@ -114,7 +118,11 @@ public sealed class KeepingTextsForMembers : IDisposable
     [InlineData("page", "[pmpro_account]", "Paid Memberships Pro")]
     [InlineData("memberpressrule", "", "MemberPress")]
     [InlineData("page", "Kontakt", null)]
-    public void a_membership_plugin_that_stores_its_rules_outside_the_export_is_detected(string type, string content, string? plugin)
+    public void a_membership_plugin_that_stores_its_rules_outside_the_export_is_detected(
+        string type,
+        string content,
+        string? plugin
+    )
     {
         site.Add("En", content, "en", type: type);
         Assert.Equal(plugin, AccessRestrictions.FindPlugin(Read().Items));

@@ -1,4 +1,3 @@
-using NetworkBackend.Members;
 using NetworkBackend.Silo.WordPress;
 
 namespace NetworkBackend.Tests.WordPress;
@@ -43,11 +42,8 @@ public class NamingPages
     [InlineData("greek/%ce%b5-2", "kbt", "kbt-greek-2-12")]
     [InlineData("personvern", null, "personvern-12")]
     [InlineData("ny", null, "ny-12")]
-    public void a_page_id_gets_its_centres_prefix_and_avoids_reserved_names(
-        string path,
-        string? centre,
-        string id
-    ) => Assert.Equal(id, Names(path, centre)[0]);
+    public void a_page_id_gets_its_centres_prefix_and_avoids_reserved_names(string path, string? centre, string id) =>
+        Assert.Equal(id, Names(path, centre)[0]);
 
     [Fact]
     public void a_taken_page_id_has_two_fallbacks_with_suffixes() =>

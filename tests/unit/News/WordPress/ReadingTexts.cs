@@ -15,7 +15,8 @@ public class ReadingTexts
     [InlineData("[vc_row][vc_column width=\"1/2\"]Tekst i spalte[/vc_column][/vc_row]", "Tekst i spalte")]
     [InlineData("Han sa [sic] det, se [1] og [lenka].", "Han sa [sic] det, se [1] og [lenka].")]
     [InlineData("<h2>Program</h2>\nKaffe kl. 10", "### Program\n\nKaffe kl. 10")]
-    public void blocks_and_shortcodes_are_converted_to_the_text_that_visitors_saw(string stored, string markdown) => Assert.Equal(markdown, Markdown(stored));
+    public void blocks_and_shortcodes_are_converted_to_the_text_that_visitors_saw(string stored, string markdown) =>
+        Assert.Equal(markdown, Markdown(stored));
 
     [Theory]
     [InlineData("<p style=\"text-align: center;\">Midt</p>\n\nEn\nlinje.\n\nTo.", "Midt\n\nEn\nlinje.\n\nTo.")]
@@ -34,7 +35,8 @@ public class ReadingTexts
         "Jeg gikk\nen tur"
     )]
     [InlineData("<pre>En\n\nTo</pre>", "En\n\nTo")]
-    public void the_line_breaks_of_a_poem_are_kept(string stored, string markdown) => Assert.Equal(markdown, Markdown(stored));
+    public void the_line_breaks_of_a_poem_are_kept(string stored, string markdown) =>
+        Assert.Equal(markdown, Markdown(stored));
 
     [Theory]
     [InlineData(

@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Centres;
 
@@ -10,7 +7,11 @@ public class ClosingACentre
     private static readonly OrganisationId id = new("kbtt");
     private static readonly OrganisationId right = new("kbt");
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
-    private static readonly ClosingContext quiet = new(HasUpcomingItems: false, HasNewsSources: false, IsSuccessorOpen: true);
+    private static readonly ClosingContext quiet = new(
+        HasUpcomingItems: false,
+        HasNewsSources: false,
+        IsSuccessorOpen: true
+    );
     private static readonly Centre centre = Centre.None.With(
         new CentreCreated(
             new(

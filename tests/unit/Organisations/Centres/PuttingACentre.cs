@@ -1,8 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Centres;
 
@@ -25,9 +21,10 @@ public class PuttingACentre
     private static Caller As(Role role, string organisation = "kbt") =>
         TestCaller.As(role, new OrganisationId(organisation));
 
-    private static Refusal? No(CentreProfile changed) => centre.Put(As(Role.Leader), id, changed).Refusal;
+    private static Refusal? No(CentreProfile changed) =>
+        centre.Put(As(Role.Leader), id, changed, context: default).Refusal;
 
-    private static Decision<CentreEvent> New(Caller by) => Centre.None.Put(by, id, profile);
+    private static Decision<CentreEvent> New(Caller by) => Centre.None.Put(by, id, profile, context: default);
 
     [Fact]
     public void the_operator_can_create_a_centre() =>
@@ -40,7 +37,7 @@ public class PuttingACentre
     [Fact]
     public void an_editor_can_change_the_centres_profile() =>
         Assert.IsType<CentreChanged>(
-            centre.Put(As(Role.Editor), id, profile with { Name = "KBT Midt" }).Events.Single()
+            centre.Put(As(Role.Editor), id, profile with { Name = "KBT Midt" }, context: default).Events.Single()
         );
 
     [Theory]
@@ -50,7 +47,7 @@ public class PuttingACentre
     public void readers_and_other_organisations_cannot_change_the_profile(Role role, string organisation) =>
         Assert.Equal(
             CentreRefusals.NotAnEditor,
-            centre.Put(As(role, organisation), id, profile with { Name = "Annet" }).Refusal
+            centre.Put(As(role, organisation), id, profile with { Name = "Annet" }, context: default).Refusal
         );
 
     [Fact]
@@ -63,19 +60,25 @@ public class PuttingACentre
             {
                 Departments = ["Fagskole"],
                 Values = ["medvirkning"],
-            }
+            },
+            context: default
         );
         Assert.Equal((null, true), (again.Refusal, again.Events.IsEmpty));
     }
 
     [Fact]
     public void a_new_order_of_the_centres_values_is_a_change() =>
-        Assert.NotEmpty(centre.Put(As(Role.Leader), id, profile with { Values = ["åpenhet", "medvirkning"] }).Events);
+        Assert.NotEmpty(
+            centre
+                .Put(As(Role.Leader), id, profile with { Values = ["åpenhet", "medvirkning"] }, context: default)
+                .Events
+        );
 
     [Theory]
     [InlineData("")]
     [InlineData("  ")]
-    public void a_centre_without_a_name_is_refused(string name) => Assert.Equal(CentreRefusals.NoName, No(profile with { Name = name }));
+    public void a_centre_without_a_name_is_refused(string name) =>
+        Assert.Equal(CentreRefusals.NoName, No(profile with { Name = name }));
 
     [Theory]
     [InlineData("kbt.no")]

@@ -1,9 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Keys;
 
@@ -62,10 +58,12 @@ public class IssuingAKey
     }
 
     [Fact]
-    public void a_key_without_a_role_is_refused() => Assert.Equal(KeyRefusals.NoRole, No(request with { Role = Role.None }));
+    public void a_key_without_a_role_is_refused() =>
+        Assert.Equal(KeyRefusals.NoRole, No(request with { Role = Role.None }));
 
     [Fact]
-    public void a_key_without_a_label_is_refused() => Assert.Equal(KeyRefusals.NoLabel, No(request with { Label = "" }));
+    public void a_key_without_a_label_is_refused() =>
+        Assert.Equal(KeyRefusals.NoLabel, No(request with { Label = "" }));
 
     [Fact]
     public void the_keys_label_is_not_in_the_event_log() =>
@@ -97,7 +95,8 @@ public class IssuingAKey
     }
 
     [Fact]
-    public void a_key_that_has_already_expired_is_refused() => Assert.Equal(KeyRefusals.Expired, No(request with { Expires = noon }));
+    public void a_key_that_has_already_expired_is_refused() =>
+        Assert.Equal(KeyRefusals.Expired, No(request with { Expires = noon }));
 
     [Fact]
     public void a_key_for_an_unknown_organisation_is_refused() =>

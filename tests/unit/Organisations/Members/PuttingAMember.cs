@@ -1,8 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Tests.Members;
 
 public class PuttingAMember
@@ -14,20 +9,27 @@ public class PuttingAMember
     private static Caller As(Role role, string organisation = "trondheim") =>
         TestCaller.As(role, new OrganisationId(organisation));
 
-    private static Refusal? No(MemberProfile changed) => member.Put(As(Role.Leader), id, changed).Refusal;
+    private static Refusal? No(MemberProfile changed) =>
+        member.Put(As(Role.Leader), id, changed, context: default).Refusal;
 
     [Fact]
     public void the_operator_can_create_a_member() =>
-        Assert.Equal([new MemberCreated(profile)], Member.None.Put(Caller.System, id, profile).Events.ToArray());
+        Assert.Equal(
+            [new MemberCreated(profile)],
+            Member.None.Put(Caller.System, id, profile, context: default).Events.ToArray()
+        );
 
     [Fact]
     public void a_leader_cannot_create_a_member() =>
-        Assert.Equal(MemberRefusals.NotTheOperator, Member.None.Put(As(Role.Leader), id, profile).Refusal);
+        Assert.Equal(
+            MemberRefusals.NotTheOperator,
+            Member.None.Put(As(Role.Leader), id, profile, context: default).Refusal
+        );
 
     [Fact]
     public void a_members_leader_can_change_its_profile() =>
         Assert.IsType<MemberChanged>(
-            member.Put(As(Role.Leader), id, profile with { Name = "Trondheim" }).Events.Single()
+            member.Put(As(Role.Leader), id, profile with { Name = "Trondheim" }, context: default).Events.Single()
         );
 
     [Theory]
@@ -35,14 +37,20 @@ public class PuttingAMember
     [InlineData(Role.Editor, "trondheim")]
     [InlineData(Role.Leader, "kbt")]
     public void non_leaders_and_other_organisations_cannot_change_a_member(Role role, string organisation) =>
-        Assert.Equal(MemberRefusals.NotALeader, member.Put(As(role, organisation), id, profile).Refusal);
+        Assert.Equal(
+            MemberRefusals.NotALeader,
+            member.Put(As(role, organisation), id, profile, context: default).Refusal
+        );
 
     [Fact]
     public void putting_the_same_profile_twice_changes_nothing() =>
-        Assert.True(member.Put(Caller.System, id, profile with { }) is { Refusal: null, Events.IsEmpty: true });
+        Assert.True(
+            member.Put(Caller.System, id, profile with { }, context: default) is { Refusal: null, Events.IsEmpty: true }
+        );
 
     [Fact]
-    public void a_member_without_a_name_is_refused() => Assert.Equal(MemberRefusals.NoName, No(profile with { Name = " " }));
+    public void a_member_without_a_name_is_refused() =>
+        Assert.Equal(MemberRefusals.NoName, No(profile with { Name = " " }));
 
     [Fact]
     public void a_member_of_an_unknown_kind_is_refused() =>
@@ -57,7 +65,8 @@ public class PuttingAMember
         Assert.Equal(MemberRefusals.NotANumber, No(profile with { OrganisationNumber = "123456784" }));
 
     [Fact]
-    public void a_member_without_an_organisation_number_is_accepted() => Assert.Null(No(profile with { OrganisationNumber = null }));
+    public void a_member_without_an_organisation_number_is_accepted() =>
+        Assert.Null(No(profile with { OrganisationNumber = null }));
 
     [Theory]
     [InlineData("301")]
@@ -101,7 +110,8 @@ public class PuttingAMember
     }
 
     [Fact]
-    public void a_municipality_number_with_a_leading_zero_is_accepted() => Assert.Null(No(profile with { Municipality = "0301" }));
+    public void a_municipality_number_with_a_leading_zero_is_accepted() =>
+        Assert.Null(No(profile with { Municipality = "0301" }));
 }
 
 public class CheckingAnOrganisationNumber
@@ -110,7 +120,8 @@ public class CheckingAnOrganisationNumber
     [InlineData("123456785")]
     [InlineData("974760673")]
     [InlineData("983974929")]
-    public void a_number_with_the_right_check_digit_is_valid(string number) => Assert.True(OrganisationNumber.IsValid(number));
+    public void a_number_with_the_right_check_digit_is_valid(string number) =>
+        Assert.True(OrganisationNumber.IsValid(number));
 
     [Theory]
     [InlineData("")]
@@ -119,7 +130,8 @@ public class CheckingAnOrganisationNumber
     [InlineData("12345678X")]
     [InlineData("123 456 785")]
     [InlineData("१२३४५६७८५")]
-    public void a_text_that_is_not_nine_digits_is_invalid(string number) => Assert.False(OrganisationNumber.IsValid(number));
+    public void a_text_that_is_not_nine_digits_is_invalid(string number) =>
+        Assert.False(OrganisationNumber.IsValid(number));
 
     [Fact]
     public void only_one_of_the_ten_check_digits_is_valid() =>

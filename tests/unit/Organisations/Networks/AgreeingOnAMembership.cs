@@ -1,6 +1,4 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Tests.Networks;
@@ -208,11 +206,20 @@ public class AgreeingOnAMembership
     [Fact]
     public void a_closed_network_refuses_inviting_applying_accepting_and_leaving()
     {
-        Assert.Equal(MembershipRefusals.Closed, none.Invite(coordinator with { IsNetworkClosed = true }, "member").Refusal);
+        Assert.Equal(
+            MembershipRefusals.Closed,
+            none.Invite(coordinator with { IsNetworkClosed = true }, "member").Refusal
+        );
         Assert.Equal(MembershipRefusals.Closed, none.Apply(member with { IsNetworkClosed = true }, "member").Refusal);
-        Assert.Equal(MembershipRefusals.Closed, invited.Accept(member with { IsNetworkClosed = true }, null, today).Refusal);
+        Assert.Equal(
+            MembershipRefusals.Closed,
+            invited.Accept(member with { IsNetworkClosed = true }, null, today).Refusal
+        );
         Assert.Equal(MembershipRefusals.Closed, active.Leave(member with { IsNetworkClosed = true }, today).Refusal);
-        Assert.Equal(MembershipRefusals.Closed, active.Leave(coordinator with { IsNetworkClosed = true }, today).Refusal);
+        Assert.Equal(
+            MembershipRefusals.Closed,
+            active.Leave(coordinator with { IsNetworkClosed = true }, today).Refusal
+        );
     }
 
     [Fact]
@@ -255,7 +262,11 @@ public class AgreeingOnAMembership
         RemovalContext context = new("membership/m:a/b", TestClock.Now);
 
         var restored = backup;
-        foreach (var step in removals.RemovalsIn(new(backup, ended.Events, backup.With(ended.Events[0]), Caller.System, today)))
+        foreach (
+            var step in removals.RemovalsIn(
+                new(backup, ended.Events, backup.With(ended.Events[0]), Caller.System, today)
+            )
+        )
         {
             restored = removals
                 .RepeatRemoval(restored, step, context)

@@ -1,7 +1,4 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Tests.Networks;
@@ -18,24 +15,27 @@ public class PuttingANetwork
     private static readonly Network network = Network.None.With(new NetworkCreated(profile));
     private static readonly Caller leader = TestCaller.Leader(new OrganisationId("kbt"));
 
-    private static Refusal? No(NetworkProfile changed) => network.Put(Caller.System, changed).Refusal;
+    private static Refusal? No(NetworkProfile changed) => network.Put(Caller.System, changed, context: default).Refusal;
 
     [Fact]
     public void the_operator_can_create_a_network() =>
-        Assert.Equal([new NetworkCreated(profile)], Network.None.Put(Caller.System, profile).Events.ToArray());
+        Assert.Equal(
+            [new NetworkCreated(profile)],
+            Network.None.Put(Caller.System, profile, context: default).Events.ToArray()
+        );
 
     [Fact]
     public void a_leader_who_creates_a_network_makes_the_organisation_its_founder() =>
         Assert.Equal(
             new NetworkCreated(profile, leader.Organisation),
-            Network.None.Put(leader, profile).Events.Single()
+            Network.None.Put(leader, profile, context: default).Events.Single()
         );
 
     [Fact]
     public void an_editor_cannot_create_a_network() =>
         Assert.Equal(
             NetworkRefusals.NotTheOperator,
-            Network.None.Put(leader with { Role = Role.Editor }, profile).Refusal
+            Network.None.Put(leader with { Role = Role.Editor }, profile, context: default).Refusal
         );
 
     [Fact]
@@ -76,20 +76,24 @@ public class PuttingANetwork
 
     [Fact]
     public void a_leader_of_a_non_coordinator_cannot_change_the_network() =>
-        Assert.Equal(NetworkRefusals.NotTheOperator, network.Put(leader, profile).Refusal);
+        Assert.Equal(NetworkRefusals.NotTheOperator, network.Put(leader, profile, context: default).Refusal);
 
     [Fact]
     public void putting_the_same_profile_twice_changes_nothing() =>
         Assert.True(
-            network.Put(Caller.System, profile with { Goals = ["Ni mål"] }) is { Refusal: null, Events.IsEmpty: true }
+            network.Put(Caller.System, profile with { Goals = ["Ni mål"] }, context: default)
+                is { Refusal: null, Events.IsEmpty: true }
         );
 
     [Fact]
     public void the_operator_can_change_a_networks_goals() =>
-        Assert.IsType<NetworkChanged>(network.Put(Caller.System, profile with { Goals = ["Ti mål"] }).Events.Single());
+        Assert.IsType<NetworkChanged>(
+            network.Put(Caller.System, profile with { Goals = ["Ti mål"] }, context: default).Events.Single()
+        );
 
     [Fact]
-    public void a_network_without_a_name_is_refused() => Assert.Equal(NetworkRefusals.NoName, No(profile with { Name = "" }));
+    public void a_network_without_a_name_is_refused() =>
+        Assert.Equal(NetworkRefusals.NoName, No(profile with { Name = "" }));
 
     [Fact]
     public void a_network_that_ends_before_its_start_is_refused() =>
@@ -105,7 +109,8 @@ public class PuttingANetwork
     [Theory]
     [InlineData(NetworkKind.National)]
     [InlineData(NetworkKind.Regional)]
-    public void other_kinds_of_network_need_no_end_date(NetworkKind kind) => Assert.Null(No(profile with { Kind = kind, To = null }));
+    public void other_kinds_of_network_need_no_end_date(NetworkKind kind) =>
+        Assert.Null(No(profile with { Kind = kind, To = null }));
 
     [Theory]
     [InlineData("2017-12-31T22:59:59Z", "2017-12-31")]

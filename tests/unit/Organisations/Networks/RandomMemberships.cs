@@ -1,10 +1,10 @@
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Networks;
 
 /// <summary>
-/// Whatever anybody tries, in whichever order: memberships follow from who said yes. Held against a model that knows nothing but the two sides.
+/// Whatever anybody tries, in whichever order: memberships follow from who said yes. Held against a model that knows
+/// nothing but the two sides.
 /// </summary>
 public class RandomMemberships
 {
@@ -94,7 +94,9 @@ public class RandomMemberships
         private readonly Model[] _models = [.. Enumerable.Range(0, Organisations).Select(_ => new Model())];
         private DateOnly _today = new(2026, 1, 1);
 
-        /// <summary>The operator made the first organisation coordinate the network, so that there is somebody to speak for it.</summary>
+        /// <summary>
+        /// The operator made the first organisation coordinate the network, so that there is somebody to speak for it.
+        /// </summary>
         public World()
         {
             _memberships[0] = Decide(
@@ -185,7 +187,9 @@ public class RandomMemberships
             return (!model.IsKnown || model.Role == membership.Role) && membership.State == expected;
         }
 
-        /// <summary>Periods come one after the other, and the last goes on exactly while the organisation is a member.</summary>
+        /// <summary>
+        /// Periods come one after the other, and the last goes on exactly while the organisation is a member.
+        /// </summary>
         private static bool IsWhole(Membership membership) =>
             membership.Periods.Zip(membership.Periods.Skip(1)).All(pair => pair.First.Until <= pair.Second.Since)
             && membership

@@ -1,4 +1,3 @@
-using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Setup;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Networks;
@@ -16,11 +15,16 @@ public class ReadingPastedLists
     [InlineData("\uF0B7\tLaget", "Laget", "ngo", null)]
     [InlineData("2.\tA\u030Asen", "Åsen", "ngo", null)]
     [InlineData("Kommuneforbundet", "Kommuneforbundet", "ngo", null)]
-    public void a_pasted_line_is_split_into_name_kind_and_organisation_number(string line, string name, string kind, string? number) =>
-        Assert.Equal(new MemberProfile(kind, name, number, Municipality: null), Assert.Single(Read(line)).Profile);
+    public void a_pasted_line_is_split_into_name_kind_and_organisation_number(
+        string line,
+        string name,
+        string kind,
+        string? number
+    ) => Assert.Equal(new MemberProfile(kind, name, number, Municipality: null), Assert.Single(Read(line)).Profile);
 
     [Fact]
-    public void heading_lines_are_skipped() => Assert.Empty(Read("Navn", "Kommuner:", "\"Namn\",\"Slag\"", "Kommune\tOrg.nr."));
+    public void heading_lines_are_skipped() =>
+        Assert.Empty(Read("Navn", "Kommuner:", "\"Namn\",\"Slag\"", "Kommune\tOrg.nr."));
 
     [Theory]
     [InlineData("Lia,Kommune,Innlandet")]
@@ -30,7 +34,10 @@ public class ReadingPastedLists
 
     [Fact]
     public void a_repeated_organisation_is_listed_once_and_an_id_clash_is_reported() =>
-        Assert.Equal([true, false], Read("Hå kommune", "- Hå  kommune", "Ha kommune").Select(it => it.ErrorMessage is null));
+        Assert.Equal(
+            [true, false],
+            Read("Hå kommune", "- Hå  kommune", "Ha kommune").Select(it => it.ErrorMessage is null)
+        );
 
     [Theory]
     [InlineData("1. Håp|2)\tJobb", "Håp|Jobb")]
@@ -44,5 +51,10 @@ public class ReadingPastedLists
         Assert.Equal(shown, string.Join('|', NumberedGoals.WithoutNumbersOrBullets([.. pasted.Split('|')])));
 
     private static IEnumerable<ListedOrganisation> Read(params string[] lines) =>
-        ListedOrganisation.ParseLines(lines, "ngo", new Dictionary<OrganisationId, string>(), DeskWords.ForLanguage("nb"));
+        ListedOrganisation.ParseLines(
+            lines,
+            "ngo",
+            new Dictionary<OrganisationId, string>(),
+            DeskWords.ForLanguage("nb")
+        );
 }

@@ -1,4 +1,3 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Networks;
 
@@ -40,7 +39,9 @@ public class RemovingAJointText
     {
         ResponseRemovals removals = new();
         var events = shown.RemoveNetwork(network, "hash").Events;
-        var step = Assert.Single(removals.RemovalsIn(new(shown, events, shown.With(events), Caller.System, DateOnly.MinValue)));
+        var step = Assert.Single(
+            removals.RemovalsIn(new(shown, events, shown.With(events), Caller.System, DateOnly.MinValue))
+        );
 
         var restored = shown.With(removals.RepeatRemoval(shown, step, new(Stream, DateTimeOffset.UnixEpoch)).Events);
 

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Networks;
 
@@ -59,7 +56,11 @@ public class SynchronisingMemberships
         };
 
     [Theory, MemberData(nameof(Table))]
-    public void a_sync_records_the_expected_steps_for_each_caller_and_state_and_is_idempotent(string state, string who, string expected)
+    public void a_sync_records_the_expected_steps_for_each_caller_and_state_and_is_idempotent(
+        string state,
+        string who,
+        string expected
+    )
     {
         var from = In(state);
         var facts = who == "operator" ? oper : coordinator;
@@ -142,7 +143,10 @@ public class SynchronisingMemberships
     [Fact]
     public void a_refused_sync_names_the_indexes_of_the_invalid_entries()
     {
-        Assert.Equal(("membership.no_organisation", "1"), Blamed(Begin(known with { UnknownOrganisations = [new("napha")] }, list)));
+        Assert.Equal(
+            ("membership.no_organisation", "1"),
+            Blamed(Begin(known with { UnknownOrganisations = [new("napha")] }, list))
+        );
         Assert.Equal(
             ("membership.unknown_role", "0"),
             Blamed(Begin(known, list.SetItem(0, list[0] with { Role = "boss" })))

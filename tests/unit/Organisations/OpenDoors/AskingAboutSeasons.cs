@@ -20,8 +20,12 @@ public class AskingAboutSeasons
     [InlineData(2027, 2, 28, Season.Easter)]
     [InlineData(2027, 3, 28, null)]
     [InlineData(2027, 6, 1, Season.Summer)]
-    public void the_question_about_holiday_hours_appears_some_weeks_before_the_season(int year, int month, int day, Season? season) =>
-        Assert.Equal(season, Seasons.UnansweredQuestion(hours, new(year, month, day))?.Season);
+    public void the_question_about_holiday_hours_appears_some_weeks_before_the_season(
+        int year,
+        int month,
+        int day,
+        Season? season
+    ) => Assert.Equal(season, Seasons.UnansweredQuestion(hours, new(year, month, day))?.Season);
 
     [Fact]
     public void the_question_ends_when_every_day_of_the_season_is_answered()
@@ -29,7 +33,9 @@ public class AskingAboutSeasons
         DateOnly today = new(2026, 12, 10);
         Assert.NotNull(Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), null, [])), today)); // 31 December is open
         Assert.Null(Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), new(2027, 1, 1), [])), today));
-        Assert.Null(Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), new(2027, 1, 1), [], AsUsual: true)), today));
+        Assert.Null(
+            Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), new(2027, 1, 1), [], AsUsual: true)), today)
+        );
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
@@ -47,7 +46,8 @@ public class FindingAPlace
     [InlineData("hjelp i dag")]
     [InlineData("")]
     [InlineData("Stockholm")]
-    public void a_text_that_is_not_a_place_name_finds_nothing(string typed) => Assert.Empty(PlaceNames.FindByNameOrPostcode(typed));
+    public void a_text_that_is_not_a_place_name_finds_nothing(string typed) =>
+        Assert.Empty(PlaceNames.FindByNameOrPostcode(typed));
 
     [Theory]
     [InlineData("elvrum", "Elverum")]
@@ -69,7 +69,8 @@ public class FindingAPlace
     [InlineData("hvor som helst")]
     [InlineData("konferanse 2025")]
     [InlineData("2025 konferanse")]
-    public void a_text_unlike_any_place_name_gives_no_guess(string typed) => Assert.Empty(PlaceNames.GuessPlaces(typed));
+    public void a_text_unlike_any_place_name_gives_no_guess(string typed) =>
+        Assert.Empty(PlaceNames.GuessPlaces(typed));
 
     [Fact]
     public void a_postcode_chooses_among_places_with_the_same_name() =>
@@ -81,10 +82,19 @@ public class FindingAPlace
     [Fact]
     public void an_ambiguous_name_gives_all_its_places_unless_the_county_is_added()
     {
-        Assert.Equal(["Våler, Østfold", "Våler, Innlandet"], PlaceNames.FindByNameOrPostcode("våler").Select(it => it.FullName));
-        Assert.Equal("Innlandet", Assert.Single(PlaceNames.FindByNameOrPostcode("Våler, Innlandet")).CountyOrMunicipality);
+        Assert.Equal(
+            ["Våler, Østfold", "Våler, Innlandet"],
+            PlaceNames.FindByNameOrPostcode("våler").Select(it => it.FullName)
+        );
+        Assert.Equal(
+            "Innlandet",
+            Assert.Single(PlaceNames.FindByNameOrPostcode("Våler, Innlandet")).CountyOrMunicipality
+        );
         Assert.Equal("Østfold", Assert.Single(PlaceNames.FindByNameOrPostcode("valer (ostfold)")).CountyOrMunicipality);
-        Assert.Equal(["Telemark", "Nordland"], PlaceNames.FindByNameOrPostcode("Bø").Select(it => it.CountyOrMunicipality));
+        Assert.Equal(
+            ["Telemark", "Nordland"],
+            PlaceNames.FindByNameOrPostcode("Bø").Select(it => it.CountyOrMunicipality)
+        );
     }
 
     [Fact]
@@ -104,7 +114,10 @@ public class FindingAPlace
     {
         WeeklyTimes week = new([new([DayOfWeek.Monday], new(8, 0), new(15, 30))], []);
         CentreHours hours = new(week, Visits.WalkIn, Checked: new(2026, 12, 18));
-        ImmutableArray<CentreWithHours> all = [.. houses.Select(it => it.Id.Value == "sagatun" ? it with { Hours = hours } : it)];
+        ImmutableArray<CentreWithHours> all =
+        [
+            .. houses.Select(it => it.Id.Value == "sagatun" ? it with { Hours = hours } : it),
+        ];
 
         Assert.Equal(
             new(new("sagatun"), "62 50 97 55"),

@@ -69,7 +69,10 @@ public class FindingHelp
     /// <summary>Nobody can take the help numbers away from somebody in a crisis, not by mistake either.</summary>
     [Fact]
     public void crisis_words_give_the_emergency_numbers_even_with_an_empty_list() =>
-        Assert.Equal(["113", "116 117", "116 123"], HelpWordMatches.FindTargets("selvmord", []).Select(it => it.Target));
+        Assert.Equal(
+            ["113", "116 117", "116 123"],
+            HelpWordMatches.FindTargets("selvmord", []).Select(it => it.Target)
+        );
 
     [Fact]
     public void default_help_texts_with_bokmal_only_words_have_a_nynorsk_version() =>

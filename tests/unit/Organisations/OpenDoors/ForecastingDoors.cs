@@ -33,7 +33,9 @@ public class ForecastingDoors
             OpenCentres street = new(houses, now);
             Assert.Equal(street.InDisplayOrder.AsEnumerable(), copy.CentreStatusesAt(now));
             Assert.Equal(
-                street.ByDistanceFrom(NetworkBackend.Places.PlaceNames.FindByNameOrPostcode("Elverum")[0]).AsEnumerable(),
+                street
+                    .ByDistanceFrom(NetworkBackend.Places.PlaceNames.FindByNameOrPostcode("Elverum")[0])
+                    .AsEnumerable(),
                 copy.CentresNear("elverum", now)!.Doors
             );
         }

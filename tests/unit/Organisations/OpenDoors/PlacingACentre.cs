@@ -5,7 +5,9 @@ using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.OpenDoors;
 
-/// <summary>What <see cref="PlaceLocator.Locate"/> makes of the town and the address of a centre, an offering or an activity.</summary>
+/// <summary>
+/// What <see cref="PlaceLocator.Locate"/> makes of the town and the address of a centre, an offering or an activity.
+/// </summary>
 public class PlacingACentre
 {
     [Theory]
@@ -26,8 +28,11 @@ public class PlacingACentre
     [InlineData("Bø", "Bø, Nordland", "Nordland")]
     [InlineData("Bø", "Sortland", "Nordland")]
     [InlineData("Bø", "Hele landet", "Telemark")]
-    public void the_region_decides_between_places_when_there_is_no_postcode(string town, string region, string county) =>
-        Assert.Equal(county, PlaceLocator.Locate(town, "Storgata 1", region)?.CountyOrMunicipality);
+    public void the_region_decides_between_places_when_there_is_no_postcode(
+        string town,
+        string region,
+        string county
+    ) => Assert.Equal(county, PlaceLocator.Locate(town, "Storgata 1", region)?.CountyOrMunicipality);
 
     [Theory]
     [InlineData("Elverum", "Storgata 1, 2317 Hamar")]
@@ -100,11 +105,16 @@ public class PlacingACentre
     [InlineData("Hamar", "Storgata 12", null)]
     [InlineData(null, null, null)]
     public void staff_get_a_task_when_the_centres_location_is_unclear(string? town, string? address, string? task) =>
-        Assert.Equal(task, PlaceTasks.MissingPostcodeTasks(Profile(town, address), hours: null).SingleOrDefault()?.Type);
+        Assert.Equal(
+            task,
+            PlaceTasks.MissingPostcodeTasks(Profile(town, address), hours: null).SingleOrDefault()?.Type
+        );
 
     [Fact]
     public void a_centre_without_visits_gets_no_location_task() =>
-        Assert.Empty(PlaceTasks.MissingPostcodeTasks(Profile(town: null, "Postboks 12"), new(new([], []), Visits.NoVisits)));
+        Assert.Empty(
+            PlaceTasks.MissingPostcodeTasks(Profile(town: null, "Postboks 12"), new(new([], []), Visits.NoVisits))
+        );
 
     private static CentreProfile Profile(string? town, string? address) =>
         new(

@@ -28,7 +28,11 @@ public class SayingWhetherADoorIsOpen
     [InlineData("2026-12-21T08:00+01:00", DoorState.Open, "2026-12-21T15:30+01:00")]
     [InlineData("2026-12-21T15:30+01:00", DoorState.HasClosed, "2026-12-22T00:00+01:00")]
     [InlineData("2026-12-20T12:00+01:00", DoorState.ClosedToday, "2026-12-21T00:00+01:00")]
-    public void the_opening_status_and_its_next_change_follow_the_hours_of_the_day(string now, DoorState state, string changesAt)
+    public void the_opening_status_and_its_next_change_follow_the_hours_of_the_day(
+        string now,
+        DoorState state,
+        string changesAt
+    )
     {
         var door = OpeningDays.StateAt(hours, Time(now));
         Assert.Equal((state, Time(changesAt)), (door.State, door.ChangesAt));
@@ -36,7 +40,10 @@ public class SayingWhetherADoorIsOpen
 
     [Fact]
     public void opening_times_are_in_norwegian_local_time() =>
-        Assert.Equal(new TimeSpan(8, 0, 0), OpeningDays.StateAt(hours, Time("2026-12-21T09:00Z")).Opening!.Opens.TimeOfDay);
+        Assert.Equal(
+            new TimeSpan(8, 0, 0),
+            OpeningDays.StateAt(hours, Time("2026-12-21T09:00Z")).Opening!.Opens.TimeOfDay
+        );
 
     /// <summary>25 December 2026 is a Friday.</summary>
     [Fact]
@@ -101,7 +108,9 @@ public class SayingWhetherADoorIsOpen
 
     [Fact]
     public void no_next_opening_is_shown_beyond_60_days_after_the_last_check() =>
-        Assert.Null(OpeningDays.StateAt(hours with { Checked = new(2026, 12, 1) }, Time("2027-01-29T16:00+01:00")).Next);
+        Assert.Null(
+            OpeningDays.StateAt(hours with { Checked = new(2026, 12, 1) }, Time("2027-01-29T16:00+01:00")).Next
+        );
 
     [Fact]
     public void missing_unchecked_or_expired_hours_show_ring_first()
@@ -127,7 +136,10 @@ public class SayingWhetherADoorIsOpen
                 new(new(2027, 1, 8), new(2027, 1, 10), [new(new(10, 0), new(13, 0))], Reason: "Kort dag")
             ),
         };
-        Assert.Equal(["Kort dag", null, null], OpeningDays.WeekFrom(shorter, new(2027, 1, 8)).Take(3).Select(it => it.Reason));
+        Assert.Equal(
+            ["Kort dag", null, null],
+            OpeningDays.WeekFrom(shorter, new(2027, 1, 8)).Take(3).Select(it => it.Reason)
+        );
     }
 
     [Fact]

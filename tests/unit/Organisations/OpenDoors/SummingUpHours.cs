@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Weekly;
 

@@ -87,7 +87,8 @@ public class TypingAPlace
     [InlineData("Bø, Nordland", "8469 Bø", "Bø (Nord-Norge)")]
     [InlineData("Frogner, Oslo", "Frogner, Oslo", "0266 Frogner")]
     [InlineData("Frogner, Akershus", "2016 Frogner", "Frogner i Lillestrøm", "2016")]
-    public void an_unambiguous_text_finds_one_place_without_guessing(string name, params string[] texts) => Assert.All(texts, text =>
+    public void an_unambiguous_text_finds_one_place_without_guessing(string name, params string[] texts) =>
+        Assert.All(texts, text =>
         {
             var sought = PlaceLocator.FindSoughtPlace(text);
             Assert.Equal((name, false, 0), (sought?.Name, sought?.IsGuess, sought?.OtherCandidates.Length));
@@ -189,8 +190,11 @@ public class TypingAPlace
         InlineData("hamr", "hamar", 1)
     ]
     [InlineData("cristiansand", "kristiansand", 1)]
-    public void a_spelling_guess_never_replaces_the_first_letter_of_a_short_name(string typed, string name, int? wrong) =>
-        Assert.Equal(wrong, NearSpellings.DistanceIfClose(typed, name));
+    public void a_spelling_guess_never_replaces_the_first_letter_of_a_short_name(
+        string typed,
+        string name,
+        int? wrong
+    ) => Assert.Equal(wrong, NearSpellings.DistanceIfClose(typed, name));
 
     [Fact]
     public void a_text_without_a_place_finds_nothing() =>
@@ -213,7 +217,8 @@ public class TypingAPlace
         );
 
     [Fact]
-    public void every_place_is_found_again_by_its_full_and_displayed_name() => Assert.All(PlaceList.Instance.Places, place =>
+    public void every_place_is_found_again_by_its_full_and_displayed_name() =>
+        Assert.All(PlaceList.Instance.Places, place =>
         {
             var sought = PlaceLocator.FindSoughtPlace(place.FullName)!;
             Assert.False(sought.IsGuess);
@@ -232,7 +237,10 @@ public class TypingAPlace
     [Fact]
     public void a_nearby_centre_without_visits_does_not_count_as_near() =>
         Assert.True(
-            PlaceLocator.FindSoughtPlace("Alta")!.WithCentres([DoorAt(0) with { State = DoorState.NoVisits }, DoorAt(300)]).IsFar
+            PlaceLocator
+                .FindSoughtPlace("Alta")!
+                .WithCentres([DoorAt(0) with { State = DoorState.NoVisits }, DoorAt(300)])
+                .IsFar
         );
 
     private static Door DoorAt(int? kilometres) =>

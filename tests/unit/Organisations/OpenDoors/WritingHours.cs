@@ -1,5 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Weekly;
 
@@ -22,12 +20,16 @@ public class WritingHours
     private static readonly OpeningHours written = OpeningHours.None.With(new HoursWritten(hours));
 
     [Fact]
-    public void writing_the_same_hours_twice_changes_nothing() => Assert.Empty(written.Put(editor, centre, hours, today).Events);
+    public void writing_the_same_hours_twice_changes_nothing() =>
+        Assert.Empty(written.Put(editor, centre, hours, today, context: default).Events);
 
     [Fact]
     public void only_the_centres_editors_can_write_or_check_its_hours()
     {
-        Assert.Equal(HoursRefusals.NotAnEditor, OpeningHours.None.Put(editor, new("kbt"), hours, today).Refusal);
+        Assert.Equal(
+            HoursRefusals.NotAnEditor,
+            OpeningHours.None.Put(editor, new("kbt"), hours, today, context: default).Refusal
+        );
         Assert.Equal(
             HoursRefusals.NotAnEditor,
             written.ConfirmHours(editor with { Role = Role.Reader }, centre, today).Refusal
@@ -46,7 +48,8 @@ public class WritingHours
                     {
                         Week = WeeklyTimes.None with { Times = [new([DayOfWeek.Monday], new(10, 0), new(9, 0))] },
                     },
-                    today
+                    today,
+                    context: default
                 )
                 .Refusal!.Code
         );
@@ -56,7 +59,9 @@ public class WritingHours
     public void a_change_without_a_check_date_keeps_the_last_check_date()
     {
         var change = Assert.Single(
-            written.Put(editor, centre, hours with { Visits = Visits.RingFirst, Checked = null }, today).Events
+            written
+                .Put(editor, centre, hours with { Visits = Visits.RingFirst, Checked = null }, today, context: default)
+                .Events
         );
         Assert.Equal(hours.Checked, written.With(change).Hours!.Checked);
     }
@@ -81,7 +86,7 @@ public class WritingHours
     public void a_check_date_in_the_future_is_refused() =>
         Assert.Equal(
             HoursRefusals.CheckedLater,
-            written.Put(editor, centre, hours with { Checked = today.AddDays(1) }, today).Refusal
+            written.Put(editor, centre, hours with { Checked = today.AddDays(1) }, today, context: default).Refusal
         );
 
     [Fact]

@@ -1,8 +1,5 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Persons;
 
@@ -104,7 +101,8 @@ public class ActingForAnOrganisation
         );
 
     [Fact]
-    public void a_revoked_role_ends_at_once() => Assert.Equal(Role.None, editor.With(new AuthorityRevoked(kbt)).RoleFor(kbt));
+    public void a_revoked_role_ends_at_once() =>
+        Assert.Equal(Role.None, editor.With(new AuthorityRevoked(kbt)).RoleFor(kbt));
 
     [Fact]
     public void revoking_a_role_keeps_roles_in_other_organisations() =>

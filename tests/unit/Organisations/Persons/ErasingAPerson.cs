@@ -1,5 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Tests.Persons;

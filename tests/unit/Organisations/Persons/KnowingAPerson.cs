@@ -1,5 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Tests.Persons;
@@ -24,8 +22,11 @@ public class KnowingAPerson
     [InlineData("kbt", Role.Leader, null)]
     [InlineData("kbt", Role.Editor, "person.not_found")]
     [InlineData("varres", Role.Leader, "person.not_found")]
-    public void only_leaders_of_the_registering_organisation_can_read_a_new_person(string organisation, Role role, string? refused) =>
-        Assert.Equal(refused, Refused(registered, By(organisation, role)));
+    public void only_leaders_of_the_registering_organisation_can_read_a_new_person(
+        string organisation,
+        Role role,
+        string? refused
+    ) => Assert.Equal(refused, Refused(registered, By(organisation, role)));
 
     [Theory]
     [InlineData("kbt", Role.Leader, "person.not_found")]
@@ -56,8 +57,10 @@ public class KnowingAPerson
         Assert.Equal("person.not_found", Refused(moved, By("varres", Role.Editor, new PersonId("per-bbbbbbbb"))));
 
     [Fact]
-    public void the_public_gets_not_found_for_a_person() => Assert.Equal("person.not_found", Refused(moved, Caller.Public));
+    public void the_public_gets_not_found_for_a_person() =>
+        Assert.Equal("person.not_found", Refused(moved, Caller.Public));
 
     [Fact]
-    public void even_the_operator_gets_not_found_for_an_unknown_person() => Assert.Equal("person.not_found", Refused(Person.None, Caller.System));
+    public void even_the_operator_gets_not_found_for_an_unknown_person() =>
+        Assert.Equal("person.not_found", Refused(Person.None, Caller.System));
 }

@@ -6,14 +6,12 @@ using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
 using NetworkBackend.Files;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Persons;
 using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Audit;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources;
 using NetworkBackend.Tests.Architecture;
 using NetworkBackend.Updates;
@@ -68,8 +66,12 @@ public class SayingWhatWasDone
     [InlineData("leader", "kbt", "per-aaaaaaaaaaaa", "A leader of kbt (per-aaaaaaaaaaaa)")]
     [InlineData("editor", "kbt", null, "A machine client of kbt, as editor,")]
     [InlineData("none", null, null, "Somebody who is not named")]
-    public void the_actor_is_described_by_role_organisation_and_person(string role, string? organisation, string? person, string who) =>
-        Assert.Equal(who, Actor.Describe(new(1, 1, "t.t", "{}", person, organisation, role, noon)));
+    public void the_actor_is_described_by_role_organisation_and_person(
+        string role,
+        string? organisation,
+        string? person,
+        string who
+    ) => Assert.Equal(who, Actor.Describe(new(1, 1, "t.t", "{}", person, organisation, role, noon)));
 
     [Fact]
     public void an_invitation_event_gives_a_complete_audit_sentence() =>

@@ -15,7 +15,10 @@ public class StoringResponses
     [Theory]
     [InlineData(1, 20_000)]
     [InlineData(2, 2000)]
-    public void popular_responses_stay_cached_among_many_others_within_the_size_limit(int readsOfOthers, int othersBetween)
+    public void popular_responses_stay_cached_among_many_others_within_the_size_limit(
+        int readsOfOthers,
+        int othersBetween
+    )
     {
         var popular = Enumerable.Range(0, 200).ToArray();
         var next = popular.Length;
@@ -40,7 +43,11 @@ public class StoringResponses
     [InlineData(null, -1, false)]
     [InlineData(5, 5, false)]
     [InlineData(500, 499, true)]
-    public void a_cached_response_expires_with_the_minute_or_at_its_own_expiry_time(int? lasts, int readAfter, bool isKept)
+    public void a_cached_response_expires_with_the_minute_or_at_its_own_expiry_time(
+        int? lasts,
+        int readAfter,
+        bool isKept
+    )
     {
         store.Add(KeyOf(1), page with { Expires = lasts is { } seconds ? now.AddSeconds(seconds) : null }, now);
 

@@ -11,7 +11,8 @@ namespace NetworkBackend.Tests.Exports;
 public partial class ExportingHtml
 {
     [Fact]
-    public void the_html_export_matches_the_golden_file() => Golden.Check("response.html", HtmlExport.Render(AResponse.Rich));
+    public void the_html_export_matches_the_golden_file() =>
+        Golden.Check("response.html", HtmlExport.Render(AResponse.Rich));
 
     [Fact]
     public void the_html_export_passes_the_accessibility_rules() => PageRules.Check(HtmlExport.Render(AResponse.Rich));
@@ -22,7 +23,11 @@ public partial class ExportingHtml
         InlineData("nn", "nn-NO", "Innhald"),
         InlineData("en", "en-GB", "Contents")
     ]
-    public void the_lang_attribute_and_headings_follow_the_responses_language(string language, string tag, string contents)
+    public void the_lang_attribute_and_headings_follow_the_responses_language(
+        string language,
+        string tag,
+        string contents
+    )
     {
         var page = PageRules.Check(HtmlExport.Render(AResponse.Rich with { Language = language }));
 
@@ -163,7 +168,8 @@ public partial class ExportingHtml
         Assert.DoesNotMatch("(?i)url\\(|@import|@font-face|javascript:", StyleSheet.Text);
 
     [Fact]
-    public void the_html_export_is_identical_on_every_machine() => Elsewhere.AssertSame(() => HtmlExport.Render(AResponse.Rich));
+    public void the_html_export_is_identical_on_every_machine() =>
+        Elsewhere.AssertSame(() => HtmlExport.Render(AResponse.Rich));
 
     private static IEnumerable<string> Colours(IEnumerable<string> rules, string property) =>
         rules

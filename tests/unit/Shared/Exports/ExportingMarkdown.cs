@@ -14,16 +14,20 @@ namespace NetworkBackend.Tests.Exports;
 public class ExportingMarkdown(ITestOutputHelper output)
 {
     [Fact]
-    public void the_markdown_export_matches_the_golden_file() => Golden.Check("response.md", MarkdownExport.Render(AResponse.Rich));
+    public void the_markdown_export_matches_the_golden_file() =>
+        Golden.Check("response.md", MarkdownExport.Render(AResponse.Rich));
 
     [Fact]
-    public void the_markdown_export_is_identical_on_every_machine() => Elsewhere.AssertSame(() => MarkdownExport.Render(AResponse.Rich));
+    public void the_markdown_export_is_identical_on_every_machine() =>
+        Elsewhere.AssertSame(() => MarkdownExport.Render(AResponse.Rich));
 
     [Fact]
     public void headings_inside_a_section_are_nested_below_the_sections_heading() =>
         Assert.Equal(
             ["h1 T", "h2 Innhold", "h2 Tekst", "h3 En", "h4 To", "h3 Tre", "h4 Fire", "h2 Hvem som står bak"],
-            Headings(MarkdownExport.Render(AResponse.With("# En\n\n#### To\n\n# Tre\n\n## Fire\n\n#") with { Title = "T" }))
+            Headings(
+                MarkdownExport.Render(AResponse.With("# En\n\n#### To\n\n# Tre\n\n## Fire\n\n#") with { Title = "T" })
+            )
         );
 
     [Fact]
@@ -185,8 +189,9 @@ public class ExportingMarkdown(ITestOutputHelper output)
     }
 
     /// <summary>
-    /// What was written reads back as the same words in the same blocks; how rarely a mark is lost is printed. Most differences are ends of lines beside pasted
-    /// HTML tags, which are blanks there and breaks without the tags, and addresses that run into an emoji or a letter with an accent.
+    /// What was written reads back as the same words in the same blocks; how rarely a mark is lost is printed. Most
+    /// differences are ends of lines beside pasted HTML tags, which are blanks there and breaks without the tags, and
+    /// addresses that run into an emoji or a letter with an accent.
     /// </summary>
     [Fact]
     public void random_markdown_keeps_all_its_words_in_the_export()

@@ -3,7 +3,8 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Exports;
 
 /// <summary>
-/// What an export was when somebody last looked at it: tests/unit/Shared/Exports/Golden. NETWORK_TEST_WRITE=1 writes it anew; read it before it is kept.
+/// What an export was when somebody last looked at it: tests/unit/Shared/Exports/Golden. NETWORK_TEST_WRITE=1 writes it
+/// anew; read it before it is kept.
 /// </summary>
 internal static class Golden
 {

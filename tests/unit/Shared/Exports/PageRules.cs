@@ -4,7 +4,10 @@ using AngleSharp.Html.Parser;
 
 namespace NetworkBackend.Tests.Exports;
 
-/// <summary>What every page must be: HTML without an error, safe, and for everybody (WCAG 2.2, what can be seen from the page alone).</summary>
+/// <summary>
+/// What every page must be: HTML without an error, safe, and for everybody (WCAG 2.2, what can be seen from the page
+/// alone).
+/// </summary>
 internal static class PageRules
 {
     // csharpier-ignore
@@ -69,7 +72,9 @@ internal static class PageRules
         }
     }
 
-    /// <summary>Blocks in words are no error to a parser that has them in the page; they are one to the standard.</summary>
+    /// <summary>
+    /// Blocks in words are no error to a parser that has them in the page; they are one to the standard.
+    /// </summary>
     private static void Nesting(IHtmlDocument page)
     {
         Assert.Empty(

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using NetworkBackend.Html;
 using NetworkBackend.Shared.Exports.Pages;

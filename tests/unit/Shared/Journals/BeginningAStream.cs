@@ -1,7 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Tests.Journals;
 
 /// <summary>A command that usually begins its stream is tried without a read.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Tests.Journals;
 
 /// <summary>An empty read model whose queries wait until it is opened.</summary>

@@ -1,6 +1,4 @@
 using NetworkBackend.Journals;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Journals;
 
@@ -55,10 +53,10 @@ public class PipeliningCommands
     public async Task a_command_completes_only_after_its_event_is_durable()
     {
         var first = _grain.Take("a");
-        Assert.Equal((false, 0), (first.IsCompleted, _grain.Journal.DurableState.Version));
+        Assert.Equal((false, 0), (first.IsCompleted, _grain.Journal.LastCommit.Version));
         _store.Let();
         await first;
-        Assert.Equal(1, _grain.Journal.DurableState.Version);
+        Assert.Equal(1, _grain.Journal.LastCommit.Version);
     }
 
     [Fact]
@@ -197,6 +195,6 @@ public class PipeliningCommands
     private async Task<long> Look()
     {
         await _grain.Journal.WaitUntilSettled(CancellationToken.None);
-        return _grain.Journal.DurableState.Version;
+        return _grain.Journal.LastCommit.Version;
     }
 }

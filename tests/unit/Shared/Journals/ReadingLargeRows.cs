@@ -1,5 +1,3 @@
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Tests.Journals;
 
 public class ReadingLargeRows

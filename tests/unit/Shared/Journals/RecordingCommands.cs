@@ -1,6 +1,4 @@
 using NetworkBackend.Journals;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Journals;
 

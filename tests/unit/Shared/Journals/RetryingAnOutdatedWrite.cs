@@ -1,6 +1,3 @@
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Tests.Journals;
 
 public class RetryingAnOutdatedWrite
@@ -15,7 +12,9 @@ public class RetryingAnOutdatedWrite
     [InlineData(5, 5, false)]
     public async Task a_write_gets_at_most_five_attempts(int conflicts, int attempts, bool succeeds)
     {
-        var outcome = await Retry(() => Result(_attempts <= conflicts ? conflict : null).OutdatedIfRefusedWith(conflict));
+        var outcome = await Retry(() =>
+            Result(_attempts <= conflicts ? conflict : null).OutdatedIfRefusedWith(conflict)
+        );
         Assert.Equal((attempts, succeeds), (_attempts, outcome.Succeeded));
     }
 

@@ -1,11 +1,13 @@
 using System.Text.Json.Serialization.Metadata;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Architecture;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Journals;
 
-/// <summary>A string in an event stays forever, unless its aggregate names it in <c>Texts</c>. So each one that stays is listed on purpose.</summary>
+/// <summary>
+/// A string in an event stays forever, unless its aggregate names it in <c>Texts</c>. So each one that stays is listed
+/// on purpose.
+/// </summary>
 public class StringsInEvents
 {
     private const string Listed = "tests/unit/Shared/Journals/strings-that-stay.txt";

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Tests.Journals;

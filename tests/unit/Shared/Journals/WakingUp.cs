@@ -1,5 +1,4 @@
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Tests.Journals;
 
@@ -32,7 +31,10 @@ public class WakingUp
         await grain.Journal.MarkDelivered(1, CancellationToken.None);
         SeatsGrain woken = new(_store);
         await woken.Journal.Load(CancellationToken.None);
-        Assert.Equal((true, true), (grain.Journal.UndeliveredMessages.IsEmpty, woken.Journal.UndeliveredMessages.IsEmpty));
+        Assert.Equal(
+            (true, true),
+            (grain.Journal.UndeliveredMessages.IsEmpty, woken.Journal.UndeliveredMessages.IsEmpty)
+        );
     }
 
     [Fact]
@@ -72,7 +74,10 @@ public class WakingUp
         };
         SeatsGrain woken = new(_store, _snapshot, form: 2);
         await woken.Journal.Load(CancellationToken.None);
-        Assert.Equal((100, "x"), (woken.Journal.DurableState.State.Taken.Length, woken.Journal.DurableState.State.Taken[0]));
+        Assert.Equal(
+            (100, "x"),
+            (woken.Journal.LastCommit.State.Taken.Length, woken.Journal.LastCommit.State.Taken[0])
+        );
     }
 
     [Fact]
@@ -81,7 +86,7 @@ public class WakingUp
         await Fill(1_100);
         SeatsGrain woken = new(_store);
         await woken.Journal.Load(CancellationToken.None);
-        Assert.Equal((1_100, 1_100), (woken.Journal.DurableState.Version, woken.Journal.DurableState.State.Taken.Length));
+        Assert.Equal((1_100, 1_100), (woken.Journal.LastCommit.Version, woken.Journal.LastCommit.State.Taken.Length));
     }
 
     [Fact]
@@ -91,7 +96,7 @@ public class WakingUp
         await lagging.Journal.Load(CancellationToken.None);
         await new SeatsGrain(_store).Take("a");
         await lagging.Journal.ReadNewEvents(CancellationToken.None);
-        Assert.Equal((1, "a"), (lagging.Journal.DurableState.Version, lagging.Journal.UndeliveredMessages[1]));
+        Assert.Equal((1, "a"), (lagging.Journal.LastCommit.Version, lagging.Journal.UndeliveredMessages[1]));
     }
 
     [Fact]

@@ -5,7 +5,10 @@ using Xunit.Abstractions;
 
 namespace NetworkBackend.Tests.Search;
 
-/// <summary>Questions with what people would want to find, over texts as the network writes them: how much of it is found, and how much else.</summary>
+/// <summary>
+/// Questions with what people would want to find, over texts as the network writes them: how much of it is found, and
+/// how much else.
+/// </summary>
 public class FindingWhatIsMeant(ITestOutputHelper output)
 {
     private const double LowestRecall = 0.95;

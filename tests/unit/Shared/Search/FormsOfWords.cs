@@ -44,7 +44,8 @@ public class FormsOfWords
     [InlineData("samtalar", "samtalen")]
     [InlineData("avtalar", "samarbeidsavtale")]
     [InlineData("dearvvasvuohta", "dearvvašvuohta")]
-    public void a_query_matches_inflections_compounds_and_nynorsk_forms_of_a_word(string query, string text) => Assert.True(Fits(query, text));
+    public void a_query_matches_inflections_compounds_and_nynorsk_forms_of_a_word(string query, string text) =>
+        Assert.True(Fits(query, text));
 
     [Theory]
     [InlineData("brukerstyrt", "bruker")]
@@ -71,7 +72,8 @@ public class FormsOfWords
     [InlineData("978", "1797813225")]
     [InlineData("123", "48123456")]
     [InlineData("123", "0123")]
-    public void a_query_does_not_match_a_similar_but_unrelated_word(string query, string text) => Assert.False(Fits(query, text));
+    public void a_query_does_not_match_a_similar_but_unrelated_word(string query, string text) =>
+        Assert.False(Fits(query, text));
 
     [Theory]
     [InlineData("brukermedvirkningsutvalget", "bruker medvirkning utvalg")]
@@ -94,5 +96,6 @@ public class FormsOfWords
     public void every_word_matches_itself(string word) => Assert.True(Fits(word, word));
 
     private static bool Fits(string query, string text) =>
-        WordForms.ForQueryWord(query).Intersect(WordForms.ForTextWord(text)).Any() || WordForms.PlainSpellings(query).Contains(text);
+        WordForms.ForQueryWord(query).Intersect(WordForms.ForTextWord(text)).Any()
+        || WordForms.PlainSpellings(query).Contains(text);
 }

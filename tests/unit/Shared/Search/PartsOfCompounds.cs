@@ -5,7 +5,9 @@ using Xunit.Abstractions;
 
 namespace NetworkBackend.Tests.Search;
 
-/// <summary>Compounds that no list has are found by their parts, and words that only look like compounds are not.</summary>
+/// <summary>
+/// Compounds that no list has are found by their parts, and words that only look like compounds are not.
+/// </summary>
 public class PartsOfCompounds(ITestOutputHelper output)
 {
     private const double LowestRecall = 0.92;
@@ -59,7 +61,8 @@ public class PartsOfCompounds(ITestOutputHelper output)
     [InlineData("blaabaertur", "blåbærturen")]
     [InlineData("groet", "julegrøt")]
     [InlineData("aaker", "potetåker")]
-    public void a_compound_part_matches_in_any_inflection_and_spelling(string query, string text) => Assert.True(Fits(query, text));
+    public void a_compound_part_matches_in_any_inflection_and_spelling(string query, string text) =>
+        Assert.True(Fits(query, text));
 
     [Theory]
     [InlineData("")]
@@ -72,7 +75,8 @@ public class PartsOfCompounds(ITestOutputHelper output)
         Assert.Equal(word, string.Concat(CompoundSplitter.Split(word)));
 
     private static bool Fits(string query, string text) =>
-        WordForms.ForQueryWord(query).Intersect(WordForms.ForTextWord(text)).Any() || WordForms.PlainSpellings(query).Contains(text);
+        WordForms.ForQueryWord(query).Intersect(WordForms.ForTextWord(text)).Any()
+        || WordForms.PlainSpellings(query).Contains(text);
 
     private void Say(string line)
     {

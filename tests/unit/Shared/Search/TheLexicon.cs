@@ -25,5 +25,6 @@ public class TheLexicon
         );
 
     [Fact]
-    public void no_lexicon_word_is_also_a_stop_word() => Assert.Empty(Lexicon.CanonicalWordsByForm.Keys.Intersect(Lexicon.StopWords));
+    public void no_lexicon_word_is_also_a_stop_word() =>
+        Assert.Empty(Lexicon.CanonicalWordsByForm.Keys.Intersect(Lexicon.StopWords));
 }

@@ -37,7 +37,9 @@ public sealed class ChoosingDeliveries
                         type is "withdrawn" or "redacted"
                     )
             );
-        var chosen = new ItemChanges([.. changes], was, now).ChangesToDeliver(subscribed == "" ? [] : [$"update.{subscribed}"]);
+        var chosen = new ItemChanges([.. changes], was, now).ChangesToDeliver(
+            subscribed == "" ? [] : [$"update.{subscribed}"]
+        );
         Assert.Equal(
             delivered,
             string.Join(' ', chosen.Select(it => it.Type["update.".Length..] + (it.Deleted ? "!" : "")))

@@ -57,7 +57,8 @@ public sealed class ReadingASelection
     ]
     [InlineData("#pårørende", "pårørende"), InlineData(" # Pårørande", "pårørende"), InlineData("##tur", "tur")]
     [InlineData("#", "#"), InlineData("C#", "c#"), InlineData("kurs #2", "kurs #2")]
-    public void spellings_of_a_tag_are_normalised_to_one_key(string typed, string key) => Assert.Equal(key, SuggestedTag.KeyOf(typed));
+    public void spellings_of_a_tag_are_normalised_to_one_key(string typed, string key) =>
+        Assert.Equal(key, SuggestedTag.KeyOf(typed));
 
     [Theory]
     [

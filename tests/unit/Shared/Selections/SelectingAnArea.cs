@@ -41,7 +41,11 @@ public sealed class SelectingAnArea
     [InlineData("Troms,Finnmark", "", "Troms Finnmark")]
     [InlineData("Hedmark", "", "Innlandet")]
     [InlineData("Nord-Norge", "", "Troms Nordland Finnmark")]
-    public void an_area_text_resolves_to_its_towns_and_counties_with_guessing_as_a_last_resort(string text, string places, string counties)
+    public void an_area_text_resolves_to_its_towns_and_counties_with_guessing_as_a_last_resort(
+        string text,
+        string places,
+        string counties
+    )
     {
         var area = SelectedArea.FromText(text)!;
         Assert.Equal(
@@ -61,9 +65,14 @@ public sealed class SelectingAnArea
 
     [Fact]
     public void every_place_has_a_county_and_every_county_has_a_place() =>
-        Assert.Equal(Counties.All.Order(), PlaceList.Instance.Places.Select(PlaceList.Instance.CountyOf).Distinct().Order());
+        Assert.Equal(
+            Counties.All.Order(),
+            PlaceList.Instance.Places.Select(PlaceList.Instance.CountyOf).Distinct().Order()
+        );
 
     [Fact]
     public void every_county_name_except_oslo_selects_that_county() =>
-        Assert.All(Counties.All.Remove("Oslo"), it => Assert.Equal(it, Assert.Single(SelectedArea.FromText(it)!.InCounties)));
+        Assert.All(Counties.All.Remove("Oslo"), it =>
+            Assert.Equal(it, Assert.Single(SelectedArea.FromText(it)!.InCounties))
+        );
 }

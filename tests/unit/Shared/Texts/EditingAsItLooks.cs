@@ -123,14 +123,17 @@ public partial class EditingAsItLooks
     public void the_editors_html_contains_no_line_feed() =>
         Assert.DoesNotContain(
             '\n',
-            EditedTexts.RenderEditableHtml("Én\nto\n\n- tre\n  - fire\n- fem\n\n> seks\n\n| a | b |\n|---|---|\n| c | d |")
+            EditedTexts.RenderEditableHtml(
+                "Én\nto\n\n- tre\n  - fire\n- fem\n\n> seks\n\n| a | b |\n|---|---|\n| c | d |"
+            )
         );
 
     [Fact]
     public void each_part_of_the_editors_html_has_its_number() =>
         Assert.Equal(
             "<p data-part=\"0\">En</p><ul data-part=\"1\"><li>to</li></ul><div data-part=\"2\"><p>Tre</p><ul><li>fire</li></ul></div>",
-            Shown(EditedTexts.RenderEditableHtml("En\n\n- to\n\nTre\n- fire")).Replace("data", " data", StringComparison.Ordinal)
+            Shown(EditedTexts.RenderEditableHtml("En\n\n- to\n\nTre\n- fire"))
+                .Replace("data", " data", StringComparison.Ordinal)
         );
 
     private static string Shown(string html) => White().Replace(html, "");

@@ -1,5 +1,4 @@
 using System.Globalization;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Tests.Texts;

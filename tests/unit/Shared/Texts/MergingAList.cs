@@ -44,7 +44,9 @@ public class MergingAList
     }
 
     private static MergedText Saved(string before, string mine, string theirs) =>
-        MergedText.FromDifferences(SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()));
+        MergedText.FromDifferences(
+            SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts())
+        );
 
     private static (string Before, string One, string Other) Edits(string marked) =>
         (Written(marked, "", ""), Written(marked, " ikke", ""), Written(marked, "", " ikke"));

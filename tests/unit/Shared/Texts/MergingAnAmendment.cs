@@ -32,7 +32,12 @@ public class MergingAnAmendment
     [InlineData("Vi ber.\n", "Vi ber.\n\nTakk.\n", "Vi ber nå.\n", "Vi ber nå.\n\nTakk.\n")]
     [InlineData("En. To.", "En.\n\nTo.", "En. Tvo.", "En.\n\nTvo.")]
     [InlineData("En.  To. Tre.", "En. To. Tre.", "En.  To. Tri.", "En. To. Tri.")]
-    public void compatible_changes_are_each_applied_once_in_either_order(string basedOn, string one, string other, string expected)
+    public void compatible_changes_are_each_applied_once_in_either_order(
+        string basedOn,
+        string one,
+        string other,
+        string expected
+    )
     {
         Assert.Equal(new(expected, Conflict: null), Amendment.MergeThreeWay(basedOn, one, other));
         Assert.Equal(new(expected, Conflict: null), Amendment.MergeThreeWay(basedOn, other, one));

@@ -43,8 +43,11 @@ public class MergingTwoEdits
         "Sentrene mener at loven er god. Den bør nok vedtas.\n",
         "= Sentrene mener at loven er god.|!  Den bør vedtas.><\u0020Den bør nok vedtas.|= \n"
     )]
-    public void each_part_of_a_merge_is_attributed_to_the_side_that_changed_the_part(string mine, string theirs, string parts) =>
-        Assert.Equal(parts, string.Join('|', ThreeWayComparison.Of(Base, mine, theirs).Parts.Select(Shown)));
+    public void each_part_of_a_merge_is_attributed_to_the_side_that_changed_the_part(
+        string mine,
+        string theirs,
+        string parts
+    ) => Assert.Equal(parts, string.Join('|', ThreeWayComparison.Of(Base, mine, theirs).Parts.Select(Shown)));
 
     [Fact]
     public void the_proposal_contains_both_edits() =>
@@ -118,7 +121,9 @@ public class MergingTwoEdits
             var mine = Rewritten(before, "mitt", random);
             var theirs = Rewritten(before, "deres", random);
             if (
-                ThreeWayComparison.Of(string.Join(' ', before), string.Join(' ', mine), string.Join(' ', theirs)).Proposal() is
+                ThreeWayComparison
+                    .Of(string.Join(' ', before), string.Join(' ', mine), string.Join(' ', theirs))
+                    .Proposal() is
                 { } proposal
             )
             {

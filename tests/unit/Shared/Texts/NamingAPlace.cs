@@ -12,7 +12,8 @@ public class NamingAPlace
     [InlineData(2, 4)]
     [InlineData(7, 7)]
     [InlineData(6, 7)]
-    public void a_replacement_range_is_counted_in_utf16_code_units(int from, int to) => Assert.Null(new Replacement(from, to, "ny").CheckAppliesTo(Text));
+    public void a_replacement_range_is_counted_in_utf16_code_units(int from, int to) =>
+        Assert.Null(new Replacement(from, to, "ny").CheckAppliesTo(Text));
 
     [Theory]
     [InlineData(-1, 0)]

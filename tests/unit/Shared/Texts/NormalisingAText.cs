@@ -18,7 +18,8 @@ public class NormalisingAText
     [InlineData("A\u030apen", "\u00c5pen\n")]
     [InlineData("\u212b", "\u00c5\n")]
     [InlineData("    kode\n\ttab", "    kode\n\ttab\n")]
-    public void a_text_is_normalised_to_one_canonical_form(string written, string text) => Assert.Equal(text, Normalised(written).Text);
+    public void a_text_is_normalised_to_one_canonical_form(string written, string text) =>
+        Assert.Equal(text, Normalised(written).Text);
 
     [Theory]
     [InlineData("en  \nto", "en  \nto\n")]

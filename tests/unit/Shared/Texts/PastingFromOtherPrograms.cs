@@ -2,7 +2,9 @@ using NetworkBackend.Html.Converting;
 
 namespace NetworkBackend.Tests.Texts;
 
-/// <summary>What the clipboard has of Word, an e-mail, Facebook or Google Docs, as people would have typed it.</summary>
+/// <summary>
+/// What the clipboard has of Word, an e-mail, Facebook or Google Docs, as people would have typed it.
+/// </summary>
 public class PastingFromOtherPrograms
 {
     private const string Bullet =

@@ -68,7 +68,8 @@ public class PastingLabelsOfLists
         "<ol type=A><li>x<ol><li data-leveltext='%2)'>y<li data-leveltext='%2)'>z</ol><li>æ</ol>",
         "A. x \u2003\u20031) y \u2003\u20032) z B. æ"
     )]
-    public void list_labels_from_web_pages_and_online_editors_are_kept(string html, string expected) => AssertShown(html, expected);
+    public void list_labels_from_web_pages_and_online_editors_are_kept(string html, string expected) =>
+        AssertShown(html, expected);
 
     [Theory]
     [InlineData("1) x\n2) y", "1) x 2) y")]

@@ -19,5 +19,6 @@ public sealed class ResolvingRelativeLinks
     [Theory]
     [InlineData("[x](#mer) [x](www.b.example) [x](post@b.example) [x](22 33 44 55) [x](javascript:a)")]
     [InlineData("[1]: Hansen, 2020. Se /om og href=/om")]
-    public void a_text_without_a_relative_link_is_unchanged(string text) => Assert.Equal(text, RelativeLinks.MakeAbsolute(text, Page));
+    public void a_text_without_a_relative_link_is_unchanged(string text) =>
+        Assert.Equal(text, RelativeLinks.MakeAbsolute(text, Page));
 }

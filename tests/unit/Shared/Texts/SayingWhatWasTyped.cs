@@ -6,7 +6,9 @@ using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Texts;
 
-/// <summary>From what somebody typed to each place where it is read, no number, date, address or word changes or disappears.</summary>
+/// <summary>
+/// From what somebody typed to each place where it is read, no number, date, address or word changes or disappears.
+/// </summary>
 public class SayingWhatWasTyped
 {
     private const string Before = "Førforfør";
@@ -51,7 +53,8 @@ public class SayingWhatWasTyped
     [InlineData("1. Kaffe\n3. Te", "<p>1. Kaffe<br>3. Te</p>")]
     [InlineData("1. Innledning\n\nTekst\n\n2. Formål", "<p>1. Innledning</p><p>Tekst</p><p>2. Formål</p>")]
     [InlineData("+ 50 kr for lunsj\n+ 20 kr for kaffe", "<p>+ 50 kr for lunsj<br>+ 20 kr for kaffe</p>")]
-    public void only_a_real_numbered_list_is_rendered_as_a_list_and_dates_are_not(string typed, string html) => Shows(typed, html);
+    public void only_a_real_numbered_list_is_rendered_as_a_list_and_dates_are_not(string typed, string html) =>
+        Shows(typed, html);
 
     [Theory]
     [InlineData("Vi trenger:\n•\tro\n•\u00A0tid", "<p>Vi trenger:</p><ul><li>ro</li><li>tid</li></ul>")]
@@ -74,7 +77,8 @@ public class SayingWhatWasTyped
     [InlineData("[NB]: husk matpakke", "<p>[NB]: husk matpakke</p>")]
     [InlineData("~~~~~\nhei\n~~~~~", "<p>~~~~~<br>hei<br>~~~~~</p>")]
     [InlineData("10\u009612 og \u0093ja\u0094, en\vto", "<p>10–12 og “ja”, en<br>to</p>")]
-    public void plain_text_bullets_indents_and_signatures_render_as_typed(string typed, string html) => Shows(typed, html);
+    public void plain_text_bullets_indents_and_signatures_render_as_typed(string typed, string html) =>
+        Shows(typed, html);
 
     [Theory]
     [InlineData(
@@ -92,7 +96,9 @@ public class SayingWhatWasTyped
     [InlineData("```\n• a\n    b\n```", "<pre><code>• a    b</code></pre>")]
     public void deliberate_markdown_is_rendered_as_markdown(string typed, string html) => Shows(typed, html);
 
-    /// <summary>Seventy letters to a line, as programs wrap mail: the paragraph is one, and an address in it is not.</summary>
+    /// <summary>
+    /// Seventy letters to a line, as programs wrap mail: the paragraph is one, and an address in it is not.
+    /// </summary>
     [Fact]
     public void hard_wrapped_lines_are_joined() =>
         Assert.DoesNotContain(

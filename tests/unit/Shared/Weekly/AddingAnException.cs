@@ -1,9 +1,11 @@
-using System.Collections.Immutable;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Weekly;
 
-/// <summary>A centre that is open from Monday to Friday, in March 2027. The 1st is a Monday, and Easter is from the 25th to the 29th.</summary>
+/// <summary>
+/// A centre that is open from Monday to Friday, in March 2027. The 1st is a Monday, and Easter is from the 25th to the
+/// 29th.
+/// </summary>
 public class AddingAnException
 {
     private static readonly WeeklyTimes week = new(
@@ -23,10 +25,12 @@ public class AddingAnException
     public void added_hours_for_a_weekend_open_both_days() => Assert.Equal([6, 7], AtNoon(Added(week, Open(6, 7))));
 
     [Fact]
-    public void added_hours_for_easter_open_all_five_days() => Assert.Equal([25, 26, 27, 28, 29], AtNoon(Added(week, Open(25, 29))));
+    public void added_hours_for_easter_open_all_five_days() =>
+        Assert.Equal([25, 26, 27, 28, 29], AtNoon(Added(week, Open(25, 29))));
 
     [Fact]
-    public void a_stored_weekend_exception_without_the_closed_days_flag_opens_no_day() => Assert.Empty(AtNoon(week.With(Open(6, 7))));
+    public void a_stored_weekend_exception_without_the_closed_days_flag_opens_no_day() =>
+        Assert.Empty(AtNoon(week.With(Open(6, 7))));
 
     [Fact]
     public void added_hours_for_a_longer_period_leave_the_weekend_closed() =>
@@ -76,13 +80,16 @@ public class AddingAnException
     [Fact]
     public void a_closing_overrides_days_confirmed_as_usual_without_asking() =>
         Assert.Empty(
-            Added(week.With(Closed(9, 10) with { AsUsual = true }), Closed(8, 14)).ScheduledDaysBetween(March(8), March(14))
+            Added(week.With(Closed(9, 10) with { AsUsual = true }), Closed(8, 14))
+                .ScheduledDaysBetween(March(8), March(14))
         );
 
     [Fact]
     public void confirming_a_period_as_usual_does_not_reopen_a_closed_day() =>
         Assert.Empty(
-            Added(week.With(Closed(9, 9)), Closed(8, 14) with { AsUsual = true }, Overlap.Replace).ScheduleOn(March(9)).Times
+            Added(week.With(Closed(9, 9)), Closed(8, 14) with { AsUsual = true }, Overlap.Replace)
+                .ScheduleOn(March(9))
+                .Times
         );
 
     [Fact]
@@ -107,7 +114,12 @@ public class AddingAnException
         to.Add(exception, overlap, March(1)).Value!;
 
     private static int[] AtNoon(WeeklyTimes times) =>
-        [.. times.ScheduledDaysBetween(March(1), March(31)).Where(it => it.Times[0] == noon[0]).Select(it => it.Date.Day)];
+        [
+            .. times
+                .ScheduledDaysBetween(March(1), March(31))
+                .Where(it => it.Times[0] == noon[0])
+                .Select(it => it.Date.Day),
+        ];
 
     private static WeeklyException Open(int first, int last) => Closed(first, last) with { Times = noon };
 

@@ -2,7 +2,9 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Weekly;
 
-/// <summary>A group on Tuesdays in February 2027. It begins later on the 16th, and has an extra date on Saturday the 20th.</summary>
+/// <summary>
+/// A group on Tuesdays in February 2027. It begins later on the 16th, and has an extra date on Saturday the 20th.
+/// </summary>
 public class ChangingASeries
 {
     private static readonly WeeklyTime tuesdays = new([DayOfWeek.Tuesday], new(18, 0), new(20, 0));
@@ -21,20 +23,24 @@ public class ChangingASeries
         Assert.Equal([16, 20], OwnDates(before with { Times = [tuesdays with { Starts = new(17, 0) }] }));
 
     [Fact]
-    public void a_new_weekday_drops_the_changed_date_and_keeps_the_extra_date() => Assert.Equal([20], OwnDates(wednesdays));
+    public void a_new_weekday_drops_the_changed_date_and_keeps_the_extra_date() =>
+        Assert.Equal([20], OwnDates(wednesdays));
 
     [Fact]
     public void a_new_rhythm_drops_the_changed_date_and_keeps_the_extra_date() =>
         Assert.Equal([20], OwnDates(before with { Times = [tuesdays with { Every = 2 }], From = Day(9) }));
 
     [Fact]
-    public void removing_all_fixed_times_drops_the_changed_date_and_keeps_the_extra_date() => Assert.Equal([20], OwnDates(before with { Times = [] }));
+    public void removing_all_fixed_times_drops_the_changed_date_and_keeps_the_extra_date() =>
+        Assert.Equal([20], OwnDates(before with { Times = [] }));
 
     [Fact]
-    public void a_new_last_day_drops_later_changed_and_extra_dates() => Assert.Empty(OwnDates(before with { Until = Day(9) }));
+    public void a_new_last_day_drops_later_changed_and_extra_dates() =>
+        Assert.Empty(OwnDates(before with { Until = Day(9) }));
 
     [Fact]
-    public void a_new_first_day_drops_earlier_changed_and_extra_dates() => Assert.Empty(OwnDates(before with { From = Day(23) }));
+    public void a_new_first_day_drops_earlier_changed_and_extra_dates() =>
+        Assert.Empty(OwnDates(before with { From = Day(23) }));
 
     [Fact]
     public void an_extra_date_added_together_with_a_new_last_day_is_kept() =>
@@ -51,7 +57,12 @@ public class ChangingASeries
     public void returning_to_the_old_weekday_restores_the_changed_date()
     {
         var moved = wednesdays.AfterSeriesChange(before, Day(1));
-        Assert.Equal(later, Assert.Single((moved with { Times = [tuesdays] }).AfterSeriesChange(moved, Day(1)).ScheduleOn(Day(16)).Times));
+        Assert.Equal(
+            later,
+            Assert.Single(
+                (moved with { Times = [tuesdays] }).AfterSeriesChange(moved, Day(1)).ScheduleOn(Day(16)).Times
+            )
+        );
     }
 
     [Fact]

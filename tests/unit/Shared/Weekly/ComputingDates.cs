@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Weekly;
 
@@ -27,7 +26,9 @@ public class ComputingDates
     public void weekly_times_keep_their_norwegian_local_hour_across_clock_changes(string day, string starts) =>
         Assert.Equal(
             DateTimeOffset.Parse(starts, CultureInfo.InvariantCulture),
-            WeeklyDates.StartAndEndInstants(Day(day), Assert.Single(Times([DayOfWeek.Tuesday]).ScheduleOn(Day(day)).Times)).Starts
+            WeeklyDates
+                .StartAndEndInstants(Day(day), Assert.Single(Times([DayOfWeek.Tuesday]).ScheduleOn(Day(day)).Times))
+                .Starts
         );
 
     [Fact]
@@ -52,7 +53,11 @@ public class ComputingDates
     [InlineData(WeekOfMonth.First, "2027-02-02", "2027-03-02")]
     [InlineData(WeekOfMonth.Fourth, "2027-02-23", "2027-03-23")]
     [InlineData(WeekOfMonth.Last, "2027-02-23", "2027-03-30")]
-    public void a_monthly_time_falls_in_the_chosen_week_of_each_month(WeekOfMonth week, string inFebruary, string inMarch) =>
+    public void a_monthly_time_falls_in_the_chosen_week_of_each_month(
+        WeekOfMonth week,
+        string inFebruary,
+        string inMarch
+    ) =>
         Assert.Equal(
             [inFebruary, inMarch],
             Dates(Times([DayOfWeek.Tuesday], ofMonth: week), "2027-02-01", "2027-03-31")

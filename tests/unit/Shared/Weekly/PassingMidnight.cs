@@ -43,7 +43,10 @@ public class PassingMidnight
     [InlineData("2027-03-28", "02:30-03:00", 0.5)]
     public void the_length_of_an_overnight_time_follows_clock_changes(string day, string time, double hours)
     {
-        var (starts, ends) = WeeklyDates.StartAndEndInstants(DateOnly.Parse(day, CultureInfo.InvariantCulture), Time(time));
+        var (starts, ends) = WeeklyDates.StartAndEndInstants(
+            DateOnly.Parse(day, CultureInfo.InvariantCulture),
+            Time(time)
+        );
         Assert.Equal(hours, (ends - starts).TotalHours);
     }
 
@@ -53,7 +56,11 @@ public class PassingMidnight
     [InlineData("2027-02-06T01:59", DoorState.Open, "2027-02-06T02:00")]
     [InlineData("2027-02-06T02:00", DoorState.HasClosed, "2027-02-07T00:00")]
     [InlineData("2027-02-07T01:00", DoorState.ClosedToday, "2027-02-08T00:00")]
-    public void a_centre_that_opened_yesterday_evening_is_open_after_midnight(string now, DoorState state, string changesAt)
+    public void a_centre_that_opened_yesterday_evening_is_open_after_midnight(
+        string now,
+        DoorState state,
+        string changesAt
+    )
     {
         var week = Daily("20:00-02:00");
         var door = DoorAt(week with { Times = [week.Times[0] with { Days = [DayOfWeek.Friday] }] }, now);

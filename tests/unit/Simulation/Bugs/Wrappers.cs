@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
-
 namespace NetworkBackend.Tests.Simulation.Bugs;
 
 /// <summary>A journal that does as the real one does, but for one mistake.</summary>
@@ -10,7 +5,7 @@ internal abstract class Mistaken<TState, TEvent>(IJournal<TState, TEvent> journa
 {
     public string Stream => journal.Stream;
 
-    public Versioned<TState> DurableState => journal.DurableState;
+    public Versioned<TState> LastCommit => journal.LastCommit;
 
     public virtual ImmutableSortedDictionary<long, string> UndeliveredMessages => journal.UndeliveredMessages;
 
@@ -21,7 +16,8 @@ internal abstract class Mistaken<TState, TEvent>(IJournal<TState, TEvent> journa
         CancellationToken cancellation
     ) => journal.Record(command, decide, extras, cancellation);
 
-    public Task<TState> ReadStateAtVersion(long version, CancellationToken cancellation) => journal.ReadStateAtVersion(version, cancellation);
+    public Task<TState> ReadStateAtVersion(long version, CancellationToken cancellation) =>
+        journal.ReadStateAtVersion(version, cancellation);
 
     public IAsyncEnumerable<(RecordedEvent Event, TState After)> ReadHistory(CancellationToken cancellation) =>
         journal.ReadHistory(cancellation);

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Journals;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Simulation.Bugs;
 using NetworkBackend.Tests.Simulation.Time;
 
@@ -116,7 +114,10 @@ internal sealed class Connection(Database database, Place outside, Func<Faults> 
 
     private Task<AppendResult> Promise(AppendRequest request)
     {
-        if (database.Find(request.CommandToRemember!.Id) is not null || database.VersionOf(request.Stream) != request.ExpectedVersion)
+        if (
+            database.Find(request.CommandToRemember!.Id) is not null
+            || database.VersionOf(request.Stream) != request.ExpectedVersion
+        )
         {
             return Add(() => database.Apply(request), () => { });
         }

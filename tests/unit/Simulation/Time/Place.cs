@@ -1,6 +1,9 @@
 namespace NetworkBackend.Tests.Simulation.Time;
 
-/// <summary>Where code runs: one process, or somebody outside. Whatever goes on after an await in a place comes back to it, unless it has died.</summary>
+/// <summary>
+/// Where code runs: one process, or somebody outside. Whatever goes on after an await in a place comes back to it,
+/// unless it has died.
+/// </summary>
 internal sealed class Place(Turns turns, string name) : SynchronizationContext
 {
     public string Name => name;

@@ -1,6 +1,9 @@
 namespace NetworkBackend.Tests.Simulation.Time;
 
-/// <summary>Everything that happens in a trial: one thing at a time on one thread, in an order that the seed chooses, in a time of its own.</summary>
+/// <summary>
+/// Everything that happens in a trial: one thing at a time on one thread, in an order that the seed chooses, in a time
+/// of its own.
+/// </summary>
 internal sealed class Turns(Random random)
 {
     private readonly List<(Place Where, SendOrPostCallback What, object? With)> _ready = [];

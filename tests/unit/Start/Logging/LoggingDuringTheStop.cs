@@ -15,7 +15,11 @@ public class LoggingDuringTheStop
     [InlineData("Orleans.Grain", LogLevel.Debug, true)]
     [InlineData("Orleans.Runtime.Silo", LogLevel.Warning, true)]
     [InlineData("NetworkBackend.Silo.Storage.Chain.AnchorService", LogLevel.Warning, true)]
-    public void only_orleans_errors_caused_by_the_shutdown_are_suppressed(string category, LogLevel option, bool isLogged)
+    public void only_orleans_errors_caused_by_the_shutdown_are_suppressed(
+        string category,
+        LogLevel option,
+        bool isLogged
+    )
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.Services.AddSingleton(TestClock.Provider);

@@ -1,18 +1,8 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
 using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Versions;
@@ -25,7 +15,9 @@ namespace NetworkBackend.Web.Desk.Activities.Attendance;
 /// <summary>The model of an activity's attendance list.</summary>
 /// <param name="SeatedOrAttended">Participants with a seat or recorded attendance, by name.</param>
 /// <param name="WaitingList">The waiting list, in order.</param>
-/// <param name="CancelledRegistrations">Those who do not come after all, as long as anything about them is stored.</param>
+/// <param name="CancelledRegistrations">
+/// Those who do not come after all, as long as anything about them is stored.
+/// </param>
 public sealed record AttendanceListModel(
     ActivityView Activity,
     ImmutableArray<RegistrationView> SeatedOrAttended,
@@ -42,7 +34,9 @@ public sealed record AttendanceListModel(
     /// <summary>True when people arrive, and can be ticked off.</summary>
     public bool IsCheckInOpen { get; init; }
 
-    /// <summary>True on a day without a course that goes on later. Somebody who is added then has not attended.</summary>
+    /// <summary>
+    /// True on a day without a course that goes on later. Somebody who is added then has not attended.
+    /// </summary>
     public bool IsBetweenDays { get; init; }
 
     /// <summary>The day of the list, of an activity over several; null for one day.</summary>
@@ -73,7 +67,8 @@ public sealed record AttendanceListModel(
     /// <summary>Those of them whom a message does not reach.</summary>
     public IEnumerable<RegistrationView> ToCall =>
         ToNotify.Where(it =>
-            !it.IsFromBefore && (it.Details?.Email is null || MailTroubleByRegistration.GetValueOrDefault(it.Id) == MailTrouble.Failed)
+            !it.IsFromBefore
+            && (it.Details?.Email is null || MailTroubleByRegistration.GetValueOrDefault(it.Id) == MailTrouble.Failed)
         );
 
     /// <summary>Their e-mail addresses, for organisers who write in their own mail program.</summary>
@@ -81,13 +76,16 @@ public sealed record AttendanceListModel(
         [.. ToNotify.Select(it => it.Details?.Email).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase)];
 
     /// <summary>
-    /// Opens a message to all of them in a mail program. As blind copies, because nobody should learn who else comes. Null if the link would be too long.
+    /// Opens a message to all of them in a mail program. As blind copies, because nobody should learn who else comes.
+    /// Null if the link would be too long.
     /// </summary>
     /// <param name="subject">Others may read it on a locked telephone, so it must not say what the activity is.</param>
     /// <param name="text">What the message has already, such as the URL of the activity's page.</param>
     public string? MailtoAllLink(string subject, string text)
     {
-        var addresses = RecipientAddresses.Select(it => Uri.EscapeDataString(it).Replace("%40", "@", StringComparison.Ordinal));
+        var addresses = RecipientAddresses.Select(it =>
+            Uri.EscapeDataString(it).Replace("%40", "@", StringComparison.Ordinal)
+        );
         var link =
             $"mailto:?bcc={string.Join(',', addresses)}&subject={Uri.EscapeDataString(subject)}&body={Uri.EscapeDataString($"\n\n{text}")}";
         return link.Length <= LongestLink ? link : null;
@@ -96,7 +94,7 @@ public sealed record AttendanceListModel(
     /// <summary>How many have not answered since the activity was changed.</summary>
     public int UnconfirmedCount => SeatedOrAttended.Concat(WaitingList).Count(it => it.ChooseUntil is not null);
 
-    /// <summary>The link for volunteers at the door; null if there is none.</summary>
+    /// <summary>The door link for volunteers; null if there is none.</summary>
     public DoorLink? CheckInLink { get; init; }
 
     /// <summary>The participant whose seat link was asked for or replaced, with its code; null if none was.</summary>
@@ -108,7 +106,11 @@ public sealed record AttendanceListModel(
 
     /// <summary>Those who come and have to be called, because an e-mail did not arrive.</summary>
     public RegistrationView[] NotReachedByMail =>
-        [.. SeatedOrAttended.Concat(WaitingList).Where(it => MailTroubleByRegistration.GetValueOrDefault(it.Id) == MailTrouble.Failed)];
+        [
+            .. SeatedOrAttended
+                .Concat(WaitingList)
+                .Where(it => MailTroubleByRegistration.GetValueOrDefault(it.Id) == MailTrouble.Failed),
+        ];
 
     /// <summary>Those whom organisers should contact.</summary>
     public ImmutableArray<ParticipantFollowUp> FollowUps { get; init; } = [];
@@ -180,8 +182,14 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             SelectedCourseDay = SelectedDay(request, activity),
             RequestedSeatLink = privateLink,
         };
-        door = door with { FollowUps = await grains.Activity(id).FollowUps(request.By, door.CanSendMail, cancellation) };
-        return await renderer.RenderDeskPage<AttendanceListPage>(SaveResult.CompleteSuccessMessage(request).Context, door);
+        door = door with
+        {
+            FollowUps = await grains.Activity(id).FollowUps(request.By, door.CanSendMail, cancellation),
+        };
+        return await renderer.RenderDeskPage<AttendanceListPage>(
+            SaveResult.CompleteSuccessMessage(request).Context,
+            door
+        );
     }
 
     private static bool IsBetweenDays(ActivityView activity, DateTimeOffset now) =>
@@ -217,11 +225,17 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             : DeskResponse.Redirect(request.Context.Links.Activities);
 
     /// <summary>All certificates as one page to print, each on a sheet of its own.</summary>
-    private async Task<DeskResponse> PrintAllCertificates(DeskRequest request, ActivityId id, CancellationToken cancellation)
+    private async Task<DeskResponse> PrintAllCertificates(
+        DeskRequest request,
+        ActivityId id,
+        CancellationToken cancellation
+    )
     {
         List<ImmutableArray<byte>> sheets = [];
         var all = (await grains.Activity(id).ReadAllRegistrations(request.By, cancellation)).OrEmpty();
-        foreach (var person in all.Where(it => it.HasAttended).OrderBy(it => it.Details?.Name, NorwegianOrder.NameComparer))
+        foreach (
+            var person in all.Where(it => it.HasAttended).OrderBy(it => it.Details?.Name, NorwegianOrder.NameComparer)
+        )
         {
             var file = await grains
                 .Activity(id)
@@ -230,10 +244,16 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         }
 
         var list = request.Context.Links.Activity(id).AttendanceList;
-        return sheets.Count == 0 ? DeskResponse.Redirect(list) : DeskResponse.PrintablePage(sheets, list, request.Context.Words);
+        return sheets.Count == 0
+            ? DeskResponse.Redirect(list)
+            : DeskResponse.PrintablePage(sheets, list, request.Context.Words);
     }
 
-    private async Task<DeskResponse> ChangeAttendance(DeskRequest request, ActivityId id, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeAttendance(
+        DeskRequest request,
+        ActivityId id,
+        CancellationToken cancellation
+    )
     {
         var activity = grains.Activity(id);
         var button = PressedButton(request);
@@ -273,11 +293,20 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                 )
             ).Refusal,
             AttendanceButtons.SendMessage => await MessageParticipants(request, activity, cancellation),
-            AttendanceButtons.MakeDoorLink => (await activity.MakeDoorLink(request.CreateCommand(), cancellation)).Refusal,
-            AttendanceButtons.WithdrawDoorLink => await activity.WithdrawDoorLink(request.CreateCommand(), cancellation),
+            AttendanceButtons.MakeDoorLink => (
+                await activity.MakeDoorLink(request.CreateCommand(), cancellation)
+            ).Refusal,
+            AttendanceButtons.WithdrawDoorLink => await activity.WithdrawDoorLink(
+                request.CreateCommand(),
+                cancellation
+            ),
             _ when !RegistrationId.TryFrom(request.ReadText("hvem"), out _) => request.Context.Words.UnknownButton,
             AttendanceButtons.AcceptOffer => (
-                await activity.AcceptOffer(request.CreateCommand(), new RegistrationId(request.ReadText("hvem")), cancellation)
+                await activity.AcceptOffer(
+                    request.CreateCommand(),
+                    new RegistrationId(request.ReadText("hvem")),
+                    cancellation
+                )
             ).Refusal,
             AttendanceButtons.UndoTick => (
                 day is { } one
@@ -287,7 +316,11 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                         one,
                         cancellation
                     )
-                    : await activity.TakeBackAttendance(request.CreateCommand(), new RegistrationId(request.ReadText("hvem")), cancellation)
+                    : await activity.TakeBackAttendance(
+                        request.CreateCommand(),
+                        new RegistrationId(request.ReadText("hvem")),
+                        cancellation
+                    )
             ).Refusal,
             AttendanceButtons.KeepSeat => (
                 await activity.Choose(
@@ -298,10 +331,20 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                 )
             ).Refusal,
             AttendanceButtons.TickOff => (
-                await CheckInParticipant(activity, request.CreateCommand(), new RegistrationId(request.ReadText("hvem")), day, cancellation)
+                await CheckInParticipant(
+                    activity,
+                    request.CreateCommand(),
+                    new RegistrationId(request.ReadText("hvem")),
+                    day,
+                    cancellation
+                )
             ).Refusal,
             AttendanceButtons.Erase => (
-                await activity.EraseEntry(request.CreateCommand(), new RegistrationId(request.ReadText("hvem")), cancellation)
+                await activity.EraseEntry(
+                    request.CreateCommand(),
+                    new RegistrationId(request.ReadText("hvem")),
+                    cancellation
+                )
             ).Refusal,
             AttendanceButtons.CompleteFollowUp => await activity.CompleteFollowUp(
                 request.CreateCommand(),
@@ -310,7 +353,11 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                 cancellation
             ),
             AttendanceButtons.Remove => (
-                await activity.Cancel(request.CreateCommand(), new RegistrationId(request.ReadText("hvem")), cancellation)
+                await activity.Cancel(
+                    request.CreateCommand(),
+                    new RegistrationId(request.ReadText("hvem")),
+                    cancellation
+                )
             ).Refusal,
             _ => request.Context.Words.UnknownButton,
         };
@@ -326,7 +373,10 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             _ => SharedMessages.Saved,
         };
         return refusal is null
-            ? DeskResponse.Redirect($"{request.Context.Links.Activity(id).AttendanceList}{QueryStringFor(day)}{place}", message)
+            ? DeskResponse.Redirect(
+                $"{request.Context.Links.Activity(id).AttendanceList}{QueryStringFor(day)}{place}",
+                message
+            )
             : await Show(request.WithError(refusal), cancellation);
     }
 
@@ -334,7 +384,9 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     private static string PressedButton(DeskRequest request) =>
         request.PressedButton switch
         {
-            "" when request.HasField("navn") => request.HasField("hvem") ? AttendanceButtons.Correct : AttendanceButtons.Add,
+            "" when request.HasField("navn") => request.HasField("hvem")
+                ? AttendanceButtons.Correct
+                : AttendanceButtons.Add,
             var button => button,
         };
 
@@ -357,7 +409,11 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             : await Show(request.WithError(code.Refusal), cancellation);
     }
 
-    private async Task<Refusal?> MessageParticipants(DeskRequest request, IActivityGrain activity, CancellationToken cancellation)
+    private async Task<Refusal?> MessageParticipants(
+        DeskRequest request,
+        IActivityGrain activity,
+        CancellationToken cancellation
+    )
     {
         var sent = await activity.SendMessage(
             request.CreateCommand(),
@@ -408,7 +464,13 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     {
         var corrected = await grains
             .Activity(id)
-            .CorrectParty(request.CreateCommand(), who, request.ReadCorrectedRegistrant(), request.PartySize, cancellation);
+            .CorrectParty(
+                request.CreateCommand(),
+                who,
+                request.ReadCorrectedRegistrant(),
+                request.PartySize,
+                cancellation
+            );
         if (corrected.Refusal is { } refusal)
         {
             return await Show(request.WithError(refusal), cancellation);

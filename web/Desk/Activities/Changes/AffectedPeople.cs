@@ -1,21 +1,17 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Activities.Changes;
 
 /// <summary>The participants whom a change would affect, by how they are notified.</summary>
-/// <param name="ActivityBeforeChange">The activity before the change; null if the caller may not know which it is.</param>
-/// <param name="AllParticipants">All of them. The other lists are empty if the caller may not see names just now.</param>
+/// <param name="ActivityBeforeChange">
+/// The activity before the change; null if the caller may not know which it is.
+/// </param>
+/// <param name="AllParticipants">
+/// All of them. The other lists are empty if the caller may not see names just now.
+/// </param>
 /// <param name="ToEmail">Those who get an e-mail.</param>
 /// <param name="ToCall">The others.</param>
 /// <param name="CanSendMail">False if the installation sends no e-mail.</param>

@@ -1,13 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 
 namespace NetworkBackend.Web.Desk.Activities.Changes;
 
@@ -16,14 +7,24 @@ namespace NetworkBackend.Web.Desk.Activities.Changes;
 /// <param name="DryRunOutcome">The result of the dry run.</param>
 /// <param name="PeopleToNotify">Those who would be told.</param>
 /// <param name="TypedReason">The reason that staff have typed so far.</param>
-public sealed record ChangePreview(ActivityView Activity, ShapeOutcome DryRunOutcome, AffectedPeople PeopleToNotify, string TypedReason)
+public sealed record ChangePreview(
+    ActivityView Activity,
+    ShapeOutcome DryRunOutcome,
+    AffectedPeople PeopleToNotify,
+    string TypedReason
+)
 {
     /// <summary>The participants who would lose their seats.</summary>
     public ImmutableArray<ShapeConsequence> LosingSeats => [.. DryRunOutcome.Consequences.Where(LosesSeat)];
 
     /// <summary>The same people, as far as the caller may see them just now.</summary>
     public IEnumerable<RegistrationView> VisiblePeopleLosingSeats =>
-        LosingSeats.Join(PeopleToNotify.ToEmail.Concat(PeopleToNotify.ToCall), it => it.Id, it => it.Id, (_, who) => who);
+        LosingSeats.Join(
+            PeopleToNotify.ToEmail.Concat(PeopleToNotify.ToCall),
+            it => it.Id,
+            it => it.Id,
+            (_, who) => who
+        );
 
     /// <summary>How many of the others have to choose again.</summary>
     public int MustChooseAgainCount => DryRunOutcome.Consequences.Count(it => it.HasToChoose && !LosesSeat(it));

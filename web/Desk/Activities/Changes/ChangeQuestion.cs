@@ -1,14 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
@@ -19,15 +10,20 @@ namespace NetworkBackend.Web.Desk.Activities.Changes;
 /// <param name="AffectedByActivity">The people, by activity.</param>
 public sealed record ChangeQuestion(string FormPath, ImmutableArray<AffectedPeople> AffectedByActivity)
 {
-    /// <summary>The name of the buttons that answer whether to tell them, and the value that marks a correction.</summary>
+    /// <summary>
+    /// The name of the buttons that answer whether to notify them, and the value that marks a correction.
+    /// </summary>
     internal const string Answer = "varsle",
         Correction = "retting";
 
     internal ScheduleAspects ChangedAspects =>
-        AffectedByActivity.SelectMany(it => it.AllParticipants).Aggregate(ScheduleAspects.None, (all, it) => all | it.Aspects);
+        AffectedByActivity
+            .SelectMany(it => it.AllParticipants)
+            .Aggregate(ScheduleAspects.None, (all, it) => all | it.Aspects);
 
     /// <summary>False if the form has the answer, or has conflicts, which come first.</summary>
-    internal static bool MustAsk(DeskRequest request) => !request.HasField(Answer) && request.Context.MergeConflicts.IsEmpty;
+    internal static bool MustAsk(DeskRequest request) =>
+        !request.HasField(Answer) && request.Context.MergeConflicts.IsEmpty;
 
     internal static bool IsCorrection(DeskRequest request) => request.ReadText(Answer) == Correction;
 
@@ -56,6 +52,8 @@ public sealed record ChangeQuestion(string FormPath, ImmutableArray<AffectedPeop
         }
 
         ChangeQuestion question = new(request.Path, [.. people]);
-        return people.Count == 0 ? null : await renderer.RenderDeskPage<AffectedPeoplePage>(ContextWithFormNonce(request), question);
+        return people.Count == 0
+            ? null
+            : await renderer.RenderDeskPage<AffectedPeoplePage>(ContextWithFormNonce(request), question);
     }
 }

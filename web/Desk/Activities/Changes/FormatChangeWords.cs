@@ -1,11 +1,3 @@
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities.Changes;
@@ -105,7 +97,9 @@ internal static class FormatChangeWords
             "These people get no e-mail. You need to ring them:"];
         public string IsMoved => words["Den får nytt tidspunkt", "Den får nytt tidspunkt", "It gets a new time"];
 
-        /// <summary>Comes between a number of people and the name of the centre that has their telephone numbers.</summary>
+        /// <summary>
+        /// Comes between a number of people and the name of the centre that has their telephone numbers.
+        /// </summary>
         public string OwnerRings => words[
             "som meldte seg på før dere ble med. Telefonnumrene har",
             "som melde seg på før de vart med. Telefonnummera har",

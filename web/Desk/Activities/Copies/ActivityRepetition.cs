@@ -1,16 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
-using NetworkBackend.Members;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
 using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Layout;
@@ -25,9 +16,13 @@ internal static class ActivityRepetition
         request
             .BrowserSessions.Select(session => session.Organisation)
             .OfType<OrganisationId>()
-            .Where(other => other != request.Organisation && request.Context.Site.Centres.Any(centre => centre.Id == other));
+            .Where(other =>
+                other != request.Organisation && request.Context.Site.Centres.Any(centre => centre.Id == other)
+            );
 
-    /// <summary>Proposes the activity again, at the same time of the day. The new one belongs to the chosen centre.</summary>
+    /// <summary>
+    /// Proposes the activity again, at the same time of the day. The new one belongs to the chosen centre.
+    /// </summary>
     public static async Task<DeskResponse> ProposeCopy(
         IGrainFactory grains,
         DeskRequest request,

@@ -1,13 +1,6 @@
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.Offerings;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
 using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -18,7 +11,9 @@ namespace NetworkBackend.Web.Desk.Activities.Copies;
 /// <summary>Makes an activity of one date of an offering, because that date needs seats.</summary>
 internal static class OfferingDateActivity
 {
-    /// <summary>Fills the form for a new activity with what the offering says. Without one in the query string, it stays empty.</summary>
+    /// <summary>
+    /// Fills the form for a new activity with what the offering says. Without one in the query string, it stays empty.
+    /// </summary>
     public static async Task<DeskRequest> PrefillForm(
         IGrainFactory grains,
         DeskRequest request,

@@ -1,16 +1,8 @@
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities.DoorLinks;
 
-/// <summary>The texts about the link for the door, for organisers and for volunteers.</summary>
+/// <summary>The texts about the door link, for organisers and for volunteers.</summary>
 internal static class DoorLinkWords
 {
     extension(DeskWords words)

@@ -1,15 +1,5 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
@@ -24,16 +14,29 @@ public sealed record CheckInModel(DoorView CheckInList, string DoorLinkCode)
     public bool IsListOpened { get; init; }
 
     /// <summary>The participants, by name.</summary>
-    public IEnumerable<DoorPerson> ParticipantsByName => CheckInList.People.OrderBy(it => it.Name, NorwegianOrder.NameComparer);
+    public IEnumerable<DoorPerson> ParticipantsByName =>
+        CheckInList.People.OrderBy(it => it.Name, NorwegianOrder.NameComparer);
 }
 
-/// <summary>The page that the link for the door opens.</summary>
+/// <summary>The page that the door link opens.</summary>
 internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("volunteersPage", "GET", ActivityPaths.DoorLinkPath(new ActivityId("{id}"), "{kode}"), Role.None, ShowCheckInList),
-            new("tickOff", "POST", ActivityPaths.DoorLinkPath(new ActivityId("{id}"), "{kode}"), Role.None, CheckInParticipant)
+            new(
+                "volunteersPage",
+                "GET",
+                ActivityPaths.DoorLinkPath(new ActivityId("{id}"), "{kode}"),
+                Role.None,
+                ShowCheckInList
+            ),
+            new(
+                "tickOff",
+                "POST",
+                ActivityPaths.DoorLinkPath(new ActivityId("{id}"), "{kode}"),
+                Role.None,
+                CheckInParticipant
+            )
             {
                 AllowedButtonValues = CheckInButtons.All,
             },
@@ -43,8 +46,12 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
     {
         var code = request.RouteValues["kode"];
         return
-            request.RouteId<ActivityId>() is { } id && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
-            ? await renderer.RenderDeskPage<DoorPage>(request.Context, new CheckInModel(door, code) { IsListOpened = request.HasOpenedPage })
+            request.RouteId<ActivityId>() is { } id
+            && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
+            ? await renderer.RenderDeskPage<DoorPage>(
+                request.Context,
+                new CheckInModel(door, code) { IsListOpened = request.HasOpenedPage }
+            )
             : (await renderer.RenderDeskPage<DoorLinkEndedPage>(request.Context)) with
             {
                 StatusCode = StatusCodes.Status404NotFound,
@@ -61,7 +68,10 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
             || !RegistrationId.TryFrom(request.ReadText("hvem"), out var who)
         )
         {
-            return DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(request.Path)) with { MarksPageOpened = button == CheckInButtons.Open };
+            return DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(request.Path)) with
+            {
+                MarksPageOpened = button == CheckInButtons.Open,
+            };
         }
 
         var refusal = await grains
@@ -80,6 +90,11 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
 
         // The script shows the page only if the status says that nothing was recorded.
         var page = await ShowCheckInList(request.WithError(refusal), cancellation);
-        return page.StatusCode == StatusCodes.Status200OK ? page with { StatusCode = StatusCodes.Status409Conflict } : page;
+        return page.StatusCode == StatusCodes.Status200OK
+            ? page with
+            {
+                StatusCode = StatusCodes.Status409Conflict,
+            }
+            : page;
     }
 }

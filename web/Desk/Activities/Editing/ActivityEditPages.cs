@@ -1,15 +1,8 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
 using NetworkBackend.Web.Desk.Activities.Locations;
 using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Activities.Schedules;
@@ -90,7 +83,10 @@ internal sealed class ActivityEditPages(
 
     private DeskHandler Show =>
         (request, cancellation) =>
-            renderer.ShowHandler<PlanningPage, ActivityFormModel>(LoadFormModel)(SaveResult.CompleteSuccessMessage(request), cancellation);
+            renderer.ShowHandler<PlanningPage, ActivityFormModel>(LoadFormModel)(
+                SaveResult.CompleteSuccessMessage(request),
+                cancellation
+            );
 
     private DeskHandler Save =>
         (request, cancellation) =>
@@ -125,11 +121,15 @@ internal sealed class ActivityEditPages(
         }
 
         var id = activity?.Id.Value ?? DeskLinks.New;
-        var typed = await UnsavedForms.WithUnsavedText(request, $"{request.Context.Links.Activity(new(id))}#aktivitet-{id}");
+        var typed = await UnsavedForms.WithUnsavedText(
+            request,
+            $"{request.Context.Links.Activity(new(id))}#aktivitet-{id}"
+        );
         var days = activity is null ? [] : (await grains.AgendaQueries.OfActivity(activity.Id, cancellation)).OrEmpty();
         var picture = await PictureUploads.LoadFields(request.Context, activity?.Profile.Picture, cancellation);
         var form = ActivityForm.Build(typed, activity, networks).AddFields(picture);
-        var isCourse = request.Query.ContainsKey("ganger") || CourseDates.DateInputNumbers.Any(it => typed.HasField($"dato-{it}"));
+        var isCourse =
+            request.Query.ContainsKey("ganger") || CourseDates.DateInputNumbers.Any(it => typed.HasField($"dato-{it}"));
         return new(activity, form, [.. ActivityRepetition.OtherOwnCentres(request)], isCourse)
         {
             IsOpenedFromTask = request.Query.ContainsKey("rett"),
@@ -147,8 +147,15 @@ internal sealed class ActivityEditPages(
     private static ActivityStep RequestedStep(DeskRequest request) =>
         request.PressedButton == ActivityButtons.Open ? ActivityStep.Open : ActivityStep.Confirm;
 
-    /// <summary>Confirms the activity, opens registration, overrules a closing, records that it was held, or publishes its report.</summary>
-    private async Task<DeskResponse> ChangeState(DeskRequest request, ActivityView activity, CancellationToken cancellation)
+    /// <summary>
+    /// Confirms the activity, opens registration, overrules a closing, records that it was held, or publishes its
+    /// report.
+    /// </summary>
+    private async Task<DeskResponse> ChangeState(
+        DeskRequest request,
+        ActivityView activity,
+        CancellationToken cancellation
+    )
     {
         if (
             request.PressedButton == ActivityButtons.GoAhead
@@ -162,13 +169,13 @@ internal sealed class ActivityEditPages(
         var moved = request.PressedButton switch
         {
             ActivityButtons.MarkHeld or ActivityButtons.SaveCount => await RecordAsHeld(request, grain, cancellation),
-            ActivityButtons.GoAhead or ActivityButtons.Undo when HoursForm.ParseDate(request.ReadLine("dag")) is { } day =>
-                await grain.GoOn(
-                    request.CreateCommand(),
-                    day,
-                    goesOn: request.PressedButton == ActivityButtons.GoAhead,
-                    cancellation
-                ),
+            ActivityButtons.GoAhead
+            or ActivityButtons.Undo when HoursForm.ParseDate(request.ReadLine("dag")) is { } day => await grain.GoOn(
+                request.CreateCommand(),
+                day,
+                goesOn: request.PressedButton == ActivityButtons.GoAhead,
+                cancellation
+            ),
             ActivityButtons.PublishReport => await grain.Report(request.CreateCommand(), null, cancellation),
             ActivityButtons.Open or ActivityButtons.Confirm => await grain.Change(
                 request.CreateCommand(),
@@ -206,17 +213,30 @@ internal sealed class ActivityEditPages(
 
         // Empty fields must not remove a count that a colleague has just entered.
         var isEmpty = counted is { Physical: null, Digital: null };
-        return await activity.HoldAndAsk(request.CreateCommand(), basedOn: null, isEmpty ? null : counted, cancellation);
+        return await activity.HoldAndAsk(
+            request.CreateCommand(),
+            basedOn: null,
+            isEmpty ? null : counted,
+            cancellation
+        );
     }
 
-    private async Task<DeskResponse?> AskIfHostAgreed(DeskRequest request, ActivityId id, CancellationToken cancellation)
+    private async Task<DeskResponse?> AskIfHostAgreed(
+        DeskRequest request,
+        ActivityId id,
+        CancellationToken cancellation
+    )
     {
         var days = (await grains.AgendaQueries.OfActivity(id, cancellation)).OrEmpty();
         var house = days.LastOrDefault()?.Place.House;
         return await HostQuestion.AskIfNeeded(renderer, request, house, request.Context.Links.Activity(id));
     }
 
-    private Task<DeskResponse> ProposeAgain(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>
+    private Task<DeskResponse> ProposeAgain(
+        DeskRequest request,
+        ActivityView activity,
+        CancellationToken cancellation
+    ) =>
         ActivityRepetition.ProposeCopy(grains, request, activity, refused => Show(refused, cancellation), cancellation);
 
     /// <summary>Proposes a date, records which dates suit the organisation, or chooses one.</summary>
@@ -227,7 +247,9 @@ internal sealed class ActivityEditPages(
     )
     {
         var grain = grains.Activity(activity.Id);
-        var chosen = activity.Dates.FirstOrDefault(date => NorwegianDates.FormatRfc3339(date.Starts) == request.ReadText("velg"));
+        var chosen = activity.Dates.FirstOrDefault(date =>
+            NorwegianDates.FormatRfc3339(date.Starts) == request.ReadText("velg")
+        );
         var changed = await Change();
         return changed.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), SharedMessages.Saved)

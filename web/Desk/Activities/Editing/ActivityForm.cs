@@ -4,13 +4,8 @@ using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Consultations;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
 using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -35,7 +30,11 @@ internal static class ActivityForm
     /// <param name="request">The request, with what is typed and not saved.</param>
     /// <param name="activity">The stored activity; null for a new one.</param>
     /// <param name="networks">The networks that the form offers.</param>
-    public static Form<ActivityProfile> Build(DeskRequest request, ActivityView? activity, NetworkChoice? networks = null)
+    public static Form<ActivityProfile> Build(
+        DeskRequest request,
+        ActivityView? activity,
+        NetworkChoice? networks = null
+    )
     {
         var words = request.Context.Words;
         var profile = activity?.Profile ?? BlankProfile(request.Context);
@@ -51,7 +50,11 @@ internal static class ActivityForm
         form.AddText(ActivityProfileFields.Title, words.Title, "tittel")
             .AddText(ActivityProfileFields.Summary, request.Context.Site.Words.WhatHappens, "om")
             .Add(Field.Hidden("tilbud", profile.Offering?.Value), WithOfferingFromForm)
-            .Add(SourceTexts.HiddenDigestField(activity?.Programme.SelectMany(it => ShownSessionFields.All.Values(it)) ?? []))
+            .Add(
+                SourceTexts.HiddenDigestField(
+                    activity?.Programme.SelectMany(it => ShownSessionFields.All.Values(it)) ?? []
+                )
+            )
             .BeginFold(Form.Unplaced)
             .AddFields(new ScheduleFields(request, activity).Fields)
             .Add(Field.For(ShapeChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
@@ -108,13 +111,21 @@ internal static class ActivityForm
         var ways = Field.EnumOptions<OfferingAccess>(words.LabelOf);
         var online = activity?.Format == ActivityFormat.Hybrid ? activity.Pools.LastOrDefault() : null;
         var questions = (activity?.Profile.Questions ?? []).Select(it => $"{it}");
-        form.Add(Field.Radios(words.HowToJoin, "adgang", ways, activity?.Profile.Access?.ToString()), WithAccessFromForm)
+        form.Add(
+                Field.Radios(words.HowToJoin, "adgang", ways, activity?.Profile.Access?.ToString()),
+                WithAccessFromForm
+            )
             .Add(Field.Number(words.HowManySeats, "plasser", activity?.Pools.FirstOrDefault()?.Capacity))
             .Add(Field.Number(words.SeatsOnline, "nettplasser", online?.Capacity))
             .Add(Field.Date(words.SignUpUntil, "frist", activity?.SignUpUntil))
             .AddText(ActivityProfileFields.SignUpUrl, words.SignUpOnOtherSite, "pamelding")
             .Add(
-                Field.Checkboxes(words.WhatToAsk, "sporsmal", Field.EnumOptions<SignUpQuestion>(words.LabelOf), questions),
+                Field.Checkboxes(
+                    words.WhatToAsk,
+                    "sporsmal",
+                    Field.EnumOptions<SignUpQuestion>(words.LabelOf),
+                    questions
+                ),
                 (it, typed) => it with { Questions = typed.ReadChoices<SignUpQuestion>("sporsmal") }
             );
     }
@@ -123,7 +134,9 @@ internal static class ActivityForm
     {
         var at = request.Context;
         var stored = (activity?.Profile.Partners ?? []).Select(it => it.Id.Value).ToArray();
-        var partners = at.PartnerOptions.IntersectBy(stored.Concat(request.SubmittedFields["partner"]), it => it.Value).ToArray();
+        var partners = at
+            .PartnerOptions.IntersectBy(stored.Concat(request.SubmittedFields["partner"]), it => it.Value)
+            .ToArray();
         var asked = (activity?.Members ?? [])
             .Where(it => it.Consent is not (ConsentState.Declined or ConsentState.Withdrawn))
             .Concat(activity?.Organisers ?? []);
@@ -137,8 +150,14 @@ internal static class ActivityForm
     private static Field NamedOnlyCheckboxes(DeskRequest request)
     {
         var at = request.Context;
-        var boxes = request.TickedMembers("spor").Select(it => (it.Value, at.Words.NameOnlyLabel(at.Site.NameOf(it)))).ToList();
-        if (boxes.Count == 0 || request.SubmittedFields[SubmittedActivityForm.OnlyNames].Contains(SubmittedActivityForm.AllMembers))
+        var boxes = request
+            .TickedMembers("spor")
+            .Select(it => (it.Value, at.Words.NameOnlyLabel(at.Site.NameOf(it))))
+            .ToList();
+        if (
+            boxes.Count == 0
+            || request.SubmittedFields[SubmittedActivityForm.OnlyNames].Contains(SubmittedActivityForm.AllMembers)
+        )
         {
             boxes.Insert(0, (SubmittedActivityForm.AllMembers, at.Words.OnlyNameMembers));
         }

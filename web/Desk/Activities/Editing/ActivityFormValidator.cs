@@ -1,13 +1,8 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
 using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -38,7 +33,8 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
 
     private bool DropsSignUpInUse =>
         ChangesPublishedInput("adgang")
-        && typed.StoredActivity is { Profile.Access: OfferingAccess.SignUp, State: ActivityState.Open or ActivityState.Full }
+        && typed.StoredActivity
+            is { Profile.Access: OfferingAccess.SignUp, State: ActivityState.Open or ActivityState.Full }
         && typed.StoredActivity.Pools.Any(it => it.Taken + it.Offered + it.Waiting > 0);
 
     /// <summary>Only among dates that nobody has typed: a party on 17 May is meant.</summary>
@@ -49,13 +45,21 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
             var computed = typed.StoredActivity is null
                 ? CourseDates.FollowingWeeklyDates(Request)
                 : typed.Schedule.CourseDayFields?.AutomaticallyComputedDates(IsPublishing) ?? [];
-            return [.. computed.Where(CourseDates.IsHolidayOrEve).Select(it => CourseDates.DescribeDay(it, Request.Context.Site))];
+            return
+            [
+                .. computed
+                    .Where(CourseDates.IsHolidayOrEve)
+                    .Select(it => CourseDates.DescribeDay(it, Request.Context.Site)),
+            ];
         }
     }
 
     public async Task<PlaceDoubt> FindPlaceDoubt(CancellationToken cancellation)
     {
-        var isDue = ActivityForm.IsPublishRequest(Request) || ChangesPublishedInput(LocationField.Name) || ChangesPublishedInput("sted");
+        var isDue =
+            ActivityForm.IsPublishRequest(Request)
+            || ChangesPublishedInput(LocationField.Name)
+            || ChangesPublishedInput("sted");
         if (!isDue || typed.Format == ActivityFormat.Digital || LocationField.Read(Request) is not { } location)
         {
             return PlaceDoubt.None;
@@ -77,7 +81,9 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
         string?[] all =
         [
             IsPublishing && typed.StartsInPast ? Words.TimeIsOver : null,
-            HolidaysAmongComputedDates.Length > 0 ? Words.MeetsOnHolidays(Words.JoinWithAnd([.. HolidaysAmongComputedDates])) : null,
+            HolidaysAmongComputedDates.Length > 0
+                ? Words.MeetsOnHolidays(Words.JoinWithAnd([.. HolidaysAmongComputedDates]))
+                : null,
             place == PlaceDoubt.UnknownTown ? Words.TownIsUnknown(typed.Profile.Place!) : null,
             DropsSignUpInUse ? Words.SignUpStaysOpen : null,
         ];
@@ -95,8 +101,8 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
             { CourseDayFields: { } course } => course.ValidationError,
             { Start: null } or { End: null } when IsPublishing && typed.StoredActivity?.Period is null => Words.SayWhen,
             { End: null, HasChangedEnd: true, HasChangedStart: false, AreTimesAnnounced: true } => Words.SayWhen,
-            { Start: null, HasChangedStart: true, AreTimesAnnounced: true } when Request.PressedButton is "" or DeskButtons.Save =>
-                Words.SayWhen,
+            { Start: null, HasChangedStart: true, AreTimesAnnounced: true }
+                when Request.PressedButton is "" or DeskButtons.Save => Words.SayWhen,
             _ => null,
         };
 
@@ -119,7 +125,8 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
         return typed.Profile.Access switch
         {
             null when isDue => Words.SayHowToJoin,
-            OfferingAccess.WalkIn when isOnline && (isDue || ChangesPublishedInput(LocationField.Name)) => Words.OnlineNeedsLink,
+            OfferingAccess.WalkIn when isOnline && (isDue || ChangesPublishedInput(LocationField.Name)) =>
+                Words.OnlineNeedsLink,
             OfferingAccess.WalkIn when isDue && (hasSignUp || hasSeats) => Words.WalkInHasSignUp,
             _ => null,
         };

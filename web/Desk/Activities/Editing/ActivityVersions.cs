@@ -1,15 +1,6 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Versions;
 using NetworkBackend.Web.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -17,7 +8,9 @@ using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Activities.Editing;
 
-/// <summary>The versions of an activity's texts and programme. Its times and seats are no texts, and stay as they are.</summary>
+/// <summary>
+/// The versions of an activity's texts and programme. Its times and seats are no texts, and stay as they are.
+/// </summary>
 internal sealed class ActivityVersions(IGrainFactory grains) : IVersionedTextKind
 {
     public const string Name = "aktivitet";
@@ -69,7 +62,9 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IVersionedTextKin
             new(
                 form.RestoreTexts(earlier.Profile),
                 Time: null,
-                activity.Starts is { } starts ? ProgrammeLines.ShiftSessions(earlier.Programme, earlier.Starts, starts) : null,
+                activity.Starts is { } starts
+                    ? ProgrammeLines.ShiftSessions(earlier.Programme, earlier.Starts, starts)
+                    : null,
                 Organisers: null,
                 Pools: null,
                 Rules: null

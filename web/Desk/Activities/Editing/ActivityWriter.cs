@@ -1,12 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -21,7 +14,11 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
     /// <summary>The button that says that something unusual is meant.</summary>
     public const string IsMeant = "stemmer";
 
-    public async Task<Outcome<DeskResponse>> ValidateAndSave(SubmittedEdit edit, ActivityFormModel model, CancellationToken cancellation)
+    public async Task<Outcome<DeskResponse>> ValidateAndSave(
+        SubmittedEdit edit,
+        ActivityFormModel model,
+        CancellationToken cancellation
+    )
     {
         var request = edit.MergedRequest;
         SubmittedActivityForm typed = new(edit, model);
@@ -48,7 +45,8 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         }
 
         var hasDays = typed.Schedule.IsCourse && !IsPostponedOrCancelled(activity);
-        var lacksDay = hasDays && request.PressedButton == ActivityButtons.Cancel && !request.HasField(ScheduleFields.Cancelled);
+        var lacksDay =
+            hasDays && request.PressedButton == ActivityButtons.Cancel && !request.HasField(ScheduleFields.Cancelled);
         if (lacksDay && request.Context.MergeConflicts.IsEmpty)
         {
             return await renderer.RenderDeskPage<CancelledDayPage>(ChangeQuestion.ContextWithFormNonce(request), model);
@@ -70,10 +68,13 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         var request = edit.MergedRequest;
         var grain = grains.Activity(activity.Id);
         var (change, shape) = typed.ToChange(activity);
-        var resumes = IsPostponedOrCancelled(activity) && shape.To is not (ActivityShape.Postponed or ActivityShape.Cancelled);
+        var resumes =
+            IsPostponedOrCancelled(activity) && shape.To is not (ActivityShape.Postponed or ActivityShape.Cancelled);
 
         // An answer must not undo a cancellation that a colleague made while the question was open.
-        var isOutdated = request.Context.MergeConflicts.IsEmpty && request.FormAsSubmitted?["versjon"].ToString() != $"{activity.Revision}";
+        var isOutdated =
+            request.Context.MergeConflicts.IsEmpty
+            && request.FormAsSubmitted?["versjon"].ToString() != $"{activity.Revision}";
         if (ChangeQuestion.MustAsk(request) || (resumes && isOutdated))
         {
             var preview = await grain.PreviewSave(request.By, change, shape, cancellation);
@@ -98,8 +99,16 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         {
             var people = await AffectedPeople.Load(request, activity, outcome.Affected, cancellation);
             var unanswered = PendingStep.WithoutPreviewAnswers(request);
-            ChangePreview model = new(activity, outcome, people, PendingStep.TypedReason(request.Context) ?? shape.Reason);
-            return await renderer.RenderDeskPage<ChangePreviewPage>(ChangeQuestion.ContextWithFormNonce(unanswered), model);
+            ChangePreview model = new(
+                activity,
+                outcome,
+                people,
+                PendingStep.TypedReason(request.Context) ?? shape.Reason
+            );
+            return await renderer.RenderDeskPage<ChangePreviewPage>(
+                ChangeQuestion.ContextWithFormNonce(unanswered),
+                model
+            );
         }
     }
 

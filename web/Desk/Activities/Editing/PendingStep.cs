@@ -1,11 +1,4 @@
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
@@ -58,5 +51,7 @@ internal static class PendingStep
 
     /// <summary>The reason that staff have typed so far; null for none.</summary>
     public static string? TypedReason(DeskContext at) =>
-        at.SubmittedFields["grunn"].Concat(at.SubmittedFields[DraftReason]).FirstOrDefault(it => !string.IsNullOrWhiteSpace(it));
+        at.SubmittedFields["grunn"]
+            .Concat(at.SubmittedFields[DraftReason])
+            .FirstOrDefault(it => !string.IsNullOrWhiteSpace(it));
 }

@@ -1,12 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -59,7 +53,10 @@ internal static class SaveResult
         var words = request.Context.Words;
         var erased = request.Query.ContainsKey(Erased) ? words.EarlierTextsAreErased : "";
         string[] sentences = [done, words.MailsAndCalls(Number(Mails), Number(Calls)), erased];
-        return request with { Context = request.Context with { SuccessMessage = string.Join(' ', sentences.Where(it => it.Length > 0)) } };
+        return request with
+        {
+            Context = request.Context with { SuccessMessage = string.Join(' ', sentences.Where(it => it.Length > 0)) },
+        };
 
         int Number(string name) => int.TryParse(request.Query[name], out var number) ? number : 0;
     }

@@ -1,16 +1,8 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
 using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -81,7 +73,8 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
                 && !Request.HasField(OpensLater)
                 && !StartsInPast
                 && Schedule.Start is not null;
-            var getsSignUp = StoredActivity is { State: ActivityState.Confirmed, Profile.Access: not OfferingAccess.SignUp };
+            var getsSignUp =
+                StoredActivity is { State: ActivityState.Confirmed, Profile.Access: not OfferingAccess.SignUp };
             return Request.PressedButton switch
             {
                 ActivityButtons.Open => ActivityStep.Open,
@@ -146,7 +139,15 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
 
     public (ActivityChange Change, ShapeChange Shape) ToChange(ActivityView stored)
     {
-        ShapeChange shape = new(RequestedShape, Physical: null, Digital: null, Starts: null, Ends: null, Unanswered.Keep, ChangeReason)
+        ShapeChange shape = new(
+            RequestedShape,
+            Physical: null,
+            Digital: null,
+            Starts: null,
+            Ends: null,
+            Unanswered.Keep,
+            ChangeReason
+        )
         {
             Place = Request.ReadText("sted").Trim(),
             Location = LocationField.Read(Request),
@@ -193,7 +194,8 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
         return profile with
         {
             Picture = edit.Picture,
-            Network = profile.Network ?? model.NetworkOptions.NetworkForJointItem(Request, Request.TickedCentres("spor")),
+            Network = profile.Network
+                ?? model.NetworkOptions.NetworkForJointItem(Request, Request.TickedCentres("spor")),
             Partners = profile.Partners.AddRange(named.Select(it => new ActivityPartner(it, PartnerRole.Supporter))),
         };
     }

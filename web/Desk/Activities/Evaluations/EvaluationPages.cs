@@ -1,16 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Evaluations;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Updates;
@@ -38,7 +27,12 @@ public sealed record EvaluationModel(
 /// <param name="Evaluation">The evaluation, if there is one.</param>
 /// <param name="SlipCode">The one-time code from a slip.</param>
 /// <param name="PrivateLinkCode">The code of the participant's private link, if they came from there.</param>
-public sealed record EvaluationFormModel(ActivityView Activity, EvaluationView? Evaluation, string SlipCode, string PrivateLinkCode);
+public sealed record EvaluationFormModel(
+    ActivityView Activity,
+    EvaluationView? Evaluation,
+    string SlipCode,
+    string PrivateLinkCode
+);
 
 /// <summary>The evaluation form for participants, and the results for organisers.</summary>
 internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -56,8 +50,20 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                 HasPersonalData = true,
             },
             new("reportFile", "GET", ActivityLinks.Route.ReportDocx, Role.Reader, DownloadReport),
-            new("evaluationPage", "GET", ActivityPaths.EvaluationForm(new ActivityId("{id}")), Role.None, ShowQuestions),
-            new("answerEvaluation", "POST", ActivityPaths.EvaluationForm(new ActivityId("{id}")), Role.None, SubmitAnswers)
+            new(
+                "evaluationPage",
+                "GET",
+                ActivityPaths.EvaluationForm(new ActivityId("{id}")),
+                Role.None,
+                ShowQuestions
+            ),
+            new(
+                "answerEvaluation",
+                "POST",
+                ActivityPaths.EvaluationForm(new ActivityId("{id}")),
+                Role.None,
+                SubmitAnswers
+            )
             {
                 HasPersonalData = true,
             },
@@ -68,7 +74,9 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
             ? await RenderOrganiserPage(request, activity, [], cancellation)
             : DeskResponse.Redirect(request.Context.Links.Activities);
 
-    /// <summary>Creates slips to hand out, closes the evaluation and shows its results, or erases an answer or words of it.</summary>
+    /// <summary>
+    /// Creates slips to hand out, closes the evaluation and shows its results, or erases an answer or words of it.
+    /// </summary>
     private async Task<DeskResponse> ChangeEvaluation(DeskRequest request, CancellationToken cancellation)
     {
         if (await FindActivity(request, request.By, cancellation) is not { } activity)

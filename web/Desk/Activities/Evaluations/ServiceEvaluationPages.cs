@@ -1,23 +1,15 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Evaluations;
 
-/// <summary>Begins an evaluation that users lead: a group interview that only invited people find, and whose participants the service never sees.</summary>
+/// <summary>
+/// Begins an evaluation that users lead: a group interview that only invited people find, and whose participants the
+/// service never sees.
+/// </summary>
 internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     private const string Series = "bruker-spor-bruker-";
@@ -60,7 +52,9 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
             Topics: [],
             [new(service, PartnerRole.Commissioner)]
         );
-        var year = NorwegianDates.ToLocal(request.Context.Site.Now.AddDays(31)).Year.ToString(CultureInfo.InvariantCulture);
+        var year = NorwegianDates
+            .ToLocal(request.Context.Site.Now.AddDays(31))
+            .Year.ToString(CultureInfo.InvariantCulture);
         NewActivity interview = new(
             request.Organisation,
             profile,

@@ -1,14 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
 using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
@@ -33,7 +25,8 @@ internal static class LocationField
         options.AddRange(at.IsCentre ? [($"{House}{at.Organisation}", words.InOurHouse)] : []);
         options.Add((Elsewhere, words.AtAnotherPlace));
 
-        // A stored house stays in the list after its centre has closed down, or saving would choose another.
+        // A centre that is stored as the venue stays in the list after it has closed down, or saving would choose
+        // another.
         var others = at.Site.Centres.Select(it => it.Id).Union(stored?.Centre is { } centre ? [centre] : []);
         options.AddRange(
             others
@@ -48,7 +41,12 @@ internal static class LocationField
     {
         var at = request.Context;
         var stored = activity?.Profile.Location;
-        OrganisationId?[] houses = [at.IsCentre ? at.Organisation : null, stored?.Centre, ParseVenueCentre(request.ReadText(Name))];
+        OrganisationId?[] houses =
+        [
+            at.IsCentre ? at.Organisation : null,
+            stored?.Centre,
+            ParseVenueCentre(request.ReadText(Name)),
+        ];
         var inView = houses.OfType<OrganisationId>().Distinct().Where(at.Site.OrganisationNames.ContainsKey).ToArray();
         var others = at.OtherCentreOptions.ExceptBy(inView.Select(it => it.Value), it => it.Value).ToArray();
         List<(string, string)> options = [.. inView.Select(it => ($"{House}{it}", LabelOf(it)))];

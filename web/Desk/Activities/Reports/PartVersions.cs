@@ -1,13 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Versions;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Versions;
@@ -37,7 +29,11 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
         }
 
         var texts = grains.Proceedings(id);
-        return new(current.Title, request.Context.Links.Activity(id).GroupNotes(ProceedingsPages.ToUrlName(part)), current.Version)
+        return new(
+            current.Title,
+            request.Context.Links.Activity(id).GroupNotes(ProceedingsPages.ToUrlName(part)),
+            current.Version
+        )
         {
             IsPublic = standing.IsReported,
             ListVersionsBefore = async (before, limit) =>

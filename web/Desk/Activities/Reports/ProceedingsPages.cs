@@ -1,18 +1,7 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Updates;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
@@ -51,7 +40,8 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
 
     private DeskHandler Show => renderer.ShowHandler<TextsPage, ProceedingsFormModel>(LoadFormModel);
 
-    private DeskHandler Save => editor.SaveHandler<TextsPage, ProceedingsFormModel>(LoadFormModel, SaveAndOptionallyDraftNews);
+    private DeskHandler Save =>
+        editor.SaveHandler<TextsPage, ProceedingsFormModel>(LoadFormModel, SaveAndOptionallyDraftNews);
 
     /// <summary>Returns a text's name in URLs, e.g. <c>1-2</c> for the second table of the first question.</summary>
     public static string ToUrlName(PartId part) =>
@@ -79,8 +69,13 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         return PartId.TryFrom(id, out var part) ? part : PartId.Minutes;
     }
 
-    /// <summary>The minutes and the group work, which are stored, and become public with the activity's report.</summary>
-    public static async Task<TextsToPublish?> TextsPublishedWithReport(DeskRequest request, CancellationToken cancellation)
+    /// <summary>
+    /// The minutes and the group work, which are stored, and become public with the activity's report.
+    /// </summary>
+    public static async Task<TextsToPublish?> TextsPublishedWithReport(
+        DeskRequest request,
+        CancellationToken cancellation
+    )
     {
         if (request.PressedButton != ActivityButtons.PublishReport || request.RouteId<ActivityId>() is not { } id)
         {
@@ -142,7 +137,11 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
     }
 
     /// <summary>Saves the text, and begins a news item with it if the form asks for that.</summary>
-    private async Task<Outcome<DeskResponse>> SaveAndOptionallyDraftNews(SubmittedEdit edit, ProceedingsFormModel found, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveAndOptionallyDraftNews(
+        SubmittedEdit edit,
+        ProceedingsFormModel found,
+        CancellationToken cancellation
+    )
     {
         var request = edit.MergedRequest;
         var activity = found.Activity.Id;

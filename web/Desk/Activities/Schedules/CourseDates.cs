@@ -1,14 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Calendars;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
 using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Words;
@@ -24,10 +16,14 @@ internal static class CourseDates
     /// <summary>The answer that leaves out holidays, and adds as many weeks at the end.</summary>
     public const string SkipHolidays = "hopp-over";
 
-    /// <summary>The numbers of the times that the form has a date for. Further ones can be written into the programme.</summary>
+    /// <summary>
+    /// The numbers of the times that the form has a date for. Further ones can be written into the programme.
+    /// </summary>
     public static IEnumerable<int> DateInputNumbers => Enumerable.Range(2, 11);
 
-    /// <summary>Returns the activity with its programme on each date: on the given ones, and then weekly up to the given number.</summary>
+    /// <summary>
+    /// Returns the activity with its programme on each date: on the given ones, and then weekly up to the given number.
+    /// </summary>
     public static Outcome<NewActivity> RepeatOnDates(NewActivity once, DeskRequest request)
     {
         if (ReadRepeatCount(request) == 1 && ReadAdditionalDates(request).Length == 0)
@@ -47,7 +43,10 @@ internal static class CourseDates
         // Only sessions say when the days in between begin and end.
         var fillsDay =
             once.Programme.Any(it => it.Starts.Local == starts) && once.Programme.Any(it => it.Ends.Local == ends);
-        var offsets = typed.Concat(FollowingWeeklyDates(request)).Select(it => it.ToDateTime(default) - starts.Date).ToArray();
+        var offsets = typed
+            .Concat(FollowingWeeklyDates(request))
+            .Select(it => it.ToDateTime(default) - starts.Date)
+            .ToArray();
         var sessions =
             from offset in offsets.Index()
             let whole = new ProgrammeSession(
@@ -77,7 +76,9 @@ internal static class CourseDates
 
         var skipsHolidays = request.ReadText(ActivityWriter.IsMeant) == SkipHolidays;
         var weeks = Enumerable.Range(1, 2 * MostWeeks).Select(it => typed[^1].AddDays(7 * it));
-        return weeks.Where(it => !skipsHolidays || !IsHolidayOrEve(it)).Take(ReadRepeatCount(request)!.Value - typed.Length);
+        return weeks
+            .Where(it => !skipsHolidays || !IsHolidayOrEve(it))
+            .Take(ReadRepeatCount(request)!.Value - typed.Length);
     }
 
     /// <summary>True for public holidays, and for the eves on which many close.</summary>
@@ -86,7 +87,8 @@ internal static class CourseDates
     /// <summary>E.g. "torsdag 6. mai (Kristi himmelfartsdag)".</summary>
     public static string DescribeDay(DateOnly day, SiteContext at)
     {
-        var date = $"{at.Words.NameOfWeekday(day.DayOfWeek)} {NorwegianDates.FormatDateRange(day, day, at.Words, at.Today)}";
+        var date =
+            $"{at.Words.NameOfWeekday(day.DayOfWeek)} {NorwegianDates.FormatDateRange(day, day, at.Words, at.Today)}";
         return HolidayOrEveOn(day) is { } name ? $"{date} ({at.Words[name.Bokmal, name.Nynorsk, name.English]})" : date;
     }
 

@@ -1,13 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Calendars;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
 using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -23,7 +16,9 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     public const string LaterDaysFollow = "senere-dager";
 
     public IEnumerable<Field> Fields =>
-        course.CourseDays.Select(it => DayFields.Of(it).ToField(LabelOf(it), it, Words, hasStart: !NeedsStartRetyped(it)));
+        course.CourseDays.Select(it =>
+            DayFields.Of(it).ToField(LabelOf(it), it, Words, hasStart: !NeedsStartRetyped(it))
+        );
 
     /// <summary>The days that get another date or other hours, or that a draft loses.</summary>
     public IEnumerable<DayMove> DayMoves => Rows.Where(it => it.IsChanged).Select(it => it.ToMove());
@@ -91,7 +86,9 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     public static bool HasOutdatedInput(DeskRequest request, ActivityView activity)
     {
         var bases = (request.FormAsSubmitted ?? request.SubmittedFields)[FormMerge.Base].ToString().Split(' ');
-        var stored = activity.CourseDays.Select(it => DayFields.Of(it).ToField("", it, request.Context.Words)).ToArray();
+        var stored = activity
+            .CourseDays.Select(it => DayFields.Of(it).ToField("", it, request.Context.Words))
+            .ToArray();
         var sent = request
             .SubmittedFields.Keys.Where(it => it.StartsWith(DayFields.Prefix, StringComparison.Ordinal))
             .Select(it => new DayFields(it[DayFields.Prefix.Length..]).ToField("", day: null, request.Context.Words))
@@ -156,7 +153,8 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
         course.Doubts.IsScheduleLost
         && day == course.CourseDays.FirstOrDefault(it => it.Starts > request.Context.Site.Now, course.CourseDays[^1]);
 
-    private string LabelOf(CourseDay day) => NorwegianDates.Capitalise(CourseDates.DescribeDay(day.Day, request.Context.Site));
+    private string LabelOf(CourseDay day) =>
+        NorwegianDates.Capitalise(CourseDates.DescribeDay(day.Day, request.Context.Site));
 
     /// <summary>A stored day and what the form makes of it, which is null if that cannot be read.</summary>
     private sealed record DayRow(CourseDay StoredDay, TypedDay? Typed, bool IsChanged, bool HasTypedDate)

@@ -1,12 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
 using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -25,7 +19,9 @@ internal sealed record TypedDay(DateOnly Date, TimeSpan StartSinceMidnight, Time
     public DateTime Ends => Date.ToDateTime(default) + EndSinceMidnight;
 
     /// <summary>True if a time of day cannot say when it ends, as on a trip.</summary>
-    public bool NeedsEndDate => EndSinceMidnight > TimeSpan.FromDays(1) + ActivityView.Night || EndSinceMidnight - StartSinceMidnight >= TimeSpan.FromDays(1);
+    public bool NeedsEndDate =>
+        EndSinceMidnight > TimeSpan.FromDays(1) + ActivityView.Night
+        || EndSinceMidnight - StartSinceMidnight >= TimeSpan.FromDays(1);
 
     public static TypedDay Of(CourseDay day)
     {
@@ -45,7 +41,9 @@ internal sealed record TypedDay(DateOnly Date, TimeSpan StartSinceMidnight, Time
 }
 
 /// <summary>The date, start and end of one day of a course.</summary>
-/// <param name="InputNameSuffix">Ends the inputs' names. It is the stored date, so that changes to other days merge.</param>
+/// <param name="InputNameSuffix">
+/// Ends the inputs' names. It is the stored date, so that changes to other days merge.
+/// </param>
 internal sealed record DayFields(string InputNameSuffix)
 {
     public const string Prefix = "dag-";
@@ -76,7 +74,8 @@ internal sealed record DayFields(string InputNameSuffix)
 
     public bool HasStart(DeskRequest request) => request.ReadLine(StartInputName).Length > 0;
 
-    public bool IsEmpty(DeskRequest request) => !HasDate(request) && HoursForm.IsTimeRangeEmpty(request, StartInputName, EndInputName);
+    public bool IsEmpty(DeskRequest request) =>
+        !HasDate(request) && HoursForm.IsTimeRangeEmpty(request, StartInputName, EndInputName);
 
     /// <summary>What was typed, with the usual hours for empty inputs; null if something is no date or time.</summary>
     public TypedDay? Read(DeskRequest request, TypedDay usual)

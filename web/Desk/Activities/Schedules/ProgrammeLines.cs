@@ -1,23 +1,14 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Calendars;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Desk.Activities.Schedules;
 
 /// <summary>
-/// Converts a programme to and from text with one line for each session, such as <c>10.00–11.30 Velkommen</c>. With several days, the date stands on a line of
-/// its own above its sessions.
+/// Converts a programme to and from text with one line for each session, such as <c>10.00–11.30 Velkommen</c>. With
+/// several days, the date stands on a line of its own above its sessions.
 /// </summary>
 internal static class ProgrammeLines
 {
@@ -53,8 +44,10 @@ internal static class ProgrammeLines
         DateTimeOffset starts
     ) => ShiftSessions(programme, NorwegianDates.ToLocal(starts) - NorwegianDates.ToLocal(from ?? starts));
 
-    public static ImmutableArray<ProgrammeSession> ShiftSessions(ImmutableArray<ShownSession> programme, TimeSpan later) =>
-        [.. programme.Select(it => ShiftSession(it, later))];
+    public static ImmutableArray<ProgrammeSession> ShiftSessions(
+        ImmutableArray<ShownSession> programme,
+        TimeSpan later
+    ) => [.. programme.Select(it => ShiftSession(it, later))];
 
     /// <summary>
     /// Parses the programme. Sessions keep the room, track and speakers that their lines do not show.

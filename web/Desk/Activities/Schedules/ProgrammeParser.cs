@@ -1,21 +1,13 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Schedules;
 
 /// <summary>
-/// Reads a programme as people write it, or paste it from Word, Excel or an e-mail: <c>Kl. 10–11: Velkommen</c>, <c>10:00 Velkommen</c>, and dates such as
-/// <c>Onsdag</c>, <c>28. april</c>, <c>28.4.</c> or <c>Dag 2</c>, on a line of their own or before a time.
+/// Reads a programme as people write it, or paste it from Word, Excel or an e-mail: <c>Kl. 10–11: Velkommen</c>,
+/// <c>10:00 Velkommen</c>, and dates such as <c>Onsdag</c>, <c>28. april</c>, <c>28.4.</c> or <c>Dag 2</c>, on a line
+/// of their own or before a time.
 /// </summary>
 internal static partial class ProgrammeParser
 {
@@ -38,7 +30,9 @@ internal static partial class ProgrammeParser
 
     /// <param name="starts">The start of the activity.</param>
     /// <param name="ends">Its end.</param>
-    /// <param name="moved">By how much the activity moved since the text was written. Dates that were right before it move, too.</param>
+    /// <param name="moved">
+    /// By how much the activity moved since the text was written. Dates that were right before it move, too.
+    /// </param>
     /// <returns>The sessions, and the first line that is none.</returns>
     public static (ImmutableArray<Session> Sessions, string? Wrong) Parse(
         string text,
@@ -168,7 +162,9 @@ internal static partial class ProgrammeParser
     )]
     private static partial Regex LeadingDatePattern();
 
-    /// <summary>A time or two, and the title. A single time needs minutes or "kl.", because a title can begin with a number.</summary>
+    /// <summary>
+    /// A time or two, and the title. A single time needs minutes or "kl.", because a title can begin with a number.
+    /// </summary>
     [GeneratedRegex(
         @"^(?:(?:kl\.?|klokk[ae]n?)\s*)?(?:(?<from>\d{1,2}(?:[.:]?[0-5]\d)?)(?:\s*(?:[-–—]|\b(?:til|to)\b)\s*(?:kl\.?\s*)?(?<to>\d{1,2}(?:[.:]?[0-5]\d)?)|\s*\t\s*(?<to>\d{1,2}[.:][0-5]\d))|(?<from>\d{1,2}[.:][0-5]\d)|(?<=kl\.?\s*)(?<from>\d{1,2}))(?:\s*[:;,–-]\s*|\s+)(?<title>.*\p{L}.*)$",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture

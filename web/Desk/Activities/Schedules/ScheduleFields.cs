@@ -1,14 +1,5 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -30,7 +21,8 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     private const int LongestProgramme = 40_000;
 
     /// <summary>The list of days that a stored course has instead of a start and an end.</summary>
-    public CourseFields? CourseDayFields { get; } = activity is { CourseDays.IsEmpty: false } ? new(request, activity) : null;
+    public CourseFields? CourseDayFields { get; } =
+        activity is { CourseDays.IsEmpty: false } ? new(request, activity) : null;
 
     public bool IsCourse => CourseDayFields is not null;
 
@@ -64,7 +56,11 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
 
     public bool HasChangedEnd => !IsCourse && End != ToLocalMinute(ShownEnd);
 
-    public bool IsChanged => HasChangedStart || HasChangedEnd || CourseDayFields?.DayMoves.Any() == true || CourseDayFields?.AddedDay is not null;
+    public bool IsChanged =>
+        HasChangedStart
+        || HasChangedEnd
+        || CourseDayFields?.DayMoves.Any() == true
+        || CourseDayFields?.AddedDay is not null;
 
     public bool HasChangedProgramme => TypedProgrammeText != StoredProgrammeText;
 
@@ -103,7 +99,8 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
 
     private string TypedProgrammeText => request.ReadText("program", LongestProgramme).Trim();
 
-    private string StoredProgrammeText => activity is null ? "" : ProgrammeLines.Format(activity, request.Context.Words).Trim();
+    private string StoredProgrammeText =>
+        activity is null ? "" : ProgrammeLines.Format(activity, request.Context.Words).Trim();
 
     /// <summary>Nothing after a restore has lost a change.</summary>
     private DateTimeOffset? ShownStart => IsScheduleLost ? null : activity?.Starts;
@@ -139,7 +136,7 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     /// <summary>The programme, or a line that is no part of one. Null leaves it to follow the activity.</summary>
     public (ImmutableArray<ProgrammeSession>? Sessions, string? Wrong) ReadProgramme()
     {
-        // Doors that open earlier do not move the sessions.
+        // An earlier start of the activity does not move the sessions.
         var isSameDay = Start?.Date == ToLocalMinute(ShownStart)?.Date;
         var keepsHours = !AreTimesAnnounced || (isSameDay && !HasChangedEnd);
         if (!HasChangedProgramme && !(HasChangedStart && keepsHours))
@@ -147,14 +144,24 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
             return (null, null);
         }
 
-        if (!HasChangedProgramme && End is not null && End == EndAtSameDuration && Start - ToLocalMinute(ShownStart) is { } later)
+        if (
+            !HasChangedProgramme
+            && End is not null
+            && End == EndAtSameDuration
+            && Start - ToLocalMinute(ShownStart) is { } later
+        )
         {
             return (ProgrammeLines.ShiftSessions(activity!.Programme, later), null);
         }
 
         var stored = NorwegianDates.ToLocal(activity?.Starts ?? request.Context.Site.Now);
         var starts = HasChangedStart ? Start ?? stored : stored;
-        return ProgrammeLines.Parse(TypedProgrammeText, activity, starts, End ?? ToLocalMinute(activity?.Ends) ?? starts);
+        return ProgrammeLines.Parse(
+            TypedProgrammeText,
+            activity,
+            starts,
+            End ?? ToLocalMinute(activity?.Ends) ?? starts
+        );
     }
 
     /// <summary>As an input has it, without seconds.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
 
 /// <summary>The values of the buttons of an imported list of offerings.</summary>

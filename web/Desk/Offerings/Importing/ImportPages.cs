@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
-using NetworkBackend.Callers;
 using NetworkBackend.Lists;
 using NetworkBackend.Lists.Files;
 using NetworkBackend.Lists.Rows;
@@ -15,7 +13,8 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
 
 /// <summary>
-/// Makes offerings of the list that a centre has in Excel or Word. The list travels with the form; nothing is stored before somebody says so.
+/// Makes offerings of the list that a centre has in Excel or Word. The list travels with the form; nothing is stored
+/// before somebody says so.
 /// </summary>
 internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
@@ -50,7 +49,9 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
 
         if (list.IsAlreadyImported)
         {
-            return (await RenderPreview(request.Context with { SuccessMessage = request.Context.Words.ListIsStored }, list)) with
+            return (
+                await RenderPreview(request.Context with { SuccessMessage = request.Context.Words.ListIsStored }, list)
+            ) with
             {
                 HasSavedText = true,
             };
@@ -113,7 +114,10 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             _ when string.IsNullOrWhiteSpace(text) => words.NoListYet,
             null => words.NoHeadings,
             { IsTooLong: true } => words.DescribeFileError(ListFileError.TooManyRows),
-            { Rows.IsEmpty: true } => string.Join(' ', words.DescribeAssumptionsAndOmissions(table, file).Prepend(words.NoRowsBelow)),
+            { Rows.IsEmpty: true } => string.Join(
+                ' ',
+                words.DescribeAssumptionsAndOmissions(table, file).Prepend(words.NoRowsBelow)
+            ),
             _ => null,
         };
         var list = ImportedList.None with { SourceText = text };
@@ -147,18 +151,26 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         );
         var rows = table
             .Rows.Select(row =>
-                (Row: row, Fields: isSame ? ApplyCorrections(request, row.Number, reader.CorrectableFieldsOf(row)) : reader.CorrectableFieldsOf(row))
+                (
+                    Row: row,
+                    Fields: isSame
+                        ? ApplyCorrections(request, row.Number, reader.CorrectableFieldsOf(row))
+                        : reader.CorrectableFieldsOf(row)
+                )
             )
             .ToArray();
         var centre = (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile;
-        var named = rows.SelectMany(one => reader.TownNamesToLookUp(one.Row, one.Fields)).Concat(RowPlaceResolver.TownNamesToLookUp(centre));
+        var named = rows.SelectMany(one => reader.TownNamesToLookUp(one.Row, one.Fields))
+            .Concat(RowPlaceResolver.TownNamesToLookUp(centre));
         RowPlaceResolver places = new(centre, await ListedTowns.LookUpTowns(grains, request, named, cancellation));
 
         // What the list calls off is left out until somebody who has seen the preview takes it in.
         var ticked = isSame ? request.SubmittedFields["uten"] : default;
         bool IsLeftOut(ImportedRow row) =>
             ticked.Contains(row.Number.ToString(CultureInfo.InvariantCulture))
-            || (!(isSame && request.HasField("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
+            || (
+                !(isSame && request.HasField("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff)
+            );
 
         var read = rows.Select(one => reader.ToImportedRow(one.Row, one.Fields, places))
             .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row)
@@ -208,7 +220,9 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         return TextsToPublish.Of([], texts);
     }
 
-    /// <summary>Shows the list as it was read. Corrections in the form may be those of another list, so the rows show their own.</summary>
+    /// <summary>
+    /// Shows the list as it was read. Corrections in the form may be those of another list, so the rows show their own.
+    /// </summary>
     private Task<DeskResponse> RenderPreview(DeskContext at, ImportedList list)
     {
         var fields = at.SubmittedFields.Where(it => it.Key is "komme" or PersonalDataQuestion.Confirmed).ToDictionary();

@@ -164,7 +164,9 @@ internal static class ImportWords
                 "We cannot read this kind of file. Save it as .xlsx, .docx or .csv, or paste the table."],
         };
 
-        /// <summary>Says the first and the last day, e.g. "Fra tirsdag 5. januar 2027"; null if there is neither.</summary>
+        /// <summary>
+        /// Says the first and the last day, e.g. "Fra tirsdag 5. januar 2027"; null if there is neither.
+        /// </summary>
         public string? DescribePeriod(WeeklyTimes times, SiteWords site)
         {
             string Day(DateOnly day) =>

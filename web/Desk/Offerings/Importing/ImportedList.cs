@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Lists.Rows;
 using NetworkBackend.Web.Desk.Forms;
@@ -21,7 +20,9 @@ public sealed record ImportedList(string SourceText, ImmutableArray<ImportedRow>
     /// </summary>
     public string SourceTextDigest => Digests.HashInputValues([$"list:{SourceText}"]);
 
-    /// <summary>True if each row that is not left out is an offering already, as after a form that was sent twice.</summary>
+    /// <summary>
+    /// True if each row that is not left out is an offering already, as after a form that was sent twice.
+    /// </summary>
     public bool IsAlreadyImported =>
         Rows.Any(it => it.State == ImportedState.Stored)
         && Rows.All(it => it.State is ImportedState.Stored or ImportedState.LeftOut);
@@ -30,9 +31,13 @@ public sealed record ImportedList(string SourceText, ImmutableArray<ImportedRow>
     public string RemarkDigests => string.Join(' ', Rows.SelectMany(DigestsOfRemarks));
 
     /// <summary>The name of a row's field in the form.</summary>
-    public static string InputName(string field, int row) => string.Create(CultureInfo.InvariantCulture, $"{field}-{row}");
+    public static string InputName(string field, int row) =>
+        string.Create(CultureInfo.InvariantCulture, $"{field}-{row}");
 
-    /// <summary>Returns whether a preview had this text, and all remarks on the rows to be saved. A correction can bring a new one.</summary>
+    /// <summary>
+    /// Returns whether a preview had this text, and all remarks on the rows to be saved. A correction can bring a new
+    /// one.
+    /// </summary>
     /// <param name="digest">The <see cref="SourceTextDigest"/> of that preview.</param>
     /// <param name="remarks">Its <see cref="RemarkDigests"/>.</param>
     public bool WasPreviewed(string digest, string remarks) =>

@@ -9,7 +9,9 @@ internal static class ListedTowns
 {
     private const int AtOnce = 8;
 
-    /// <summary>The answers for the texts that are towns. Each text is a call to a grain; a row has only a few.</summary>
+    /// <summary>
+    /// The answers for the texts that are towns. Each text is a call to a grain; a row has only a few.
+    /// </summary>
     public static async Task<Dictionary<string, KnownTown>> LookUpTowns(
         IGrainFactory grains,
         DeskRequest request,

@@ -1,16 +1,8 @@
-using System.Collections.Immutable;
 using NetworkBackend.Consultations;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Desk.Responses.Consultations;
@@ -40,7 +32,12 @@ internal static class ConsultationForm
         {
             IsRequired = profile.HeldAt is not null,
         };
-        var due = DeadlineFields.MainDeadline.BuildInputs(words.ForKind(kind).AskDeadline, deadline, isRequired: !isOral, words);
+        var due = DeadlineFields.MainDeadline.BuildInputs(
+            words.ForKind(kind).AskDeadline,
+            deadline,
+            isRequired: !isOral,
+            words
+        );
         if (stored?.Response == ResponseState.Submitted)
         {
             // The rest is in the submitted file.
@@ -75,7 +72,12 @@ internal static class ConsultationForm
 
         return WithNetwork(form)
             .BeginFold(at.Site.Words.Topics)
-            .Add(LabelFields.TopicsField(at, profile), (it, typed) => it with { Topics = LabelFields.ReadTopics(typed) });
+            .Add(LabelFields.TopicsField(at, profile), (it, typed) =>
+                it with
+                {
+                    Topics = LabelFields.ReadTopics(typed),
+                }
+            );
 
         Form<ConsultationProfile> WithNetwork(Form<ConsultationProfile> others) =>
             others

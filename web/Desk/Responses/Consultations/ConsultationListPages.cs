@@ -1,21 +1,10 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
@@ -94,7 +83,8 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
 
     private DeskHandler ShowForm => renderer.ShowHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel);
 
-    private DeskHandler SaveForm => editor.SaveHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel, SaveConsultation);
+    private DeskHandler SaveForm =>
+        editor.SaveHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel, SaveConsultation);
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
@@ -177,7 +167,11 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
             parts[text.Id] = await grains.Consultation(text.Id).Parts(request.By, words, cancellation);
         }
 
-        ConsultationListModel list = new([.. found], OtherOpenConsultations: []) { SearchText = words, MatchingParts = parts };
+        ConsultationListModel list = new([.. found], OtherOpenConsultations: [])
+        {
+            SearchText = words,
+            MatchingParts = parts,
+        };
         return await renderer.RenderDeskPage<ConsultationsPage>(request.Context, list);
     }
 
@@ -195,7 +189,11 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
                 );
         var networks = await LabelFields.LoadNetworkChoice(request, consultation?.Profile, cancellation);
         var form = ConsultationForm.Build(request.Context, consultation, kind, networks);
-        ConsultationFormModel model = new(consultation, form, PossibleDuplicates: []) { Kind = kind, Networks = networks };
+        ConsultationFormModel model = new(consultation, form, PossibleDuplicates: [])
+        {
+            Kind = kind,
+            Networks = networks,
+        };
         if (consultation is null)
         {
             return request.RouteValues.ContainsKey("id") ? null : model;
@@ -209,7 +207,9 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         };
     }
 
-    /// <summary>Edits a consultation, or adds one. One that may be registered already leads to a question first.</summary>
+    /// <summary>
+    /// Edits a consultation, or adds one. One that may be registered already leads to a question first.
+    /// </summary>
     private async Task<Outcome<DeskResponse>> SaveConsultation(
         SubmittedEdit edit,
         ConsultationFormModel model,
@@ -218,7 +218,10 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
     {
         var request = edit.MergedRequest;
         var profile = model.Form.ApplySubmittedChanges(edit.MergedRequest);
-        if (DeadlineFields.MainDeadline.HasUnusableHour(request) || DeadlineFields.WrittenNotesDeadline.HasUnusableHour(request))
+        if (
+            DeadlineFields.MainDeadline.HasUnusableHour(request)
+            || DeadlineFields.WrittenNotesDeadline.HasUnusableHour(request)
+        )
         {
             return DeskWords.InvalidInputRefusal(request.Context.Words.GiveDayAndHour);
         }
@@ -233,7 +236,9 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
             ?? (isOral ? request.ReadTime("tid") : settled);
         if (givenDeadline is not { } deadline)
         {
-            return DeskWords.InvalidInputRefusal(isOral ? request.Context.Words.GiveTimeOrDeadline : request.Context.Words.GiveDate);
+            return DeskWords.InvalidInputRefusal(
+                isOral ? request.Context.Words.GiveTimeOrDeadline : request.Context.Words.GiveDate
+            );
         }
 
         if (
@@ -243,7 +248,13 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
                 is { IsEmpty: false } same
         )
         {
-            var question = await renderer.RenderDeskPage<ConsultationFormPage>(request.Context, model with { PossibleDuplicates = same });
+            var question = await renderer.RenderDeskPage<ConsultationFormPage>(
+                request.Context,
+                model with
+                {
+                    PossibleDuplicates = same,
+                }
+            );
             return question with { StatusCode = StatusCodes.Status422UnprocessableEntity };
         }
 

@@ -1,25 +1,18 @@
-using System.Collections.Immutable;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 
 namespace NetworkBackend.Web.Desk.Responses.Consultations;
 
 /// <summary>The network and the topics of a joint text, in the forms that describe it and that start it.</summary>
 internal static class LabelFields
 {
-    /// <summary>A hidden field of the form that starts a text. Without it, no ticked box does not mean no topics.</summary>
+    /// <summary>
+    /// A hidden field of the form that starts a text. Without it, no ticked box does not mean no topics.
+    /// </summary>
     public const string AreInForm = "med-tema";
 
     private const string TopicsName = "tema";

@@ -1,17 +1,8 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
-using NetworkBackend.Web.Desk.Responses.Consultations;
 using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Words;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -23,7 +14,13 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("comment", "POST", ResponseLinks.Route.Comment("{del}"), Role.Editor, Resolving<ConsultationId>(CommentOrResolveThread))
+            new(
+                "comment",
+                "POST",
+                ResponseLinks.Route.Comment("{del}"),
+                Role.Editor,
+                Resolving<ConsultationId>(CommentOrResolveThread)
+            )
             {
                 AllowedButtonValues = [DiscussionButtons.Resolve],
             },
@@ -39,7 +36,11 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
             },
         ];
 
-    private async Task<DeskResponse> CommentOrResolveThread(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> CommentOrResolveThread(
+        DeskRequest request,
+        ConsultationId id,
+        CancellationToken cancellation
+    )
     {
         var text = grains.Consultation(id);
         var command = request.CreateCommand();
@@ -73,7 +74,11 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         };
     }
 
-    private async Task<DeskResponse> DecideAmendment(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> DecideAmendment(
+        DeskRequest request,
+        ConsultationId id,
+        CancellationToken cancellation
+    )
     {
         var text = grains.Consultation(id);
         var amendment = request.RouteNumber("endring") ?? 0;
@@ -86,8 +91,18 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         var read = request.ReadNumber("lest") ?? 0;
         var decided = request.PressedButton switch
         {
-            DiscussionButtons.Renew => await text.RenewAmendment(request.CreateCommand(), amendment, read, cancellation),
-            DiscussionButtons.Reject => await text.RejectAmendment(request.CreateCommand(), amendment, reason, cancellation),
+            DiscussionButtons.Renew => await text.RenewAmendment(
+                request.CreateCommand(),
+                amendment,
+                read,
+                cancellation
+            ),
+            DiscussionButtons.Reject => await text.RejectAmendment(
+                request.CreateCommand(),
+                amendment,
+                reason,
+                cancellation
+            ),
             _ => request.Context.Words.UnknownButton,
         };
         var done = request.PressedButton == DiscussionButtons.Renew ? ResponseMessages.Suggested : SharedMessages.Saved;

@@ -1,11 +1,3 @@
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
-
 namespace NetworkBackend.Web.Desk.Responses.Discussions;
 
 /// <summary>The smallest range in which two texts differ. Offsets count UTF-16 code units, as in amendments.</summary>

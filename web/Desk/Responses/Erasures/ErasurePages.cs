@@ -1,16 +1,6 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Updates;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -36,7 +26,11 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
             _ => $"{part.Kind}:{part.Number}{part.Party}",
         };
 
-    private async Task<DeskResponse> EraseChosenPart(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> EraseChosenPart(
+        DeskRequest request,
+        ConsultationId id,
+        CancellationToken cancellation
+    )
     {
         var text = grains.Consultation(id);
         var parts = await text.Parts(request.By, words: "", cancellation);

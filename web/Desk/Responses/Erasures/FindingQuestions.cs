@@ -1,16 +1,7 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Consultations;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Layout;
 
@@ -27,7 +18,10 @@ internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
         ];
 
     /// <summary>Returns the page with the question; null if the form confirms all findings.</summary>
-    public async Task<DeskResponse?> AskAboutUnconfirmed(DeskRequest request, Outcome<ImmutableArray<FindingView>> found)
+    public async Task<DeskResponse?> AskAboutUnconfirmed(
+        DeskRequest request,
+        Outcome<ImmutableArray<FindingView>> found
+    )
     {
         var open = found.OrEmpty().ExceptBy(ReadConfirmedIds(request), it => it.Id).ToArray();
         if (open is [])

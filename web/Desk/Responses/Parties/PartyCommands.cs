@@ -1,15 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Responses.Parties;
@@ -32,7 +22,8 @@ internal static class PartyCommands
             PartyButtons.HandOver when ReadChosenOrganisations(request, "ny-leder") is [var lead] => (
                 await text.HandOver(command, lead, cancellation)
             ).Refusal,
-            PartyButtons.TakeOff when ReadChosenOrganisations(request, "feil-part") is [var party] && party != request.Organisation =>
+            PartyButtons.TakeOff
+                when ReadChosenOrganisations(request, "feil-part") is [var party] && party != request.Organisation =>
                 await text.Leave(command, party, cancellation),
             PartyButtons.Add or PartyButtons.HandOver or PartyButtons.TakeOff => DeskWords.InvalidInputRefusal(
                 $"{request.Context.Words.ChooseParty}."
@@ -41,7 +32,12 @@ internal static class PartyCommands
                 await text.ChooseSpeakers(command, ReadChosenOrganisations(request, "ordet"), cancellation)
             ).Refusal,
             PartyButtons.Acknowledge => (
-                await text.SeePartyChanges(command, request.Organisation, request.ReadNumber("antall") ?? 0, cancellation)
+                await text.SeePartyChanges(
+                    command,
+                    request.Organisation,
+                    request.ReadNumber("antall") ?? 0,
+                    cancellation
+                )
             ).Refusal,
             PartyButtons.Leave => await text.Leave(command, request.Organisation, cancellation),
             _ => request.Context.Words.UnknownButton,
@@ -49,5 +45,10 @@ internal static class PartyCommands
     }
 
     private static ImmutableArray<OrganisationId> ReadChosenOrganisations(DeskRequest request, string field) =>
-        [.. request.SubmittedFields[field].Where(it => OrganisationId.TryFrom(it, out _)).Select(it => new OrganisationId(it!))];
+        [
+            .. request
+                .SubmittedFields[field]
+                .Where(it => OrganisationId.TryFrom(it, out _))
+                .Select(it => new OrganisationId(it!)),
+        ];
 }

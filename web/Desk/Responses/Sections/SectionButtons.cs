@@ -1,11 +1,3 @@
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
-
 namespace NetworkBackend.Web.Desk.Responses.Sections;
 
 /// <summary>The values of the buttons for a section of a joint text.</summary>

@@ -1,18 +1,9 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Html;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Responses.Consultations;
 using NetworkBackend.Web.Desk.Responses.Discussions;
 using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -40,12 +31,16 @@ public sealed record SectionModel(
     /// <summary>Other organisations that are editing the section now.</summary>
     public ImmutableArray<OrganisationId> OtherCurrentEditors { get; init; } = [];
 
-    /// <summary>The organisation's own text that another one replaced; null if there is none, or if somebody has seen it.</summary>
+    /// <summary>
+    /// The organisation's own text that another one replaced; null if there is none, or if somebody has seen it.
+    /// </summary>
     public ReplacedText? OwnReplacedText { get; init; }
 
     /// <summary>True if the caller may write the section now.</summary>
     public bool MayWrite =>
-        Section is null ? Response.Allows(ResponseAction.AddSection) : Response.WritableSections.Contains(SectionNumber);
+        Section is null
+            ? Response.Allows(ResponseAction.AddSection)
+            : Response.WritableSections.Contains(SectionNumber);
 
     /// <summary>True if the caller may choose who writes the section.</summary>
     public bool CanChooseWriters =>
@@ -128,7 +123,11 @@ internal sealed class SectionPages(
             }
         )(request, cancellation);
 
-    private async Task<Outcome<DeskResponse>> SaveSection(SubmittedEdit edit, SectionModel shown, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveSection(
+        SubmittedEdit edit,
+        SectionModel shown,
+        CancellationToken cancellation
+    )
     {
         var request = edit.MergedRequest;
         var typed = shown.Form.ApplySubmittedChanges(edit.MergedRequest);
@@ -139,7 +138,13 @@ internal sealed class SectionPages(
             Confirmed = FindingQuestions.ReadConfirmedIds(request),
         };
         var grain = grains.Consultation(shown.Consultation.Id);
-        var saved = await grain.WriteSection(request.CreateCommand(), shown.SectionNumber, (int)edit.ExpectedVersion, text, cancellation);
+        var saved = await grain.WriteSection(
+            request.CreateCommand(),
+            shown.SectionNumber,
+            (int)edit.ExpectedVersion,
+            text,
+            cancellation
+        );
         if (saved.Refusal?.Code == "response.findings_open")
         {
             var found = await grain.FindingsInSection(request.By, shown.SectionNumber, text, cancellation);
@@ -157,7 +162,11 @@ internal sealed class SectionPages(
     }
 
     /// <summary>Erases a comment, or else the earlier versions of the section.</summary>
-    private async Task<DeskResponse> EraseCommentOrEarlierVersions(DeskRequest request, SectionModel shown, CancellationToken cancellation)
+    private async Task<DeskResponse> EraseCommentOrEarlierVersions(
+        DeskRequest request,
+        SectionModel shown,
+        CancellationToken cancellation
+    )
     {
         var (part, number) =
             request.ReadText("hva").Length > 0
@@ -185,10 +194,16 @@ internal sealed class SectionPages(
         var seen = await grains
             .Consultation(shown.Consultation.Id)
             .SeeReplaced(request.CreateCommand(), request.Organisation, shown.SectionNumber, cancellation);
-        return seen.Succeeded ? DeskResponse.Redirect(request.Path) : await RenderPage(request.Context.WithError(seen.Refusal), shown);
+        return seen.Succeeded
+            ? DeskResponse.Redirect(request.Path)
+            : await RenderPage(request.Context.WithError(seen.Refusal), shown);
     }
 
-    private async Task<DeskResponse> ProposeAmendment(DeskRequest request, SectionModel shown, CancellationToken cancellation)
+    private async Task<DeskResponse> ProposeAmendment(
+        DeskRequest request,
+        SectionModel shown,
+        CancellationToken cancellation
+    )
     {
         var grain = grains.Consultation(shown.Consultation.Id);
         var basedOn = request.ReadNumber("fra-versjon") ?? 0;
@@ -197,7 +212,9 @@ internal sealed class SectionPages(
         if (!before.Succeeded || MinimalEdit.Between(before.Value.Text, proposal) is not { } change)
         {
             return await RenderPage(
-                before.Succeeded ? request.Context.WithError(request.Context.Words.NothingChanged) : request.Context.WithError(before.Refusal),
+                before.Succeeded
+                    ? request.Context.WithError(request.Context.Words.NothingChanged)
+                    : request.Context.WithError(before.Refusal),
                 shown
             );
         }

@@ -2,13 +2,6 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Versions;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Responses.Sections;
@@ -23,7 +16,10 @@ internal sealed class SectionVersions(IGrainFactory grains) : IVersionedTextKind
     /// <summary>Finds a section. For the lead and for those who write it.</summary>
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.RouteId<ConsultationId>() is not { } id || !int.TryParse(request.RouteValues["del"], out var number))
+        if (
+            request.RouteId<ConsultationId>() is not { } id
+            || !int.TryParse(request.RouteValues["del"], out var number)
+        )
         {
             return null;
         }

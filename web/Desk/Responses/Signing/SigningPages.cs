@@ -1,16 +1,8 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
 using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
 namespace NetworkBackend.Web.Desk.Responses.Signing;
@@ -24,7 +16,11 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
             new("sign", "POST", ResponseLinks.Route.Sign, Role.Leader, Resolving<ConsultationId>(RecordVerdict)),
         ];
 
-    private async Task<DeskResponse> RecordVerdict(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> RecordVerdict(
+        DeskRequest request,
+        ConsultationId id,
+        CancellationToken cancellation
+    )
     {
         if (request.HasField(PersonalDataQuestion.Correct))
         {

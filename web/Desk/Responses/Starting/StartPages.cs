@@ -1,17 +1,11 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Html;
-using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
 using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
 using NetworkBackend.Web.Desk.Responses.Parties;
 using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
 using NetworkBackend.Web.Desk.Words;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -22,13 +16,23 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("beginResponse", "POST", ResponseLinks.Route.Start, Role.Editor, Resolving<ConsultationId>(StartJointText))
+            new(
+                "beginResponse",
+                "POST",
+                ResponseLinks.Route.Start,
+                Role.Editor,
+                Resolving<ConsultationId>(StartJointText)
+            )
             {
                 AllowedButtonValues = [ResponseButtons.AskAtOnce],
             },
         ];
 
-    private async Task<DeskResponse> StartJointText(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> StartJointText(
+        DeskRequest request,
+        ConsultationId id,
+        CancellationToken cancellation
+    )
     {
         var text = grains.Consultation(id);
         var profile = (await text.Get(request.By, cancellation)).Value?.Profile;
@@ -40,7 +44,10 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         var lead = (await text.Lead(request.By, cancellation)).Value?.Centre;
         if (lead is not null && lead != request.Organisation)
         {
-            return await page.Show(request.WithError(DeskWords.InvalidInputRefusal(request.Context.Words.OthersBeganFirst)), cancellation);
+            return await page.Show(
+                request.WithError(DeskWords.InvalidInputRefusal(request.Context.Words.OthersBeganFirst)),
+                cancellation
+            );
         }
 
         var response = await ReadNewResponse(request, profile, cancellation);
@@ -104,7 +111,10 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         var draft = request.ReadText(SectionPages.TextField).TrimStart('\n').NormalizeLeniently();
         if (!string.IsNullOrWhiteSpace(draft))
         {
-            return [new(usual[0], draft, Contributors: null) { Confirmed = FindingQuestions.ReadConfirmedIds(request) }];
+            return
+            [
+                new(usual[0], draft, Contributors: null) { Confirmed = FindingQuestions.ReadConfirmedIds(request) },
+            ];
         }
 
         var titles = profile.Questions.IsEmpty ? usual : profile.Questions;

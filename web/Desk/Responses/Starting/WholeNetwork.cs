@@ -1,14 +1,5 @@
-using System.Collections.Immutable;
-using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
 using NetworkBackend.Web.Desk.Setup;
 
 namespace NetworkBackend.Web.Desk.Responses.Starting;
@@ -30,13 +21,20 @@ internal sealed record WholeNetwork(NetworkId Id, ImmutableArray<OrganisationId>
         return networks.RemoveAll(it => it.OtherActiveCentres.IsEmpty);
     }
 
-    /// <summary>The centres of the ticked networks. A lead may ask any centre, so its own membership is not checked again.</summary>
-    public static async Task<IEnumerable<OrganisationId>> LoadCentresOfTicked(DeskRequest request, CancellationToken cancellation)
+    /// <summary>
+    /// The centres of the ticked networks. A lead may ask any centre, so its own membership is not checked again.
+    /// </summary>
+    public static async Task<IEnumerable<OrganisationId>> LoadCentresOfTicked(
+        DeskRequest request,
+        CancellationToken cancellation
+    )
     {
         var ticked = request
             .Context.Site.Networks.Select(it => it.Id)
             .Where(it => request.SubmittedFields[FieldName].Contains(it.Value));
-        return (await LoadWithOtherCentres(request.Context, ticked, cancellation)).SelectMany(it => it.OtherActiveCentres);
+        return (await LoadWithOtherCentres(request.Context, ticked, cancellation)).SelectMany(it =>
+            it.OtherActiveCentres
+        );
     }
 
     private static async Task<ImmutableArray<WholeNetwork>> LoadWithOtherCentres(

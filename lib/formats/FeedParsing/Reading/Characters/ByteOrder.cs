@@ -19,7 +19,9 @@ internal static class ByteOrder
             _ => null,
         };
 
-    /// <summary>The encoding in which the first character can begin a feed; null if it is neither UTF-16 nor UTF-32.</summary>
+    /// <summary>
+    /// The encoding in which the first character can begin a feed; null if it is neither UTF-16 nor UTF-32.
+    /// </summary>
     public static Encoding? GuessByFirstCharacter(ReadOnlySpan<byte> bytes) =>
         bytes switch
         {

@@ -10,8 +10,9 @@ internal static class ControlCharacters
     private static readonly SearchValues<char> separators = SearchValues.Create("\v\f\u001C\u001D\u001E\u001F");
 
     /// <summary>
-    /// Reads U+0080 to U+009F as the characters of windows-1252 with these numbers, like browsers do. Separators become blanks: the vertical tab, which Word
-    /// uses for a line break, the form feed, and the separators of ASCII. Other control characters stay.
+    /// Reads U+0080 to U+009F as the characters of windows-1252 with these numbers, like browsers do. Separators become
+    /// blanks: the vertical tab, which Word uses for a line break, the form feed, and the separators of ASCII. Other
+    /// control characters stay.
     /// </summary>
     public static string Repair(string text)
     {
@@ -38,6 +39,9 @@ internal static class ControlCharacters
             _ => given,
         };
 
-    /// <summary>The character of windows-1252 with a number from 128 to 159; the control character itself for the five unused numbers.</summary>
+    /// <summary>
+    /// The character of windows-1252 with a number from 128 to 159; the control character itself for the five unused
+    /// numbers.
+    /// </summary>
     public static char FromWindows1252(int number) => windows.GetString([(byte)number])[0];
 }

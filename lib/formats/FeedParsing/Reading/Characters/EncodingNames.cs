@@ -18,7 +18,8 @@ internal static class EncodingNames
         };
 
     /// <summary>
-    /// Normalises common names. Texts that are declared as Latin-1 or ASCII often contain the quotation marks and dashes of windows-1252, which includes both.
+    /// Normalises common names. Texts that are declared as Latin-1 or ASCII often contain the quotation marks and
+    /// dashes of windows-1252, which includes both.
     /// </summary>
     private static string NormaliseName(string name) =>
         name switch

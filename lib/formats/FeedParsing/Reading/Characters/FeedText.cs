@@ -4,12 +4,14 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Sources.Reading.Characters;
 
 /// <summary>
-/// Decodes the bytes of a feed. A declared encoding is used only if the bytes agree. The order is: byte order mark, UTF-16 and UTF-32 by their zeros, the HTTP
-/// header, the XML declaration, UTF-8, and windows-1252.
+/// Decodes the bytes of a feed. A declared encoding is used only if the bytes agree. The order is: byte order mark,
+/// UTF-16 and UTF-32 by their zeros, the HTTP header, the XML declaration, UTF-8, and windows-1252.
 /// </summary>
 internal static partial class FeedText
 {
-    /// <summary>The number of bytes in which an XML declaration is searched. Some feeds have a line or two before it.</summary>
+    /// <summary>
+    /// The number of bytes in which an XML declaration is searched. Some feeds have a line or two before it.
+    /// </summary>
     private const int Beginning = 1024;
 
     public static string Decode(ReadOnlySpan<byte> bytes, string? contentType, FlawList flaws)

@@ -5,8 +5,8 @@ using System.Text.Unicode;
 namespace NetworkBackend.Sources.Reading.Characters;
 
 /// <summary>
-/// Decodes UTF-8, and invalid sequences as windows-1252. Text in one of them rarely looks valid in the other, so this also works for texts that were combined
-/// from both.
+/// Decodes UTF-8, and invalid sequences as windows-1252. Text in one of them rarely looks valid in the other, so this
+/// also works for texts that were combined from both.
 /// </summary>
 internal static class MixedText
 {

@@ -5,9 +5,10 @@ using NetworkBackend.Shared.Calendars;
 namespace NetworkBackend.Sources.Reading.Dates;
 
 /// <summary>
-/// Parses dates in all common forms: RFC 822 with its obsolete zones and two-digit years, ISO 8601, seconds since 1970, and free forms in Norwegian and
-/// English. A wrong weekday is ignored. A time without a zone is local time if the language is one of Norway's, and UTC otherwise. Many programs declare every
-/// feed as English, so the configured language of the source counts, too.
+/// Parses dates in all common forms: RFC 822 with its obsolete zones and two-digit years, ISO 8601, seconds since 1970,
+/// and free forms in Norwegian and English. A wrong weekday is ignored. A time without a zone is local time if the
+/// language is one of Norway's, and UTC otherwise. Many programs declare every feed as English, so the configured
+/// language of the source counts, too.
 /// </summary>
 internal static partial class FeedDates
 {
@@ -59,7 +60,9 @@ internal static partial class FeedDates
         return ParseUnixTime(text) ?? ParseIso8601(text, language) ?? ParseFreeForm(text, language);
     }
 
-    /// <summary>Removes comments in brackets (RFC 822, 3.1.4). A zone in one is used if the date has no other.</summary>
+    /// <summary>
+    /// Removes comments in brackets (RFC 822, 3.1.4). A zone in one is used if the date has no other.
+    /// </summary>
     private static string WithoutComments(string text)
     {
         var zone = "";
@@ -109,7 +112,9 @@ internal static partial class FeedDates
         );
     }
 
-    /// <summary>Parses day and month by name or number, a year, and an optional time, with either the day or the month first.</summary>
+    /// <summary>
+    /// Parses day and month by name or number, a year, and an optional time, with either the day or the month first.
+    /// </summary>
     private static FeedDate? ParseFreeForm(string text, string? language)
     {
         var clock = TimePattern().Match(text);
@@ -160,11 +165,20 @@ internal static partial class FeedDates
         return null;
     }
 
-    /// <summary>The zone at the beginning of a text, with preceding blanks; empty if another word begins there, such as a month.</summary>
+    /// <summary>
+    /// The zone at the beginning of a text, with preceding blanks; empty if another word begins there, such as a month.
+    /// </summary>
     private static string LeadingZone(string text) =>
         ZonePattern().Match(text) is { Success: true, Value: var zone } && Zones.IsKnown(zone) ? zone : "";
 
-    private static FeedDate? CreateDate(int? year, int? month, int? day, ParsedTime? clock, string zone, string? language)
+    private static FeedDate? CreateDate(
+        int? year,
+        int? month,
+        int? day,
+        ParsedTime? clock,
+        string zone,
+        string? language
+    )
     {
         if (
             year is not (>= 1000 and <= 9998)
@@ -201,7 +215,9 @@ internal static partial class FeedDates
             ? int.Parse(digits, CultureInfo.InvariantCulture)
             : null;
 
-    /// <summary>Two digits up to 49 belong to this century; three digits are counted from 1900 (RFC 2822, 4.3).</summary>
+    /// <summary>
+    /// Two digits up to 49 belong to this century; three digits are counted from 1900 (RFC 2822, 4.3).
+    /// </summary>
     private static int? ParseYear(string digits)
     {
         if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var year))

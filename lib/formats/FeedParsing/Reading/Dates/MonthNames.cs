@@ -1,9 +1,10 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 
 namespace NetworkBackend.Sources.Reading.Dates;
 
-/// <summary>The names of months in Norwegian, English and Northern Sámi, also abbreviated to three or more letters.</summary>
+/// <summary>
+/// The names of months in Norwegian, English and Northern Sámi, also abbreviated to three or more letters.
+/// </summary>
 internal static class MonthNames
 {
     // csharpier-ignore

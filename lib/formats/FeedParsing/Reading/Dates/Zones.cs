@@ -3,7 +3,9 @@ using System.Globalization;
 
 namespace NetworkBackend.Sources.Reading.Dates;
 
-/// <summary>Time zones by the names in dates (RFC 822, 5.1, with the corrections of RFC 2822, 4.3), and common European ones.</summary>
+/// <summary>
+/// Time zones by the names in dates (RFC 822, 5.1, with the corrections of RFC 2822, 4.3), and common European ones.
+/// </summary>
 internal static class Zones
 {
     // csharpier-ignore
@@ -21,10 +23,12 @@ internal static class Zones
 
     /// <summary>The offset from UTC, also for places such as Europe/Oslo, where it changes with the season.</summary>
     /// <param name="local">The local time.</param>
-    public static TimeSpan? UtcOffsetOf(string zone, DateTime local) => UtcOffsetOf(zone) ?? FindByIanaName(zone)?.GetUtcOffset(local);
+    public static TimeSpan? UtcOffsetOf(string zone, DateTime local) =>
+        UtcOffsetOf(zone) ?? FindByIanaName(zone)?.GetUtcOffset(local);
 
     /// <summary>
-    /// The offset from UTC; null for a missing or unknown zone. Military letters count as UTC, because their specification had the wrong sign.
+    /// The offset from UTC; null for a missing or unknown zone. Military letters count as UTC, because their
+    /// specification had the wrong sign.
     /// </summary>
     public static TimeSpan? UtcOffsetOf(string zone)
     {

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Sources.Reading.Characters;
 using NetworkBackend.Sources.Reading.Dates;
 using NetworkBackend.Sources.Reading.Markup;
@@ -36,9 +35,16 @@ internal static class AtomParser
             WebSubHubUrls = LinkUrlsWithRelation(links, "hub", at, reading),
             PollingRhythm = FeedRhythmParser.ReadFromChannel(feed),
             GeneratedAt = FeedDates
-                .ParsePlausibleDate(feed.ChildText(space, "updated") ?? feed.ChildText(space, "modified"), language, reading)
+                .ParsePlausibleDate(
+                    feed.ChildText(space, "updated") ?? feed.ChildText(space, "modified"),
+                    language,
+                    reading
+                )
                 ?.Instant,
-            Items = [.. entries.Take(FeedReader.MostItems).Select(it => ReadEntry(it, space, language, at, home, reading))],
+            Items =
+            [
+                .. entries.Take(FeedReader.MostItems).Select(it => ReadEntry(it, space, language, at, home, reading)),
+            ],
         };
     }
 
@@ -51,17 +57,20 @@ internal static class AtomParser
         FeedParseContext reading
     )
     {
-        var language = FeedLanguages.PrimarySubtag(entry["xml:lang"] ?? entry.FirstChildNamed(space, "content")?["xml:lang"])
-            ?? feedsLanguage;
+        var language = FeedLanguages.PrimarySubtag(
+            entry["xml:lang"] ?? entry.FirstChildNamed(space, "content")?["xml:lang"]
+        ) ?? feedsLanguage;
         var at = Addresses.ResolveBase(entry["xml:base"], feedsBase);
         var content = entry.FirstChildNamed(space, "content");
-        var address = LinkUrlsWithRelation([.. entry.ChildrenNamed(space, "link")], "alternate", at, reading).FirstOrDefault()
+        var address = LinkUrlsWithRelation([.. entry.ChildrenNamed(space, "link")], "alternate", at, reading)
+            .FirstOrDefault()
             ?? Addresses.ToAbsolute(content?["src"], at, reading.Flaws);
         var within = Addresses.BaseForItemText(address, home, at, reading.FeedUrl);
         return new()
         {
             Id = entry.ChildText(space, "id"),
-            Title = ReadTitle(entry.FirstChildNamed(space, "title")) ?? FeedHeading.FromHtml(entry.ChildText("media", "title")),
+            Title = ReadTitle(entry.FirstChildNamed(space, "title"))
+                ?? FeedHeading.FromHtml(entry.ChildText("media", "title")),
             Url = address,
             ContentHtml = ContentAsHtml(content),
             SummaryHtml = ContentAsHtml(entry.FirstChildNamed(space, "summary")),
@@ -100,12 +109,17 @@ internal static class AtomParser
         };
     }
 
-    /// <summary>The authors of the entry, otherwise of the feed that it was copied from, otherwise of this feed (4.2.1).</summary>
+    /// <summary>
+    /// The authors of the entry, otherwise of the feed that it was copied from, otherwise of this feed (4.2.1).
+    /// </summary>
     private static string?[] ReadAuthors(Element entry, string space)
     {
         foreach (var element in (Element?[])[entry, entry.FirstChildNamed(space, "source"), entry.Parent])
         {
-            string?[] names = [.. (element?.ChildrenNamed(space, "author") ?? []).Select(it => it.ChildText(space, "name"))];
+            string?[] names =
+            [
+                .. (element?.ChildrenNamed(space, "author") ?? []).Select(it => it.ChildText(space, "name")),
+            ];
             if (names.Length > 0)
             {
                 return names;
@@ -123,7 +137,9 @@ internal static class AtomParser
             return null;
         }
 
-        return title.HasChildElements ? FeedHeading.CollapseWhiteSpace(title.Text) : FeedHeading.FromHtml(DecodeIfBase64(title));
+        return title.HasChildElements
+            ? FeedHeading.CollapseWhiteSpace(title.Text)
+            : FeedHeading.FromHtml(DecodeIfBase64(title));
     }
 
     /// <summary>The content as HTML (RFC 4287, 4.1.3); null if it is not text.</summary>
@@ -170,7 +186,10 @@ internal static class AtomParser
 
         try
         {
-            return CharacterReferences.RemoveForbiddenCharacters(FeedText.Decode(Convert.FromBase64String(text.Text), null, new FlawList()), new FlawList());
+            return CharacterReferences.RemoveForbiddenCharacters(
+                FeedText.Decode(Convert.FromBase64String(text.Text), null, new FlawList()),
+                new FlawList()
+            );
         }
         catch (FormatException)
         {
@@ -181,12 +200,19 @@ internal static class AtomParser
     private static bool IsBase64(Element? text) =>
         text?["mode"]?.Trim().Equals("base64", StringComparison.OrdinalIgnoreCase) == true;
 
-    private static ImmutableArray<string> LinkUrlsWithRelation(Element[] links, string relation, Uri at, FeedParseContext reading) =>
+    private static ImmutableArray<string> LinkUrlsWithRelation(
+        Element[] links,
+        string relation,
+        Uri at,
+        FeedParseContext reading
+    ) =>
         [
             .. links
                 .Where(it => (it["rel"] ?? "alternate") == relation)
                 .OrderBy(it => it["type"] is null or "text/html" ? 0 : 1)
-                .Select(it => Addresses.ToAbsolute(it["href"], Addresses.ResolveBase(it["xml:base"], at), reading.Flaws))
+                .Select(it =>
+                    Addresses.ToAbsolute(it["href"], Addresses.ResolveBase(it["xml:base"], at), reading.Flaws)
+                )
                 .OfType<string>(),
         ];
 }

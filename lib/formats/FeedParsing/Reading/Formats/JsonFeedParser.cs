@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using NetworkBackend.Sources.Reading.Characters;
 using NetworkBackend.Sources.Reading.Dates;
@@ -96,10 +95,19 @@ internal static class JsonFeedParser
         }
     }
 
-    private static FeedItem ReadItem(JsonElement item, JsonElement feed, string? feedsLanguage, FeedParseContext reading)
+    private static FeedItem ReadItem(
+        JsonElement item,
+        JsonElement feed,
+        string? feedsLanguage,
+        FeedParseContext reading
+    )
     {
         var language = FeedLanguages.PrimarySubtag(item.TextProperty("language")) ?? feedsLanguage;
-        var address = Addresses.ToAbsolute(item.TextProperty("url") ?? item.TextProperty("external_url"), reading.FeedUrl, reading.Flaws);
+        var address = Addresses.ToAbsolute(
+            item.TextProperty("url") ?? item.TextProperty("external_url"),
+            reading.FeedUrl,
+            reading.Flaws
+        );
         return new()
         {
             Id = item.TextProperty("id"),
@@ -127,7 +135,9 @@ internal static class JsonFeedParser
     private static ImmutableArray<string?> ReadAuthors(JsonElement element) =>
         [
             .. element.ObjectsInArray("authors").Select(it => it.TextProperty("name")),
-            .. element.FindProperty("author") is { ValueKind: JsonValueKind.Object } one ? new[] { one.TextProperty("name") } : [],
+            .. element.FindProperty("author") is { ValueKind: JsonValueKind.Object } one
+                ? new[] { one.TextProperty("name") }
+                : [],
         ];
 
     private static ImmutableArray<FeedMedia> ReadMedia(JsonElement item, FeedParseContext reading)
@@ -160,7 +170,14 @@ internal static class JsonFeedParser
             && seconds > 0
                 ? seconds
                 : null;
-        return new(address, type, length, isImage, FeedHeading.CollapseWhiteSpace(json.TextProperty("title")), duration);
+        return new(
+            address,
+            type,
+            length,
+            isImage,
+            FeedHeading.CollapseWhiteSpace(json.TextProperty("title")),
+            duration
+        );
     }
 
     private static JsonElement? FindProperty(this JsonElement element, string name) =>
@@ -174,7 +191,8 @@ internal static class JsonFeedParser
     private static string? TextProperty(this JsonElement element, string name) =>
         element.FindProperty(name) switch
         {
-            { ValueKind: JsonValueKind.String } json => DecodeString(json) is { } text && !string.IsNullOrWhiteSpace(text)
+            { ValueKind: JsonValueKind.String } json => DecodeString(json) is { } text
+            && !string.IsNullOrWhiteSpace(text)
                 ? text
                 : null,
             { ValueKind: JsonValueKind.Number } json => json.GetRawText(),

@@ -3,8 +3,8 @@ using System.Text;
 namespace NetworkBackend.Sources.Reading.Formats;
 
 /// <summary>
-/// Repairs common faults of JSON that was concatenated from strings: control characters in texts, and a missing end. An incomplete document is cut after its
-/// last complete value.
+/// Repairs common faults of JSON that was concatenated from strings: control characters in texts, and a missing end. An
+/// incomplete document is cut after its last complete value.
 /// </summary>
 internal static class JsonRepair
 {

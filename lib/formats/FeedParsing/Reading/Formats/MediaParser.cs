@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Sources.Reading.Markup;
 
@@ -23,11 +22,14 @@ internal static class MediaParser
                 )
                 .Concat(
                     item.ChildrenNamed("media", "content")
-                        .Concat(item.ChildrenNamed("media", "group").SelectMany(it => it.ChildrenNamed("media", "content")))
+                        .Concat(
+                            item.ChildrenNamed("media", "group").SelectMany(it => it.ChildrenNamed("media", "content"))
+                        )
                         .Select(it => ReadMediaElement(item, it, it["url"], it["filesize"], at, reading))
                 )
                 .Concat(
-                    PreviewImageElements(item).Select(it => ReadMediaElement(item, it, it["url"] ?? it["href"], length: null, at, reading))
+                    PreviewImageElements(item)
+                        .Select(it => ReadMediaElement(item, it, it["url"] ?? it["href"], length: null, at, reading))
                 )
                 .OfType<FeedMedia>()
                 .DistinctBy(it => it.Url)
@@ -119,6 +121,8 @@ internal static class AuthorNames
             open >= 0 && close > open
                 ? plain[(open + 1)..close]
                 : string.Join(' ', plain.Split(' ').Where(it => !it.Contains('@', StringComparison.Ordinal)));
-        return rest.Contains('@', StringComparison.Ordinal) ? null : FeedHeading.CollapseWhiteSpace(rest.Trim('"', ' '));
+        return rest.Contains('@', StringComparison.Ordinal)
+            ? null
+            : FeedHeading.CollapseWhiteSpace(rest.Trim('"', ' '));
     }
 }

@@ -1,11 +1,13 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Sources.Reading.Dates;
 using NetworkBackend.Sources.Reading.Markup;
 
 namespace NetworkBackend.Sources.Reading.Formats;
 
-/// <summary>Parses RSS 0.90 to 2.0 (rssboard.org/rss-specification) and RDF (web.resource.org/rss/1.0/spec), with common extension modules.</summary>
+/// <summary>
+/// Parses RSS 0.90 to 2.0 (rssboard.org/rss-specification) and RDF (web.resource.org/rss/1.0/spec), with common
+/// extension modules.
+/// </summary>
 internal static class RssParser
 {
     private const string Rss = "";
@@ -18,7 +20,9 @@ internal static class RssParser
         );
         var at = Addresses.ResolveBase(channel.InheritedAttribute("xml:base"), reading.FeedUrl);
         var written = FeedDates.ParsePlausibleDate(
-            channel.ChildText(Rss, "lastbuilddate") ?? channel.ChildText(Rss, "pubdate") ?? channel.ChildText("dc", "date"),
+            channel.ChildText(Rss, "lastbuilddate")
+                ?? channel.ChildText(Rss, "pubdate")
+                ?? channel.ChildText("dc", "date"),
             language,
             reading
         );
@@ -55,9 +59,16 @@ internal static class RssParser
         };
     }
 
-    private static FeedItem ReadItem(Element item, string? feedsLanguage, Uri feedsBase, string? home, FeedParseContext reading)
+    private static FeedItem ReadItem(
+        Element item,
+        string? feedsLanguage,
+        Uri feedsBase,
+        string? home,
+        FeedParseContext reading
+    )
     {
-        var language = FeedLanguages.PrimarySubtag(item.ChildText("dc", "language") ?? item["xml:lang"]) ?? feedsLanguage;
+        var language = FeedLanguages.PrimarySubtag(item.ChildText("dc", "language") ?? item["xml:lang"])
+            ?? feedsLanguage;
         var at = Addresses.ResolveBase(item["xml:base"], feedsBase);
         var guid = item.FirstChildNamed(Rss, "guid");
         var id = guid?.Text.Trim() is { Length: > 0 } given ? given : item["rdf:about"];
@@ -84,7 +95,9 @@ internal static class RssParser
             ),
             Url = address,
             ContentHtml = NonBlankHtml(
-                item.FirstChildNamed("content", "encoded") ?? item.FirstChildNamed("xhtml", "body") ?? item.FirstChildNamed("atom", "content")
+                item.FirstChildNamed("content", "encoded")
+                    ?? item.FirstChildNamed("xhtml", "body")
+                    ?? item.FirstChildNamed("atom", "content")
             ),
             SummaryHtml = NonBlankHtml(
                 item.FirstChildNamed(Rss, "description")
@@ -134,7 +147,12 @@ internal static class RssParser
     private static string? NonBlankHtml(Element? element) =>
         element?.ContentAsHtml is { } html && !string.IsNullOrWhiteSpace(html) ? html : null;
 
-    private static ImmutableArray<string> LinkUrlsWithRelation(Element[] links, string relation, Uri at, FeedParseContext reading) =>
+    private static ImmutableArray<string> LinkUrlsWithRelation(
+        Element[] links,
+        string relation,
+        Uri at,
+        FeedParseContext reading
+    ) =>
         [
             .. links
                 .Where(it => it["rel"] == relation)

@@ -5,7 +5,9 @@ using NetworkBackend.Sources.Reading.Characters;
 
 namespace NetworkBackend.Sources.Reading.Markup;
 
-/// <summary>Resolves the character references of XML and HTML. Entities that a document declares are never resolved.</summary>
+/// <summary>
+/// Resolves the character references of XML and HTML. Entities that a document declares are never resolved.
+/// </summary>
 internal static class CharacterReferences
 {
     /// <summary>The maximum length of a name, longer than any in HTML.</summary>
@@ -36,7 +38,9 @@ internal static class CharacterReferences
         return RemoveForbiddenCharacters(text.ToString(), flaws);
     }
 
-    /// <summary>Replaces control characters by what was meant, and removes characters that are not allowed in documents.</summary>
+    /// <summary>
+    /// Replaces control characters by what was meant, and removes characters that are not allowed in documents.
+    /// </summary>
     public static string RemoveForbiddenCharacters(string text, FlawList flaws)
     {
         text = ControlCharacters.Repair(text);

@@ -3,7 +3,10 @@ using System.Text;
 
 namespace NetworkBackend.Sources.Reading.Markup;
 
-/// <summary>An element of a feed, with its name in lower case. The depth is limited to <see cref="ElementTree.Deepest"/>, so recursion is safe.</summary>
+/// <summary>
+/// An element of a feed, with its name in lower case. The depth is limited to <see cref="ElementTree.Deepest"/>, so
+/// recursion is safe.
+/// </summary>
 /// <param name="parent">The outer element.</param>
 /// <param name="space">The usual prefix of its namespace: "" for RSS, "?" for an unknown one.</param>
 /// <param name="name">The name without its prefix.</param>
@@ -48,9 +51,11 @@ internal sealed class Element(
 
     public bool HasName(string space, string name) => Namespace == space && Name == name;
 
-    public IEnumerable<Element> ChildrenNamed(string space, string name) => Children.Where(it => it.HasName(space, name));
+    public IEnumerable<Element> ChildrenNamed(string space, string name) =>
+        Children.Where(it => it.HasName(space, name));
 
-    public Element? FirstChildNamed(string space, string name) => Children.FirstOrDefault(it => it.HasName(space, name));
+    public Element? FirstChildNamed(string space, string name) =>
+        Children.FirstOrDefault(it => it.HasName(space, name));
 
     /// <summary>The trimmed text of the first child with this name that is not empty.</summary>
     public string? ChildText(string space, string name) =>

@@ -120,7 +120,10 @@ internal sealed class ElementTree(FlawList flaws)
         while (PopOpenTag() != tag) { }
     }
 
-    /// <summary>Closes elements that cannot contain the next one: items are never nested, and neither are the text elements of an item.</summary>
+    /// <summary>
+    /// Closes elements that cannot contain the next one: items are never nested, and neither are the text elements of
+    /// an item.
+    /// </summary>
     private void CloseElementsThatCannotContain(string tag)
     {
         if (tag is "item" or "entry" && _openTags.GetValueOrDefault(tag) > 0)

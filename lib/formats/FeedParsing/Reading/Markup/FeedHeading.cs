@@ -23,7 +23,11 @@ internal static partial class FeedHeading
     /// <summary>Normalises white space in text without markup.</summary>
     public static string? CollapseWhiteSpace(string? text)
     {
-        var line = text is null ? "" : WhiteSpacePattern().Replace(CharacterReferences.RemoveForbiddenCharacters(text, new FlawList()), " ").Trim();
+        var line = text is null
+            ? ""
+            : WhiteSpacePattern()
+                .Replace(CharacterReferences.RemoveForbiddenCharacters(text, new FlawList()), " ")
+                .Trim();
         return line.Length == 0 ? null : line;
     }
 

@@ -80,7 +80,11 @@ internal static class FeedNamespaces
         return prefixes.Contains(prefix) ? prefix : Unknown;
     }
 
-    private static string? FindNamespaceUri(Element parent, IReadOnlyDictionary<string, string>? declared, string prefix)
+    private static string? FindNamespaceUri(
+        Element parent,
+        IReadOnlyDictionary<string, string>? declared,
+        string prefix
+    )
     {
         if (declared is not null && declared.TryGetValue(prefix, out var address))
         {

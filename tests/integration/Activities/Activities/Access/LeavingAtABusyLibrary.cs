@@ -2,7 +2,6 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api;
 using NetworkBackend.Attention;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities.Access;
 

@@ -1,13 +1,12 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Activities.Access;
 
 /// <summary>
-/// Two worlds that differ only in who one participant is. Outsiders look for Kari in both: somebody at the sign-up form, a partner, and a key that only writes.
+/// Two worlds that differ only in who one participant is. Outsiders look for Kari in both: somebody at the sign-up
+/// form, a partner, and a key that only writes.
 /// </summary>
 [Collection("site")]
 [Trait("Size", "rest")]
@@ -159,11 +158,14 @@ public partial class LookingForSomebody(RunningGateway gateway)
         }
     }
 
-    /// <summary>Far ahead, because the e-mail about a change no longer asks for a choice once the activity has begun.</summary>
+    /// <summary>
+    /// Far ahead, because the e-mail about a change no longer asks for a choice once the activity has begun.
+    /// </summary>
     private static async Task PutOff(RunningGateway on, string there)
     {
         var to = (await on.Operator.Get(there)).Text("format");
-        await on.Operator.Post(
+        await on
+            .Operator.Post(
                 $"{there}/shape",
                 new
                 {
@@ -172,7 +174,8 @@ public partial class LookingForSomebody(RunningGateway gateway)
                     reason = "Ny dag",
                 },
                 IfMatch.Any
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
     }
 
     private static async Task TakePlace(RunningGateway on, string there)

@@ -2,12 +2,12 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Activities.Access;
 
-/// <summary>Whoever once had a private link can lose it, and only the participant's own link shows what is stored.</summary>
+/// <summary>
+/// Whoever once had a private link can lose it, and only the participant's own link shows what is stored.
+/// </summary>
 [Collection("site")]
 [Trait("Size", "rest")]
 public class LosingAPrivateLink(RunningGateway gateway)
@@ -94,7 +94,10 @@ public class LosingAPrivateLink(RunningGateway gateway)
         """{ "phone": "+47 90000000", "email": "KARI@senteret.example", "name": "Kari Nes", "note": "Tolk" }""",
         false
     )]
-    public async Task a_correction_replaces_the_private_link_only_if_email_or_phone_changes(string correction, bool isReplaced)
+    public async Task a_correction_replaces_the_private_link_only_if_email_or_phone_changes(
+        string correction,
+        bool isReplaced
+    )
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var made = await editor.Post(
@@ -108,7 +111,9 @@ public class LosingAPrivateLink(RunningGateway gateway)
             }
         );
 
-        var corrected = await editor.Send("PATCH", $"{there}/registrations/{made.Text("id")}", Client.Raw(correction)).IsStatus(200);
+        var corrected = await editor
+            .Send("PATCH", $"{there}/registrations/{made.Text("id")}", Client.Raw(correction))
+            .IsStatus(200);
 
         Assert.Equal(isReplaced, await gateway.Behind(made.Text("privateLink")) is null);
         Assert.Equal(

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities.Access;
 
@@ -29,7 +28,11 @@ public class SharingAMailbox(RunningGateway gateway)
     [Theory]
     [InlineData("kari", true, true), InlineData("Kari Anne", true, false)]
     [InlineData("Kari", false, false), InlineData("Ola", true, false)]
-    public async Task a_cancellation_email_mentions_a_remaining_sign_up_only_with_the_same_name_and_address(string name, bool isShared, bool isMentioned)
+    public async Task a_cancellation_email_mentions_a_remaining_sign_up_only_with_the_same_name_and_address(
+        string name,
+        bool isShared,
+        bool isMentioned
+    )
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");

@@ -1,8 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Keys;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Activities.Access;
 
@@ -89,7 +87,8 @@ public class WritingWithoutReading(RunningGateway gateway)
 
         await older.Patch($"{there}/registrations/{made.Value!.Id}", new { note = "Tolk" }).IsStatus(200);
         await newer.Patch($"{there}/registrations/{made.Value.Id}", new { note = "Tolk" }).IsStatus(404);
-        await older.Post(
+        await older
+            .Post(
                 $"{there}/registrations",
                 new
                 {
@@ -97,6 +96,7 @@ public class WritingWithoutReading(RunningGateway gateway)
                     name = "Ola",
                     phone = "912 34 567",
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
     }
 }

@@ -1,8 +1,6 @@
 using System.Text;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
@@ -13,7 +11,9 @@ public class BeingCertified
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task only_the_attendee_and_organisers_get_a_certificate_until_the_retention_period_ends(DatabaseKind kind)
+    public async Task only_the_attendee_and_organisers_get_a_certificate_until_the_retention_period_ends(
+        DatabaseKind kind
+    )
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);

@@ -1,7 +1,6 @@
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.Activities.Desk;
@@ -38,7 +37,11 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     [Theory]
     [InlineData("adgang", "SignUp", "open"), InlineData("adgang", "WalkIn", "confirmed")]
     [InlineData("senere", "on", "confirmed"), InlineData("pamelding", "kurs.example", "confirmed")]
-    public async Task publishing_opens_sign_up_only_if_the_form_asks_for_sign_up_here_and_now(string field, string answer, string state)
+    public async Task publishing_opens_sign_up_only_if_the_form_asks_for_sign_up_here_and_now(
+        string field,
+        string answer,
+        string state
+    )
     {
         await Publish((field, answer));
         Assert.Equal(state, await Stored("state"));

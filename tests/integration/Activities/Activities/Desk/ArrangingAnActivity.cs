@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.Activities.Desk;
@@ -53,7 +52,9 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         Assert.Equal("navn", visitor.Page.QuerySelector("[autofocus]")!.GetAttribute("name"));
     }
 
-    /// <summary>As after a double click, or Back and sending again. The link is the only way to what is stored.</summary>
+    /// <summary>
+    /// As after a double click, or Back and sending again. The link is the only way to what is stored.
+    /// </summary>
     [Fact]
     public async Task a_resubmitted_sign_up_form_registers_once_and_opens_the_same_private_page()
     {

@@ -1,6 +1,5 @@
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.Activities.Desk;
@@ -177,7 +176,11 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     [Theory]
     [InlineData("start-2099-03-19=17:00", "Lagret", "19.3 17-20, 27.3 18-20, 2.4 18-20")]
     [InlineData("start-2099-03-26=17:00", "lista over dager er endret", "19.3 18-20, 27.3 18-20, 2.4 18-20")]
-    public async Task an_outdated_form_keeps_a_colleagues_move_and_drops_no_input_silently(string typed, string message, string days)
+    public async Task an_outdated_form_keeps_a_colleagues_move_and_drops_no_input_silently(
+        string typed,
+        string message,
+        string days
+    )
     {
         await Publish();
         using var colleague = await Visitor.For(gateway, centre);

@@ -1,14 +1,13 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities.Desk;
 
-/// <summary>Such a command is one transaction, or repeating it completes it. Its first step alone stands in for a crash.</summary>
+/// <summary>
+/// Such a command is one transaction, or repeating it completes it. Its first step alone stands in for a crash.
+/// </summary>
 [Collection("desk")]
 public class ChangingTwoThingsAtOnce(RunningGateway gateway)
 {
@@ -34,8 +33,9 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
             "Lenke"
         );
         await Grains
-                    .Person(colleague.Person)
-                    .RegisterAs(command, colleague.Details, colleague.Authority, default).Succeeds();
+            .Person(colleague.Person)
+            .RegisterAs(command, colleague.Details, colleague.Authority, default)
+            .Succeeds();
 
         var secret = (await Grains.Colleagues.Add(command, colleague, default)).Value?.Secret;
 

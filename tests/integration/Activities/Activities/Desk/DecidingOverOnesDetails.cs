@@ -3,11 +3,12 @@ using NetworkBackend.Attention;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities.Desk;
 
-/// <summary>People who sign up see, correct and erase what is stored about that, and so does the centre for them.</summary>
+/// <summary>
+/// People who sign up see, correct and erase what is stored about that, and so does the centre for them.
+/// </summary>
 [Collection("desk")]
 public class DecidingOverOnesDetails(RunningGateway gateway)
 {
@@ -31,7 +32,9 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         )
             .IsStatus(201)
             .Text("id");
-        await gateway.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await gateway
+            .Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)
+            .IsStatus(200);
         await gateway.Operator.Post($"/v1/activities/{activity}/open", null, IfMatch.Any).IsStatus(200);
         return (centre, activity);
     }
@@ -112,7 +115,9 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
 
     /// <summary>Earlier releases gave no link to people whom organisers entered.</summary>
     [Theory, InlineData(false), InlineData(true)]
-    public async Task a_person_registered_by_staff_answers_a_seat_offer_through_the_emailed_link(bool isFromEarlierRelease)
+    public async Task a_person_registered_by_staff_answers_a_seat_offer_through_the_emailed_link(
+        bool isFromEarlierRelease
+    )
     {
         var (_, activity) = await Open(seats: 1);
         var there = $"/v1/activities/{activity}/registrations";

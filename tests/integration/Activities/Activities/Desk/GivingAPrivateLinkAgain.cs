@@ -1,9 +1,10 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities.Desk;
 
-/// <summary>People who signed up with a telephone number get no e-mail, and lose their link with the browser's tab.</summary>
+/// <summary>
+/// People who signed up with a telephone number get no e-mail, and lose their link with the browser's tab.
+/// </summary>
 [Collection("desk")]
 public class GivingAPrivateLinkAgain(RunningGateway gateway)
 {

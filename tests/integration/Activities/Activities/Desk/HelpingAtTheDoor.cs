@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities.Desk;
 
@@ -114,10 +113,9 @@ public class HelpingAtTheDoor(RunningGateway gateway)
         using var disposed = organiser;
         var centre = organiser.CurrentOrganisation;
         var there = $"/v1/activities/{activity}/door-link";
-        await (await gateway.KeyFor(centre, "editor", "activities.write")).Post(there, null).IsProblem(
-            403,
-            "registration.names_out_of_scope"
-        );
+        await (await gateway.KeyFor(centre, "editor", "activities.write"))
+            .Post(there, null)
+            .IsProblem(403, "registration.names_out_of_scope");
         var key = await gateway.KeyFor(centre, "editor", "activities.write", "registrations.read");
         var link = (await key.Post(there, null)).IsStatus(201).Text("link");
         using var volunteer = await Volunteer(link);

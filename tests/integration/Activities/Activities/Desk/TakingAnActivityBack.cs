@@ -1,21 +1,10 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
-using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 
 namespace NetworkBackend.Tests.Activities.Desk;
 
@@ -49,7 +38,11 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     [InlineData("undo", $"Den blir noe av likevel. {Counts}", "Meld deg på|!Avlyst|!STATUS:CANCELLED")]
     [InlineData("erase", "Lagret. Det som sto før, er slettet for godt.", "!Torunn|!Torunn|=STATUS:CANCELLED")]
     [InlineData("leave", "Dere står ikke som arrangør, og vi ber folk ringe", "ikke avklart|Ring først|TENTATIVE")]
-    public async Task cancelling_postponing_and_undoing_reach_page_feed_and_calendar_after_all_confirmations(string action, string says, string shows)
+    public async Task cancelling_postponing_and_undoing_reach_page_feed_and_calendar_after_all_confirmations(
+        string action,
+        string says,
+        string shows
+    )
     {
         await PublishCourse();
         if (action is "undo" or "erase")

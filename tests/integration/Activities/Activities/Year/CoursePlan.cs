@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace NetworkBackend.Tests.Activities.Year;
 
 /// <summary>What is true of a course, as the test has made it. It meets in the evening.</summary>

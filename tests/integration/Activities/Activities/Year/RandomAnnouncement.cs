@@ -1,9 +1,6 @@
 using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
-using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Activities.Year;

@@ -1,11 +1,11 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Tests.Activities.Access;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities.Year;
 
-/// <summary>A course at a centre of its own, to which organisers, the centre and participants do random things.</summary>
+/// <summary>
+/// A course at a centre of its own, to which organisers, the centre and participants do random things.
+/// </summary>
 internal sealed class RandomCourse(RunningGateway gateway, Random random)
 {
     private int addresses;

@@ -1,8 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Tests.Agendas;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities.Year;
 
@@ -92,9 +90,9 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
 
     private async Task Begin()
     {
-        await gateway.Operator.Patch($"/v1/centres/{centre}/hours", new { @checked = today }, IfMatch.Any).IsStatus(
-            200
-        );
+        await gateway
+            .Operator.Patch($"/v1/centres/{centre}/hours", new { @checked = today }, IfMatch.Any)
+            .IsStatus(200);
         var created = await gateway.Operator.Post(
             "/v1/offerings",
             new

@@ -4,14 +4,10 @@ using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Agendas;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Activities.Year;
 
@@ -227,7 +223,12 @@ public class TellingTheTruthForAYear
             }
             else
             {
-                CheckMail(gateway.Post.Sent.Last(it => it.RecipientAddress == guest.Email).Text, plan, list[guest.Id], today);
+                CheckMail(
+                    gateway.Post.Sent.Last(it => it.RecipientAddress == guest.Email).Text,
+                    plan,
+                    list[guest.Id],
+                    today
+                );
             }
         }
     }

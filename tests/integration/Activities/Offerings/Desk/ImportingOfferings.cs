@@ -1,6 +1,5 @@
 using System.Text;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Offerings.Desk;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.Offerings.Desk;
@@ -45,9 +44,9 @@ public class WritingOfferings(RunningGateway gateway)
         var id = (await gateway.Operator.Post("/v1/offerings", offering)).IsStatus(201).Text("id");
         foreach (var monday in new[] { "2025-12-01", "2025-12-08", "2026-01-05" })
         {
-            await gateway.Operator.Put($"/v1/offerings/{id}/dates/{monday}", new { came = 12 }, IfMatch.Any).IsStatus(
-                200
-            );
+            await gateway
+                .Operator.Put($"/v1/offerings/{id}/dates/{monday}", new { came = 12 }, IfMatch.Any)
+                .IsStatus(200);
         }
 
         using var reader = await Visitor.For(gateway, owner);

@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Networks;
 
 namespace NetworkBackend.Tests.Proceedings.Desk;
@@ -39,7 +38,11 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
 
     [Theory]
     [InlineData("", "5", 5), InlineData("70", "4", 4), InlineData("70", "", 0), InlineData("70", "ca. 80", 70)]
-    public async Task the_report_and_attendance_statistics_follow_a_corrected_head_count(string first, string corrected, int people)
+    public async Task the_report_and_attendance_statistics_follow_a_corrected_head_count(
+        string first,
+        string corrected,
+        int people
+    )
     {
         await Publish();
         await Report(first);

@@ -1,6 +1,5 @@
 using NetworkBackend.Tests.Consultations.Desk;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Updates.Desk;
 
 namespace NetworkBackend.Tests.PersonalData.Desk;

@@ -1,9 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Tests.Activities;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.PersonalData.Desk;
@@ -116,7 +114,8 @@ public class TakingOutAName(RunningGateway gateway)
         const string Left = "[…] og […]\nlyttet til Ola.";
         string[] words = ["Ola"];
         await gateway.Operator.Post($"{evaluation}/redactions", new { words, reason = "Et navn" }).IsStatus(422);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"{evaluation}/redactions",
                 new
                 {
@@ -124,8 +123,10 @@ public class TakingOutAName(RunningGateway gateway)
                     words,
                     reason = "Et navn",
                 }
-            ).IsStatus(422);
-        await gateway.Operator.Post(
+            )
+            .IsStatus(422);
+        await gateway
+            .Operator.Post(
                 $"{evaluation}/redactions",
                 new
                 {
@@ -133,7 +134,8 @@ public class TakingOutAName(RunningGateway gateway)
                     words,
                     reason = "Et navn",
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         await kari.Open(kari.Address);
         Assert.Equal(
             Enumerable.Repeat("[…] og […]\nlyttet til […].", 3),

@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.PersonalData.Desk;
 
 namespace NetworkBackend.Tests.Versions.Desk;
@@ -152,15 +151,19 @@ public class TakingBackAVersion(RunningGateway gateway)
     public async Task a_site_page_can_be_reverted_unless_the_version_was_erased()
     {
         var (centre, national) = (await gateway.Centre(), gateway.Name("nasjonalt"));
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{national}",
                 new { kind = "national", name = national },
                 ("If-None-Match", "*")
-            ).IsStatus(201);
-        await gateway.Operator.Put(
+            )
+            .IsStatus(201);
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{national}/members:sync",
                 new { members = new[] { new { member = centre, role = "coordinator" } } }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         using var editor = await Visitor.For(gateway, centre);
         var page = gateway.Name("side");
         await editor.Open($"/desk/{centre}/sider/ny");

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 
@@ -53,7 +52,11 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     [Theory]
     [InlineData("ny", true, true), InlineData("ny-muntlig", true, true)]
     [InlineData("ny-kronikk", true, false), InlineData("ny", false, false)]
-    public async Task only_centres_see_the_lead_and_only_for_a_public_consultation(string kind, bool isCentre, bool seesLead)
+    public async Task only_centres_see_the_lead_and_only_for_a_public_consultation(
+        string kind,
+        bool isCentre,
+        bool seesLead
+    )
     {
         var outsiderId = isCentre ? await gateway.Centre() : await gateway.Member();
         using var outsider = await Visitor.For(gateway, outsiderId, "reader");
@@ -73,7 +76,8 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         await Register("ny");
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         await gateway.Operator.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 Response,
                 new
                 {
@@ -81,7 +85,8 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
                     centres = new[] { partyId },
                     quorum,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
 
         await lead.Press("Be om svar", ("tekst-del", Draft));
 
@@ -115,7 +120,10 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Theory, InlineData("en", false), InlineData("alle", true)]
-    public async Task the_lead_can_remove_an_unresponsive_party_and_is_warned_about_the_quorum(string quorum, bool isWarned)
+    public async Task the_lead_can_remove_an_unresponsive_party_and_is_warned_about_the_quorum(
+        string quorum,
+        bool isWarned
+    )
     {
         await Ask(quorum: quorum);
         Assert.Equal(isWarned, lead.Text.Contains("blir dere for få", StringComparison.Ordinal));
@@ -198,7 +206,9 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
-        var sent = gateway.Post.Sent.Where(it => it.RecipientAddress == $"{partyId}@senteret.example").Select(it => it.Text);
+        var sent = gateway
+            .Post.Sent.Where(it => it.RecipientAddress == $"{partyId}@senteret.example")
+            .Select(it => it.Text);
         return [.. sent.Where(it => it.Contains("Ny lov", StringComparison.Ordinal))];
     }
 }

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
@@ -39,7 +38,10 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     [Theory]
     [InlineData("ny", Finish, Sent), InlineData("ny-muntlig", "Lag det ferdige notatet", "Vi har sendt notatet")]
     [InlineData("ny-kronikk", "Kronikken står på trykk")]
-    public async Task the_letter_prints_a_renewed_reservation_and_omits_a_lead_that_did_not_sign(string kind, params string[] buttons)
+    public async Task the_letter_prints_a_renewed_reservation_and_omits_a_lead_that_did_not_sign(
+        string kind,
+        params string[] buttons
+    )
     {
         await Ask(kind);
         await Reload();
@@ -398,7 +400,12 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
-        return [.. gateway.Post.Sent.Where(it => it.RecipientAddress == $"{partyId}@senteret.example").Select(it => it.Text)];
+        return
+        [
+            .. gateway
+                .Post.Sent.Where(it => it.RecipientAddress == $"{partyId}@senteret.example")
+                .Select(it => it.Text),
+        ];
     }
 
     private async Task Ask(string kind = "ny", string draft = Draft)

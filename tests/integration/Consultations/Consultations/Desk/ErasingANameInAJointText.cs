@@ -2,9 +2,7 @@ using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 
@@ -161,7 +159,9 @@ public class ErasingANameInAJointText(RunningGateway shared)
         }
     }
 
-    /// <summary>The description has the surname alone, to tell it from the texts that must leave the database.</summary>
+    /// <summary>
+    /// The description has the surname alone, to tell it from the texts that must leave the database.
+    /// </summary>
     private async Task Begin(string surname, bool hidesVerdicts = false)
     {
         name = surname;
@@ -201,7 +201,8 @@ public class ErasingANameInAJointText(RunningGateway shared)
                     sections,
                     hidesVerdicts,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
     }
 
     private async Task Discuss()
@@ -274,9 +275,8 @@ public class ErasingANameInAJointText(RunningGateway shared)
 
     private async Task CorrectReceipt()
     {
-        await lead.Put($"{Hearing}/submission/outcome", new { points = Array.Empty<object>() }, IfMatch.Any).IsStatus(
-            200
-        );
+        await lead.Put($"{Hearing}/submission/outcome", new { points = Array.Empty<object>() }, IfMatch.Any)
+            .IsStatus(200);
         var receipt = new
         {
             channel = "Post",
@@ -305,7 +305,9 @@ public class ErasingANameInAJointText(RunningGateway shared)
         desk.Shows("slettet for godt");
     }
 
-    /// <summary>Asks every reading operation of a consultation, for each number, and the pages, feeds and announcement.</summary>
+    /// <summary>
+    /// Asks every reading operation of a consultation, for each number, and the pages, feeds and announcement.
+    /// </summary>
     private async Task<List<string>> ResponsesWithName(Visitor desk)
     {
         var operations = (await gateway.Public.Get("/openapi/v1.json"))

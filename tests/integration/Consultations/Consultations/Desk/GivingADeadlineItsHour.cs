@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 
@@ -46,7 +45,11 @@ public sealed class GivingADeadlineItsHour(RunningGateway gateway)
     [InlineData("2099-03-02", "12:00", "skriftlig notat: mandag 2. mars 2099 kl. 12")]
     [InlineData("2099-03-02", "25:00", "la klokkeslettet stå tomt")]
     [InlineData("", "12:00", "la klokkeslettet stå tomt")]
-    public async Task the_hour_of_the_notes_deadline_is_stored_if_valid_and_otherwise_refused(string day, string hour, string expected)
+    public async Task the_hour_of_the_notes_deadline_is_stored_if_valid_and_otherwise_refused(
+        string day,
+        string hour,
+        string expected
+    )
     {
         var centre = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");

@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 
@@ -16,7 +15,8 @@ internal static class PlannedText
         var quorum = new { atLeast = centres.Length + 1, ifMissed = "submit-for-signers" };
         object[] sections = [new { title = "Hva mener dere?", text = "" }];
         await gateway.Operator.Post($"{hearing}/open", null).IsStatus(200);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"{hearing}/response",
                 new
                 {
@@ -25,7 +25,8 @@ internal static class PlannedText
                     quorum,
                     sections,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         await desk.Open(page);
     }
 }

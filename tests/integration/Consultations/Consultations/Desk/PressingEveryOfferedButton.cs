@@ -3,7 +3,6 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using NetworkBackend.Consultations;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Monitoring;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
@@ -187,6 +186,9 @@ public class PressingTheButtonsOfEveryStage(AgeingSessions gateway) : IClassFixt
     [InlineData(JointTextKind.Response, false, false), InlineData(JointTextKind.Response, false, true)]
     [InlineData(JointTextKind.Response, true, false), InlineData(JointTextKind.OralHearing, true, true)]
     [InlineData(JointTextKind.OpEd, true, true)]
-    public Task every_offered_button_succeeds_at_every_stage_and_in_every_role(JointTextKind kind, bool leadFinishes, bool isLate) =>
-        PressingEveryOfferedButton.PressAll(gateway, kind, leadFinishes, isLate, Enum.GetValues<TextStage>());
+    public Task every_offered_button_succeeds_at_every_stage_and_in_every_role(
+        JointTextKind kind,
+        bool leadFinishes,
+        bool isLate
+    ) => PressingEveryOfferedButton.PressAll(gateway, kind, leadFinishes, isLate, Enum.GetValues<TextStage>());
 }

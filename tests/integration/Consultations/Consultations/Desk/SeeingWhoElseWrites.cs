@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 
@@ -7,7 +6,10 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 public class SeeingWhoElseWrites(RunningGateway gateway)
 {
     [Theory, InlineData(1, false), InlineData(2, true)]
-    public async Task the_concurrent_editing_warning_appears_only_for_a_party_that_can_write_the_section(int section, bool partyCanWrite)
+    public async Task the_concurrent_editing_warning_appears_only_for_a_party_that_can_write_the_section(
+        int section,
+        bool partyCanWrite
+    )
     {
         var lead = await gateway.Centre();
         var party = await gateway.Centre();

@@ -1,11 +1,8 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Consultations;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Restores;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 
@@ -104,7 +101,9 @@ public class SendingAFinishedText(RunningGateway gateway)
     }
 
     [Theory, OnDatabases, Trait("Size", "long")]
-    public async Task a_restore_repeats_the_discarding_of_a_file_and_a_kept_file_can_be_sent_months_later(DatabaseKind kind)
+    public async Task a_restore_repeats_the_discarding_of_a_file_and_a_kept_file_can_be_sent_months_later(
+        DatabaseKind kind
+    )
     {
         await using var server = await RestartedServer.Start(kind);
         var discarded = await Staged.On(server.Gateway, TextStage.FileFixed);
@@ -137,10 +136,9 @@ public class SendingAFinishedText(RunningGateway gateway)
         var text = await Staged.On(gateway, TextStage.FileFixed);
         var program = await gateway.KeyFor(text.Lead, "editor");
         var file = await text.FixedFile();
-        await program.Post($"{text.Api}/response/submit", new { channel = "Post" }).IsProblem(
-            409,
-            "response.file_fixed"
-        );
+        await program
+            .Post($"{text.Api}/response/submit", new { channel = "Post" })
+            .IsProblem(409, "response.file_fixed");
         Assert.Contains("response.sending", await Tasks(), StringComparison.Ordinal);
 
         var sent = await program.Patch($"{text.Api}/submission", new { sent = true, receipt = "Takk" }, IfMatch.Any);

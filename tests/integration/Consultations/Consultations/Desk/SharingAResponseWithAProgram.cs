@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 
@@ -34,15 +33,9 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
         await lead.Press("Slett for godt", ("hva", "ukjent"));
         Assert.Equal(422, lead.Status);
 
-        await program.Post($"{api}/response/freeze?requireReview=true", null).IsProblem(
-            409,
-            "response.findings_open"
-        );
+        await program.Post($"{api}/response/freeze?requireReview=true", null).IsProblem(409, "response.findings_open");
         await program.Post($"{api}/response/freeze", null).IsStatus(200);
-        await program.Post($"{api}/response/signing?requireReview=true", null).IsProblem(
-            409,
-            "response.findings_open"
-        );
+        await program.Post($"{api}/response/signing?requireReview=true", null).IsProblem(409, "response.findings_open");
         await lead.Open(page);
         await lead.Press("Be om svar");
         await lead.Press("Dette kan stå, gå videre");

@@ -1,9 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Web.Desk.SignIn;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
@@ -33,7 +31,10 @@ public class SigningInAnOldSession(AgeingSessions gateway)
     }
 
     [Theory, InlineData("leader", true), InlineData("editor", false)]
-    public async Task the_obsolete_mailed_links_grain_permits_only_a_leaders_session_to_answer(string role, bool isPermitted)
+    public async Task the_obsolete_mailed_links_grain_permits_only_a_leaders_session_to_answer(
+        string role,
+        bool isPermitted
+    )
     {
         using var visitor = await Visitor.For(gateway, await gateway.Centre(), role);
         var key = PastedLink.ExtractCode(visitor.Cookies);

@@ -1,7 +1,5 @@
 using System.Text;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 
@@ -61,7 +59,8 @@ public class WritingJointTexts(RunningGateway gateway)
         await reader.Open($"/horingssvar/{id}");
         reader.Shows("fire uker");
 
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"{text}/response/redactions",
                 new
                 {
@@ -70,7 +69,8 @@ public class WritingJointTexts(RunningGateway gateway)
                     version = 1,
                     reason = "Navn",
                 }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
 
         await reader.Open($"/horingssvar/{id}");
         reader.ShowsNo("fire uker");
@@ -81,18 +81,18 @@ public class WritingJointTexts(RunningGateway gateway)
     {
         var (lead, critic, silent) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var network = gateway.Name("nettverk");
-        await gateway.Operator.Put(
-                $"/v1/networks/{network}",
-                new { kind = "regional", name = network },
-                ("If-None-Match", "*")
-            ).IsStatus(201);
+        await gateway
+            .Operator.Put($"/v1/networks/{network}", new { kind = "regional", name = network }, ("If-None-Match", "*"))
+            .IsStatus(201);
         var (id, text) = await Begin("response", lead, critic, silent);
         var editor = await gateway.PersonFor(lead, "editor");
         Assert.Equal("consultation.not_your_network", (await editor.Patch(text, new { network }, IfMatch.Any)).Code);
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new { members = new[] { new { member = lead, role = "member" } } }
-            ).IsStatus(200);
+            )
+            .IsStatus(200);
         Assert.Equal(network, (await editor.Patch(text, new { network }, IfMatch.Any)).Text("network"));
         Assert.False(
             (await editor.Patch(text, new { network = "" }, IfMatch.Any))
@@ -135,11 +135,9 @@ public class WritingJointTexts(RunningGateway gateway)
         var (hidden, opEd) = await Begin("op-ed", lead);
         const string Period = "from=2098-10-26&to=2098-10-26&q=ettervern";
         string[] outputs = [$"/feeds/consultations.rss?{Period}", $"/calendars/consultations.ics?{Period}"];
-        await gateway.Operator.Patch(
-                hearing,
-                new { deadline = "2098-10-26T00:30", heldAt = "2098-11-05T10:00" },
-                IfMatch.Any
-            ).IsStatus(200);
+        await gateway
+            .Operator.Patch(hearing, new { deadline = "2098-10-26T00:30", heldAt = "2098-11-05T10:00" }, IfMatch.Any)
+            .IsStatus(200);
         await gateway.Operator.Patch(opEd, new { deadline = "2098-10-26T12:00" }, IfMatch.Any).IsStatus(200);
 
         using var webmaster = await Visitor.For(gateway, lead);
@@ -256,10 +254,7 @@ public class WritingJointTexts(RunningGateway gateway)
         await author.Open($"/desk/{other}/svar/{id}");
         await author.Press("Foreslå på nytt");
 
-        await gateway.Operator.Post($"{first}/renew", new { basedOn = 2 }).IsProblem(
-            409,
-            "amendment.nothing_to_renew"
-        );
+        await gateway.Operator.Post($"{first}/renew", new { basedOn = 2 }).IsProblem(409, "amendment.nothing_to_renew");
         await editor.Post($"{text}/response/amendments/2/accept", null).IsStatus(200);
         Assert.Equal(
             "Vi ber om åtte uker. Det brenner. Tusen takk.\n",
@@ -269,7 +264,8 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [PostgresFact, Trait("Size", "long")]
-    public Task the_joint_text_scenarios_also_pass_on_postgres() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
+    public Task the_joint_text_scenarios_also_pass_on_postgres() =>
+        GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
         {
             WritingJointTexts texts = new(other);
             await texts.an_op_ed_is_visible_only_to_its_parties_until_printed();
@@ -293,7 +289,8 @@ public class WritingJointTexts(RunningGateway gateway)
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         object[] sections = [new { title = "Frist", text = "Vi ber om fire uker. Det haster. Takk." }];
         await gateway.Operator.Post($"{path}/open", null).IsStatus(200);
-        await gateway.Operator.Post(
+        await gateway
+            .Operator.Post(
                 $"{path}/response",
                 new
                 {
@@ -302,7 +299,8 @@ public class WritingJointTexts(RunningGateway gateway)
                     quorum,
                     sections,
                 }
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         return (id, path);
     }
 
@@ -320,6 +318,8 @@ public class WritingJointTexts(RunningGateway gateway)
             await gateway.Operator.Put($"{path}/response/verdicts/{centre}", given).IsStatus(200);
         }
 
-        return await gateway.Operator.Post($"{path}/response/submit", new { format = "markdown", channel = "E-post" }).IsStatus(201);
+        return await gateway
+            .Operator.Post($"{path}/response/submit", new { format = "markdown", channel = "E-post" })
+            .IsStatus(201);
     }
 }

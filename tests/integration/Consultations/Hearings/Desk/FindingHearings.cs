@@ -1,9 +1,7 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Networks;
 using NetworkBackend.Tests.Sources.Fetching;
 

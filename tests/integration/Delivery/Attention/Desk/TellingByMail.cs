@@ -2,7 +2,6 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Attention;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Attention.Desk;
 
@@ -127,7 +126,10 @@ public class TellingByMail(RunningGateway gateway)
     }
 
     [Theory, InlineData(false, 0), InlineData(true, 1)]
-    public async Task the_centres_public_address_is_emailed_only_if_the_staff_notifications_fail(bool fail, int publicMails)
+    public async Task the_centres_public_address_is_emailed_only_if_the_staff_notifications_fail(
+        bool fail,
+        int publicMails
+    )
     {
         var (centre, address) = await CentreWithPublicAddress();
         using var staff = await Visitor.For(gateway, centre);

@@ -2,7 +2,10 @@ using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Attention.SignInByMail;
 
-/// <summary>One test for each wrong way to a desk by e-mail. <see cref="RestartingWithSignInAddresses"/> has those after a restore.</summary>
+/// <summary>
+/// One test for each wrong way to a desk by e-mail. <see cref="RestartingWithSignInAddresses"/> has those after a
+/// restore.
+/// </summary>
 [Collection("ageing sessions")]
 public class RefusingWrongWaysIn(AgeingSessions gateway)
 {

@@ -3,7 +3,6 @@ using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Restores;
 using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Attention.SignInByMail;
 
@@ -43,7 +42,9 @@ public class RestartingWithSignInAddresses
         Assert.False(await revoked.Opens(unused, server.Gateway));
         var links = await new Inbox(server.Gateway, kept.Inbox.Address).RequestLinks();
         Assert.True(await kept.Opens(links.Single(), server.Gateway));
-        var stored = await server.Service<StoredPeople>().AddressesOf(new(kept.Person), onlyOrganisation: null, default);
+        var stored = await server
+            .Service<StoredPeople>()
+            .AddressesOf(new(kept.Person), onlyOrganisation: null, default);
         Assert.Equal(kept.Inbox.Address, stored.Single(it => it.IsForSignIn).Address);
     }
 

@@ -1,11 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Attention;
 using NetworkBackend.Attention.SignInByMail;
-using NetworkBackend.Callers;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Attention.SignInByMail;
@@ -113,7 +111,10 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Theory, InlineData("en", "Do not forward"), InlineData("nn", "Ikkje send denne e-posten vidare")]
-    public async Task one_email_in_the_persons_language_has_a_link_for_each_organisation(string language, string warning)
+    public async Task one_email_in_the_persons_language_has_a_link_for_each_organisation(
+        string language,
+        string warning
+    )
     {
         using var kari = await StaffMember.WithAddress(gateway);
         gateway.Clock.Now += TimeSpan.FromMinutes(1);
@@ -249,7 +250,9 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task an_address_used_by_others_cannot_be_set_for_sign_in_but_keeps_working_if_confirmed(bool isOfColleague)
+    public async Task an_address_used_by_others_cannot_be_set_for_sign_in_but_keeps_working_if_confirmed(
+        bool isOfColleague
+    )
     {
         using var kari = await StaffMember.WithAddress(gateway);
         using var ola = await Visitor.For(gateway, isOfColleague ? kari.Centre : await gateway.Centre());
@@ -304,7 +307,9 @@ public class SigningInByMail(AgeingSessions gateway)
         };
         await gateway.Operator.Put($"/v1/members/{id}", profile, ("If-None-Match", "*")).IsStatus(201);
 
-        var published = await gateway.Services.GetRequiredService<MailSignInPolicy>().AddressesPublishedBy(new(id), default);
+        var published = await gateway
+            .Services.GetRequiredService<MailSignInPolicy>()
+            .AddressesPublishedBy(new(id), default);
 
         Assert.Equal(["post@lag.example", "vakt@lag.example"], published.ToArray());
     }
@@ -313,7 +318,10 @@ public class SigningInByMail(AgeingSessions gateway)
     public async Task an_operator_cannot_set_a_sign_in_address()
     {
         using var kari = await StaffMember.SignedIn(gateway);
-        await StaffMember.Use(kari.Computer, await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(default));
+        await StaffMember.Use(
+            kari.Computer,
+            await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(default)
+        );
         kari.Computer.Page = kari.Phone.Page;
 
         await kari.Computer.Press("Bruk e-post", ("innloggingsadresse", kari.Inbox.Address));
@@ -393,9 +401,9 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     private async Task Publish(string centre, string email) =>
-        await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact = new { email } }, IfMatch.Any).IsStatus(
-            200
-        );
+        await gateway
+            .Operator.Patch($"/v1/centres/{centre}", new { contact = new { email } }, IfMatch.Any)
+            .IsStatus(200);
 
     private async Task<bool> IsStored(string address) =>
         await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), address) is not [];

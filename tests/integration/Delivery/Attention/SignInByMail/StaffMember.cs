@@ -1,9 +1,10 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Attention.SignInByMail;
 
-/// <summary>A person with a role, a phone that is signed in with a leader's link, a computer that is not, and a mailbox.</summary>
+/// <summary>
+/// A person with a role, a phone that is signed in with a leader's link, a computer that is not, and a mailbox.
+/// </summary>
 internal sealed class StaffMember(RunningGateway gateway, string centre, string person) : IDisposable
 {
     public string Centre => centre;

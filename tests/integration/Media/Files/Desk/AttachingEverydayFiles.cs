@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Web.Desk.Materials;
 
 namespace NetworkBackend.Tests.Files.Desk;

@@ -1,6 +1,5 @@
 using System.Text;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 using NetworkBackend.Tests.Updates.Desk;
 

@@ -6,7 +6,9 @@ using System.Xml.Linq;
 
 namespace NetworkBackend.Tests.Feeds.Syndication;
 
-/// <summary>What the W3C's feed validator complains about, by its names for it, in feeds like ours (validator.w3.org/feed/docs).</summary>
+/// <summary>
+/// What the W3C's feed validator complains about, by its names for it, in feeds like ours (validator.w3.org/feed/docs).
+/// </summary>
 internal static partial class FeedRules
 {
     public static readonly XNamespace Atom = "http://www.w3.org/2005/Atom";

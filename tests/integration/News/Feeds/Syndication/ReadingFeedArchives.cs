@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using System.Xml.Linq;
 using NetworkBackend.Tests.Faults;
-using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 
 namespace NetworkBackend.Tests.Feeds.Syndication;
@@ -18,7 +17,10 @@ public class ReadingFeedArchives(RunningGateway gateway)
 
     private string Site => gateway.Public.Http.BaseAddress!.GetLeftPart(UriPartial.Authority);
 
-    /// <summary>RFC 5005, section 4: the document and its archives, from the newest to the oldest; what a newer one says of an entry holds.</summary>
+    /// <summary>
+    /// RFC 5005, section 4: the document and its archives, from the newest to the oldest; what a newer one says of an
+    /// entry holds.
+    /// </summary>
     [Theory, MemberData(nameof(Seeds))]
     public async Task the_atom_feed_and_its_archives_together_hold_every_current_entry(int seed)
     {

@@ -1,8 +1,5 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 
@@ -43,9 +40,9 @@ public partial class ReadingFeedFiles
         var update = await Joint(owner, other, "Sammen", "");
         var first = Entries(await Got($"/feeds/centres/{other}.atom")).Single();
         Assert.Equal(first.Element(Atom + "published")!.Value, first.Element(Atom + "updated")!.Value);
-        await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "withdraw" }).IsStatus(
-            200
-        );
+        await gateway
+            .Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "withdraw" })
+            .IsStatus(200);
         var tombstone = Parse((await Got($"/feeds/centres/{other}.atom")).Body)
             .Descendants(Tombstones + "deleted-entry")
             .Single();
@@ -54,9 +51,7 @@ public partial class ReadingFeedFiles
             tombstone.Element(Atom + "source")!.Element(Atom + "id")!.Value
         );
         var gone = tombstone.Attribute("when")!.Value;
-        await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "accept" }).IsStatus(
-            200
-        );
+        await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "accept" }).IsStatus(200);
         var back = Entries(await Got($"/feeds/centres/{other}.atom")).Single().Element(Atom + "updated")!.Value;
         Assert.True(TimeOf(back) > TimeOf(gone), $"{back} is not after {gone}");
         Assert.Equal(
@@ -65,7 +60,10 @@ public partial class ReadingFeedFiles
         );
     }
 
-    /// <summary>What was published elsewhere years before keeps its place further down in the feed, and is newer than its tombstone all the same.</summary>
+    /// <summary>
+    /// What was published elsewhere years before keeps its place further down in the feed, and is newer than its
+    /// tombstone all the same.
+    /// </summary>
     [Fact]
     public async Task a_returning_backdated_entry_keeps_its_position_and_is_dated_after_its_tombstone()
     {

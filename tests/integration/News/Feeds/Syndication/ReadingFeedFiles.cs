@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using System.Xml.Linq;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 
 namespace NetworkBackend.Tests.Feeds.Syndication;

@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 
 namespace NetworkBackend.Tests.Updates.Desk;
@@ -113,11 +112,9 @@ public class BringingItemsBack(RunningGateway gateway)
             ("tema", new[] { "hope" })
         );
         var old = writer.CurrentId;
-        await gateway.Operator.Put(
-                $"/v1/updates/{old}/texts/nn",
-                new { title = "Sommarfest", body = "Kom." },
-                IfMatch.Any
-            ).IsStatus(200);
+        await gateway
+            .Operator.Put($"/v1/updates/{old}/texts/nn", new { title = "Sommarfest", body = "Kom." }, IfMatch.Any)
+            .IsStatus(200);
         await writer.Follow("Trekk saken tilbake");
         await writer.Press("Trekk saken tilbake", ("grunn", "Feil dato"));
         writer.Shows("Kom, alle sammen.");

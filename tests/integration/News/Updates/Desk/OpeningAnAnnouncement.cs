@@ -1,6 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Updates.AnnouncedSources;
 
 namespace NetworkBackend.Tests.Updates.Desk;

@@ -1,7 +1,6 @@
 using NetworkBackend.Tests.Activities;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Updates.Desk;
 

@@ -1,10 +1,11 @@
 using NetworkBackend.Tests.Attention;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Updates.Desk;
 
-/// <summary>Centres stand behind each other's items: no name stands under new content that the centre did not accept.</summary>
+/// <summary>
+/// Centres stand behind each other's items: no name stands under new content that the centre did not accept.
+/// </summary>
 [Collection("desk")]
 public class StandingBehindAnItem(RunningGateway gateway)
 {
@@ -130,7 +131,10 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Theory, InlineData("Publiser", "allerede publisert"), InlineData("Lagre uten å publisere", "ikke publisert ennå")]
-    public async Task an_invitation_shows_the_publication_status_then_the_text_then_the_buttons(string button, string state)
+    public async Task an_invitation_shows_the_publication_status_then_the_text_then_the_buttons(
+        string button,
+        string state
+    )
     {
         using var joint = await Written(button);
         await joint.Asked.Open($"/desk/{joint.Other}");
@@ -228,7 +232,9 @@ public class StandingBehindAnItem(RunningGateway gateway)
         return new(gateway, writer, asked, owner, other, writer.Path);
     }
 
-    /// <summary>An item, its writer, and somebody at the centre that was asked. Centres are called by their ids.</summary>
+    /// <summary>
+    /// An item, its writer, and somebody at the centre that was asked. Centres are called by their ids.
+    /// </summary>
     private sealed record Joint(
         RunningGateway Gateway,
         Visitor Writer,

@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.UnsavedTexts.Desk;
 using NetworkBackend.Tests.Webhooks;
 
@@ -18,7 +17,10 @@ public class ConnectingAProgram(RunningGateway gateway)
     [InlineData("tilbud", "offerings.write")]
     [InlineData("pamelding", "registrations.write")]
     [InlineData("deltakere", "registrations.read registrations.write")]
-    public async Task a_key_issued_for_a_purpose_has_just_the_needed_scopes_and_is_shown_once(string purpose, string scopes)
+    public async Task a_key_issued_for_a_purpose_has_just_the_needed_scopes_and_is_shown_once(
+        string purpose,
+        string scopes
+    )
     {
         var centre = await gateway.Centre();
         using var leader = await Leader(centre);

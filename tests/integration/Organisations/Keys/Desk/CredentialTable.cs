@@ -1,9 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Tests.Attention.SignInByMail;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Keys.Desk;
 

@@ -2,7 +2,6 @@ using System.Text.Json;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Files;
 using NetworkBackend.Tests.Gateway.Conventions;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Webhooks;
 
 namespace NetworkBackend.Tests.Keys.Desk;

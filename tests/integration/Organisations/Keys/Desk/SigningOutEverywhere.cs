@@ -1,9 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Callers;
 using NetworkBackend.Tests.Attention.SignInByMail;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Restores;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Keys.Desk;
 
@@ -15,7 +13,9 @@ public class SigningOutEverywhere(AgeingSessions gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Theory, InlineData("link"), InlineData("mail"), InlineData("passkey"), Trait("Size", "rest")]
-    public async Task only_the_current_browser_stays_signed_in_and_is_prompted_to_set_up_the_next_sign_in(string session)
+    public async Task only_the_current_browser_stays_signed_in_and_is_prompted_to_set_up_the_next_sign_in(
+        string session
+    )
     {
         using var kari = await CredentialTable.Make(() => gateway);
         var browser = kari.Browser(session);

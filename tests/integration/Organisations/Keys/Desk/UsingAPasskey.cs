@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Keys.Desk;
 
@@ -10,11 +9,13 @@ public class UsingAPasskey(RunningGateway gateway)
     public async Task passkey_sign_in_works_for_an_organisation_with_the_longest_allowed_id()
     {
         var centre = gateway.Name("landsforeningen-for-parorende-innen-psykisk-helse").PadRight(64, 'x');
-        await gateway.Operator.Put(
+        await gateway
+            .Operator.Put(
                 $"/v1/centres/{centre}",
                 new { kind = "local", name = "Landsforeningen" },
                 ("If-None-Match", "*")
-            ).IsStatus(201);
+            )
+            .IsStatus(201);
         using PasskeyDevice device = new();
         using var person = await WithPasskey(device, centre);
 

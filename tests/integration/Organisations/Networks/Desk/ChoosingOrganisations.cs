@@ -1,5 +1,4 @@
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Networks.Desk;
 
@@ -9,7 +8,10 @@ public class ChoosingOrganisations(RunningGateway gateway)
     [Theory]
     [InlineData("saker/ny", "spor")]
     [InlineData("nytt-nettverk", "hvem")]
-    public async Task the_picker_shows_eight_checkboxes_and_offers_every_other_organisation_once(string form, string field)
+    public async Task the_picker_shows_eight_checkboxes_and_offers_every_other_organisation_once(
+        string form,
+        string field
+    )
     {
         var centre = await gateway.Centre();
         var members = await NineMembers();
@@ -43,9 +45,9 @@ public class ChoosingOrganisations(RunningGateway gateway)
         var member = await gateway.Member();
         var town = gateway.Name("Åsen");
         await gateway.Operator.Patch($"/v1/centres/{centre}", new { place = town }, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Patch($"/v1/members/{member}", new { name = $"{town} kommune" }, IfMatch.Any).IsStatus(
-            200
-        );
+        await gateway
+            .Operator.Patch($"/v1/members/{member}", new { name = $"{town} kommune" }, IfMatch.Any)
+            .IsStatus(200);
         using var writer = await Visitor.For(gateway, centre);
 
         await writer.Follow("Skriv en sak");

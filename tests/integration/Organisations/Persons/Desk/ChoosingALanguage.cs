@@ -2,7 +2,6 @@ using System.IO.Compression;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Attention;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Persons.Desk;
 

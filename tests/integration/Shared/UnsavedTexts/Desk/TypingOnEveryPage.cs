@@ -1,6 +1,5 @@
 using NetworkBackend.Tests.Access;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.UnsavedTexts.Desk;
 

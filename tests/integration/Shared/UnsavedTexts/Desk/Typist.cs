@@ -9,10 +9,15 @@ namespace NetworkBackend.Tests.UnsavedTexts.Desk;
 /// <summary>Types into forms as people do, and sends what the desk's script sends.</summary>
 internal static partial class Typist
 {
-    /// <summary>Forms that are not kept: participants' details, sign-in addresses, and words to search for people.</summary>
+    /// <summary>
+    /// Forms that are not kept: participants' details, sign-in addresses, and words to search for people.
+    /// </summary>
     private static readonly string[] notKept = ["/folk", "/innsyn", "/innlogging", "/saker", "/svar"];
 
-    /// <summary>Types into every form of these pages, opens it again, and throws the text away. Fails with a line for each that lost something.</summary>
+    /// <summary>
+    /// Types into every form of these pages, opens it again, and throws the text away. Fails with a line for each that
+    /// lost something.
+    /// </summary>
     public static async Task WalkThrough(Visitor who, IEnumerable<string> pages)
     {
         List<string> lost = [];

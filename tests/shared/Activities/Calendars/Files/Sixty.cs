@@ -3,8 +3,9 @@ using NetworkBackend.Api.Calendars;
 namespace NetworkBackend.Tests.Calendars.Files;
 
 /// <summary>
-/// Sixty activities for other programs to read: around both changes of the clock, in many years, in every status, with texts that are folded at every place.
-/// Not in them is what these programs are known to get wrong: a backslash before <c>n</c> or a separator.
+/// Sixty activities for other programs to read: around both changes of the clock, in many years, in every status, with
+/// texts that are folded at every place. Not in them is what these programs are known to get wrong: a backslash before
+/// <c>n</c> or a separator.
 /// </summary>
 internal static class Sixty
 {

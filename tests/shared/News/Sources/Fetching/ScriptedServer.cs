@@ -7,7 +7,9 @@ using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Tests.Sources.Fetching;
 
-/// <summary>A server on this machine that sends exactly the bytes that a test wants, by path, and keeps what it was asked.</summary>
+/// <summary>
+/// A server on this machine that sends exactly the bytes that a test wants, by path, and keeps what it was asked.
+/// </summary>
 internal sealed partial class ScriptedServer : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);

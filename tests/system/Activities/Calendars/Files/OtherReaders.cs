@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using System.Text.Json;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Calendars.Files;
 
-/// <summary>Other programs that read calendars, which know nothing of how they were made: Debian's python3-icalendar and khal.</summary>
+/// <summary>
+/// Other programs that read calendars, which know nothing of how they were made: Debian's python3-icalendar and khal.
+/// </summary>
 internal static class OtherReaders
 {
     /// <summary>The Python that Debian's packages are for, whichever comes first in the path.</summary>
@@ -42,7 +43,9 @@ internal static class OtherReaders
             )
         );
 
-    /// <summary>The dates that khal shows in a calendar with entries that return, in Norwegian time: start, title and status.</summary>
+    /// <summary>
+    /// The dates that khal shows in a calendar with entries that return, in Norwegian time: start, title and status.
+    /// </summary>
     public static Task<string[]> KhalLists(byte[] file, DateOnly from, int days) => Read(file, async (folder, path) =>
         {
             var settings = Path.Combine(folder, "khal.conf");

@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using System.Text.Json;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Feeds.Syndication;
 
-/// <summary>Other programs that read feeds, which know nothing of how they were made: Debian's python3-feedparser and newsboat.</summary>
+/// <summary>
+/// Other programs that read feeds, which know nothing of how they were made: Debian's python3-feedparser and newsboat.
+/// </summary>
 internal static class OtherFeedReaders
 {
     /// <summary>The Python that Debian's packages are for, whichever comes first in the path.</summary>
@@ -36,7 +37,9 @@ internal static class OtherFeedReaders
 
         public NewsboatUser(params string[] addresses) => File.WriteAllLines(Path.Combine(folder, "urls"), addresses);
 
-        /// <summary>Reloads all, and gives what it then has: address, id, title, author, time, whether unread, and text.</summary>
+        /// <summary>
+        /// Reloads all, and gives what it then has: address, id, title, author, time, whether unread, and text.
+        /// </summary>
         public async Task<IReadOnlyList<NewsboatItem>> Reload()
         {
             File.WriteAllText(Path.Combine(folder, "config"), "");
@@ -119,7 +122,9 @@ internal static class OtherFeedReaders
     }
 }
 
-/// <summary>A test that needs python3-feedparser and newsboat, and is left out with a word where they are not.</summary>
+/// <summary>
+/// A test that needs python3-feedparser and newsboat, and is left out with a word where they are not.
+/// </summary>
 internal sealed class OtherFeedReadersFactAttribute : FactAttribute
 {
     public OtherFeedReadersFactAttribute() =>

@@ -3,7 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Tests.Calendars.Files;
 
-/// <summary>The VTIMEZONE of a file, read by RFC 5545, 3.6.5: observances that each begin on the last Sunday of a month.</summary>
+/// <summary>
+/// The VTIMEZONE of a file, read by RFC 5545, 3.6.5: observances that each begin on the last Sunday of a month.
+/// </summary>
 internal sealed partial class Definition
 {
     private readonly List<Observance> observances = [];
@@ -35,7 +37,9 @@ internal sealed partial class Definition
         from change in observances.Select(it => (it.Onset(year), it.To)).OrderBy(it => it.Item1)
         select change;
 
-    /// <summary>The last observance that had begun by then decides; each begins at what clocks showed before it (3.6.5).</summary>
+    /// <summary>
+    /// The last observance that had begun by then decides; each begins at what clocks showed before it (3.6.5).
+    /// </summary>
     public DateTimeOffset InstantOf(DateTime local)
     {
         var last = Enumerable

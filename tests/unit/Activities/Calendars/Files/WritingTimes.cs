@@ -17,13 +17,21 @@ public class WritingTimes
     [InlineData("2026-10-24T20:00Z", "2026-10-25T10:00Z", "20261024T220000", "20261025T110000")]
     [InlineData("2026-10-24T23:59:59Z", "2026-10-25T02:00Z", "20261025T015959", "20261025T030000")]
     [InlineData("1997-07-01T10:00Z", "2037-12-31T22:00Z", "19970701T120000", "20371231T230000")]
-    public void start_and_end_are_written_in_oslo_local_time(string starts, string ends, string local, string localEnd) =>
+    public void start_and_end_are_written_in_oslo_local_time(
+        string starts,
+        string ends,
+        string local,
+        string localEnd
+    ) =>
         Assert.Equal(
             [$"DTSTART;TZID=Europe/Oslo:{local}", $"DTEND;TZID=Europe/Oslo:{localEnd}"],
             Written(starts, ends)
         );
 
-    /// <summary>The hour that comes twice, years that the definition or programs' tables do not reach, and the ends of what can be written.</summary>
+    /// <summary>
+    /// The hour that comes twice, years that the definition or programs' tables do not reach, and the ends of what can
+    /// be written.
+    /// </summary>
     [Theory]
     [InlineData("2026-10-25T00:00Z", "2026-10-25T05:00Z", "20261025T000000Z", "20261025T050000Z")]
     [InlineData("2026-10-25T01:30Z", "2026-10-25T05:00Z", "20261025T013000Z", "20261025T050000Z")]
@@ -55,7 +63,9 @@ public class WritingTimes
         Assert.Equal(changes, Definition.Read(Example.File()).Changes(1996, 2037));
     }
 
-    /// <summary>Whoever reads the file by its own definition, and whoever knows the zone, comes to the instant that was written.</summary>
+    /// <summary>
+    /// Whoever reads the file by its own definition, and whoever knows the zone, comes to the instant that was written.
+    /// </summary>
     [Fact]
     public void a_written_time_means_the_same_instant_in_the_definition_and_the_system_zone()
     {

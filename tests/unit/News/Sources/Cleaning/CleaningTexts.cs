@@ -126,7 +126,10 @@ public class CleaningTexts
         InlineData("Vi tok <a href=\"https://fetchrss.com\">FetchRSS</a> i bruk.")
     ]
     public void an_authors_text_that_resembles_a_generators_footer_is_kept(string html) =>
-        Assert.Equal(System.Text.RegularExpressions.Regex.Replace(html, "<[^>]+>", ""), GivenFeeds.Cleaned(html).PlainBody);
+        Assert.Equal(
+            System.Text.RegularExpressions.Regex.Replace(html, "<[^>]+>", ""),
+            GivenFeeds.Cleaned(html).PlainBody
+        );
 
     [Fact]
     public void pictures_are_listed_and_replaced_by_their_alt_text_and_tracking_pixels_are_dropped()
@@ -145,13 +148,12 @@ public class CleaningTexts
         InlineData("Sommerfest", ""),
         InlineData("", "")
     ]
-    public void alt_text_is_kept_unless_generated_or_equal_to_the_title(
-        string alternative,
-        string body
-    ) =>
+    public void alt_text_is_kept_unless_generated_or_equal_to_the_title(string alternative, string body) =>
         Assert.Equal(
             body,
-            GivenFeeds.Cleaned($"<a href=\"/a.jpg\"><img src=\"/a.jpg\" alt=\"{alternative}\"></a>", "Sommerfest").MarkdownBody
+            GivenFeeds
+                .Cleaned($"<a href=\"/a.jpg\"><img src=\"/a.jpg\" alt=\"{alternative}\"></a>", "Sommerfest")
+                .MarkdownBody
         );
 
     [Fact]
@@ -211,7 +213,8 @@ public class CleaningTexts
             var html = $"<p>Først {Html(3)} sist</p>";
             var body = GivenFeeds.Cleaned(html).MarkdownBody;
 
-            // Where marks of all kinds meet within a word, those of what is struck out may stay to be seen: without them it would stand as if it held.
+            // Where marks of all kinds meet within a word, those of what is struck out may stay to be seen: without
+            // them it would stand as if it held.
             Assert.True(
                 Read(html) == Read(HtmlSanitizer.RenderMarkdown(body)).Replace("~~", "", StringComparison.Ordinal),
                 $"{html}\n{body}\n{HtmlSanitizer.RenderMarkdown(body)}"

@@ -12,7 +12,10 @@ public class KeepingFilesAndPictures
     [InlineData("<img src='/tur.jpg' data-src='javascript:x'>")]
     [InlineData("<picture><source srcset='/tur.jpg'><img></picture>")]
     public void a_lazy_loaded_picture_is_found(string html) =>
-        Assert.Equal("https://example.org/tur.jpg", Assert.Single(GivenFeeds.Cleaned($"<p>Tekst</p>{html}").PictureUrls));
+        Assert.Equal(
+            "https://example.org/tur.jpg",
+            Assert.Single(GivenFeeds.Cleaned($"<p>Tekst</p>{html}").PictureUrls)
+        );
 
     [Theory]
     [InlineData("<enclosure url='/tur.jpg'/>")]

@@ -32,7 +32,10 @@ public class MakingTitles
         InlineData("Untitled")
     ]
     public void a_generated_truncated_or_missing_title_is_rebuilt_from_the_text(string? given) =>
-        Assert.Equal("Suppa er varm fra klokka tolv, og døra er åpen for alle.", Titles.ChooseTitle(given, Text, isMade: true));
+        Assert.Equal(
+            "Suppa er varm fra klokka tolv, og døra er åpen for alle.",
+            Titles.ChooseTitle(given, Text, isMade: true)
+        );
 
     [Theory]
     [
@@ -79,7 +82,11 @@ public class MakingTitles
     [Fact]
     public void a_long_title_is_cut_between_words_and_never_inside_an_emoji()
     {
-        var words = Titles.ChooseTitle(null, string.Concat(Enumerable.Repeat("brukermedvirkning ", 20)), isMade: false)!;
+        var words = Titles.ChooseTitle(
+            null,
+            string.Concat(Enumerable.Repeat("brukermedvirkning ", 20)),
+            isMade: false
+        )!;
         var people = Titles.ChooseTitle(null, "A" + string.Concat(Enumerable.Repeat("👩‍⚕️", 60)), isMade: false)!;
         Assert.Equal(string.Concat(Enumerable.Repeat("brukermedvirkning ", 6)).TrimEnd() + "…", words);
         Assert.True(people.Length <= Titles.Longest);

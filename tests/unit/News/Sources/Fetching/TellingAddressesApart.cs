@@ -53,7 +53,10 @@ public class TellingAddressesApart
         InlineData("2002:a00:1::", "2002:808:808::"),
         InlineData("::10.0.0.1", "2003::1")
     ]
-    public void addresses_just_inside_a_reserved_range_are_not_public_and_those_just_outside_are(string inside, string outside)
+    public void addresses_just_inside_a_reserved_range_are_not_public_and_those_just_outside_are(
+        string inside,
+        string outside
+    )
     {
         Assert.False(PublicAddresses.IsPublic(IPAddress.Parse(inside)));
         Assert.True(PublicAddresses.IsPublic(IPAddress.Parse(outside)));

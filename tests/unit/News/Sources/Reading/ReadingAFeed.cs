@@ -205,7 +205,10 @@ public class ReadingAFeed
             "<!doctype html><html><head><title>Hei</title><link rel=alternate type=application/rss+xml title=Nytt href=/rss><link rel=stylesheet href=x.css></head><body><p>Hei</body></html>",
             "text/html"
         );
-        Assert.Equal((SourceFormat.Page, "https://example.org/rss"), (page.Format, page.DiscoveredFeeds.Single().Address));
+        Assert.Equal(
+            (SourceFormat.Page, "https://example.org/rss"),
+            (page.Format, page.DiscoveredFeeds.Single().Address)
+        );
         Assert.Contains(page.Flaws, it => it.Code == FlawCodes.IsAPage);
     }
 
@@ -294,7 +297,11 @@ public class ReadingAFeed
         InlineData("macintosh", "macintosh", null),
         InlineData("utf-8", null, null)
     ]
-    public void the_encoding_is_detected_from_the_bytes_despite_a_wrong_declaration(string real, string? declared, string? header)
+    public void the_encoding_is_detected_from_the_bytes_despite_a_wrong_declaration(
+        string real,
+        string? declared,
+        string? header
+    )
     {
         Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
         var text = GivenFeeds

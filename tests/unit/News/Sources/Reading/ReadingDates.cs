@@ -63,7 +63,10 @@ public class ReadingDates
     public void a_date_without_a_time_is_marked_as_a_whole_day(string text, string begins)
     {
         var date = FeedDates.Parse(text, "nn");
-        Assert.Equal((true, DateTimeOffset.Parse(begins, CultureInfo.InvariantCulture)), (date!.IsDateOnly, date.Instant));
+        Assert.Equal(
+            (true, DateTimeOffset.Parse(begins, CultureInfo.InvariantCulture)),
+            (date!.IsDateOnly, date.Instant)
+        );
     }
 
     [Theory]

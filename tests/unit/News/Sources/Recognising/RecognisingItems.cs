@@ -86,7 +86,8 @@ public class RecognisingItems
         );
 
     [Fact]
-    public void an_item_without_url_id_or_text_still_gets_a_key() => Assert.NotEmpty(ItemKeys.Compute([Item(null, null, "")], "src-a")[0]);
+    public void an_item_without_url_id_or_text_still_gets_a_key() =>
+        Assert.NotEmpty(ItemKeys.Compute([Item(null, null, "")], "src-a")[0]);
 
     [Theory]
     [InlineData(Text, Text + " 🙂", true)]
@@ -97,7 +98,11 @@ public class RecognisingItems
     [InlineData("Åpent i dag", "Åpent i kveld", false)]
     [InlineData(Text, "Styret har sagt ja til å være med på høringen om den nye planen for psykisk helse.", false)]
     [InlineData("", "", false)]
-    public void text_similarity_is_symmetric_and_separates_the_same_text_from_different_texts(string one, string other, bool same)
+    public void text_similarity_is_symmetric_and_separates_the_same_text_from_different_texts(
+        string one,
+        string other,
+        bool same
+    )
     {
         Assert.Equal(same, TextSimilarity.TrigramSimilarity(one, other) >= TextSimilarity.Same);
         Assert.Equal(TextSimilarity.TrigramSimilarity(one, other), TextSimilarity.TrigramSimilarity(other, one));

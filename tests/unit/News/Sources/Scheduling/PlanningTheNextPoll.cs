@@ -15,7 +15,11 @@ public class PlanningTheNextPoll
         InlineData(8.0 * 60, 108, 120),
         InlineData(30.0 * 24 * 60, 1296, 1440)
     ]
-    public void a_source_is_polled_four_times_per_usual_publishing_interval(double? usualMinutes, double from, double to) =>
+    public void a_source_is_polled_four_times_per_usual_publishing_interval(
+        double? usualMinutes,
+        double from,
+        double to
+    ) =>
         AssertMinutes(
             ordinary with
             {
@@ -43,7 +47,13 @@ public class PlanningTheNextPoll
     [Fact]
     public void polling_avoids_the_feeds_skip_hours_unless_all_hours_are_skipped()
     {
-        var next = PollSchedule.NextPollTime(ordinary with { Rhythm = FeedRhythm.None with { SkipHours = [12, 13, 14] } }, now);
+        var next = PollSchedule.NextPollTime(
+            ordinary with
+            {
+                Rhythm = FeedRhythm.None with { SkipHours = [12, 13, 14] },
+            },
+            now
+        );
         Assert.Equal(15, next.Hour);
         AssertMinutes(
             ordinary with
@@ -60,7 +70,9 @@ public class PlanningTheNextPoll
     {
         TimeSpan[] waits =
         [
-            .. Enumerable.Range(1, 20).Select(it => PollSchedule.NextPollTime(ordinary with { ConsecutiveFailures = it }, now) - now),
+            .. Enumerable
+                .Range(1, 20)
+                .Select(it => PollSchedule.NextPollTime(ordinary with { ConsecutiveFailures = it }, now) - now),
         ];
         Assert.InRange(waits[0], TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(5));
         Assert.All(waits.Zip(waits.Skip(1)), it => Assert.True(it.First <= it.Second));
@@ -104,7 +116,9 @@ public class PlanningTheNextPoll
             .ToList();
         var next = Enumerable
             .Range(0, 10_000)
-            .GroupBy(it => (int)(PollSchedule.NextPollTime(ordinary with { JitterSeed = $"src-{it}" }, now) - now).TotalMinutes)
+            .GroupBy(it =>
+                (int)(PollSchedule.NextPollTime(ordinary with { JitterSeed = $"src-{it}" }, now) - now).TotalMinutes
+            )
             .Select(it => it.Count())
             .ToList();
         Assert.True(
