@@ -84,7 +84,7 @@ internal sealed class DeskPages(
     {
         var context = request.Context with
         {
-            HasSeveralSessions = request.BrowserSessions.Count > 1,
+            SessionOrganisations = [.. request.BrowserSessions.Select(it => it.Organisation).Distinct()],
             Grains = grains,
             PageUrl = LanguageLinkAddress(page, request.Context),
             DropsFormFromHistory = page.HasPersonalData,

@@ -41,6 +41,14 @@ internal static class LanguageLinks
             select $"<li><a {LinkAttributes(other, addressIn)}>{other.OwnName}</a></li>"
         );
 
+    /// <summary>The same for the desk, where the list is in the header.</summary>
+    public static string ListItemsHtml(SiteWords words, Func<SiteWords, string> addressIn) =>
+        string.Concat(
+            from other in SiteWords.All
+            where other != words
+            select $"<li><a class=\"language\" {LinkAttributes(other, addressIn)}>{other.OwnName}</a></li>"
+        );
+
     private static string LinkAttributes(SiteWords other, Func<SiteWords, string> addressIn) =>
         $"href=\"{WebUtility.HtmlEncode(addressIn(other))}\" lang=\"{other.Language}\" rel=\"alternate\"";
 }

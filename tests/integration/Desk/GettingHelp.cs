@@ -15,7 +15,7 @@ public class GettingHelp(RunningGateway gateway)
         }
 
         var menu = leader
-            .Page.QuerySelectorAll("header nav li:not(.overflow) > a")
+            .Page.QuerySelectorAll("header nav li:not(.overflow) > a, header .me li:first-child > a")
             .Where(it => it.TextContent != "Hjelp")
             .ToArray();
         Assert.Equal(11, menu.Length);

@@ -165,7 +165,7 @@ public partial class WorkingInABrowser
         Assert.Empty(await page.EvaluateAsync<string[]>(StoredTexts));
 
         await page.GotoAsync($"{site.Address}/desk/sagatun");
-        await page.Locator("header nav summary").ClickAsync();
+        await page.Locator("header .me summary").ClickAsync();
         await Press(page, "Logg ut");
         await page.GetByText("Du er logget ut").WaitForAsync();
 

@@ -30,7 +30,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
         new(11, links => links.Account, at => at.Words.Me)
         {
             HelpTopics = words => words.HelpWithAccount,
-            IsInMoreMenu = true,
+            Part = MenuPart.Account,
             IsVisibleTo = _ => true,
         };
 

@@ -31,6 +31,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         new(3, links => links.Activities, at => at.Words.WhatIsOn)
         {
             HelpTopics = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings, .. words.HelpWithLists],
+            Icon = DeskIcon.Date,
         };
 
     public static DeskMenuEntry MenuOfMembers { get; } =

@@ -39,6 +39,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
         new(6, links => links.CentreProfile, at => at.Words.Centre)
         {
             HelpTopics = it => [.. it.HelpWithProfile, .. it.HelpWithHours],
+            Icon = DeskIcon.House,
         };
 
     // csharpier-ignore

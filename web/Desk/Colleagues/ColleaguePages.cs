@@ -32,10 +32,10 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     private const int Most = 200;
 
     public static DeskMenuEntry Menu { get; } =
-        new(5, links => links.Colleagues, at => at.Words.Colleagues)
+        new(8, links => links.Colleagues, at => at.Words.Colleagues)
         {
             HelpTopics = words => words.HelpWithColleagues,
-            IsInMoreMenu = true,
+            Icon = DeskIcon.People,
             IsVisibleTo = _ => true,
         };
 

@@ -14,9 +14,7 @@ internal sealed class HelpPages(PageRenderer renderer) : IDeskSection
     /// <param name="here">Its path, or that of the menu's entry that it belongs to.</param>
     public static string HelpUrlFor(DeskContext at, string here)
     {
-        var entry = DeskMenuEntry
-            .All.Where(it => here.StartsWith(it.SelectPath(at.Links), StringComparison.Ordinal))
-            .MaxBy(it => it.RelativePath.Length);
+        var entry = DeskMenuEntry.ForPage(at, here);
         return $"{at.Links.Help}{(entry is null ? "" : $"#{AnchorOf(entry)}")}";
     }
 

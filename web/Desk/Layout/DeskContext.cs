@@ -63,10 +63,21 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>True if the caller may manage the organisation's people.</summary>
     public bool MayManageStaff => Organisation is { } organisation && By.MayLead(organisation);
 
-    /// <summary>
-    /// True if the browser has sessions for several organisations, or for an organisation and the installation.
-    /// </summary>
-    public bool HasSeveralSessions { get; init; }
+    /// <summary>The organisations for which the browser has sessions; null stands for the installation.</summary>
+    public ImmutableArray<OrganisationId?> SessionOrganisations { get; init; } = [];
+
+    /// <summary>The name of an organisation; for an example, without the beginning that they all share.</summary>
+    internal string ShortNameOf(OrganisationId organisation)
+    {
+        var name = Site.NameOf(organisation);
+        if (!Site.IsExampleCentre(organisation))
+        {
+            return name;
+        }
+
+        var lastWord = name.Split(' ')[^1];
+        return NorwegianDates.Capitalise(lastWord.Replace("Eksempel", "", StringComparison.Ordinal));
+    }
 
     /// <summary>Adds the language to a public URL, because anonymous visitors get no cookie.</summary>
     public string PublicUrlWithLanguage(string address) => DeskLanguage.AddToUrl(address, Words.Language);

@@ -4,6 +4,19 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Layout;
 
+/// <summary>The parts of the desk's menu.</summary>
+internal enum MenuPart
+{
+    /// <summary>What staff use every day.</summary>
+    Main,
+
+    /// <summary>What they use now and then.</summary>
+    More,
+
+    /// <summary>What is about the person who is signed in.</summary>
+    Account,
+}
+
 /// <summary>An entry of the desk's menu. Each is a property of its section, and found by type.</summary>
 /// <param name="Order">Entries are in this order.</param>
 /// <param name="SelectPath">Picks its address.</param>
@@ -22,11 +35,21 @@ internal sealed partial record DeskMenuEntry(
     /// <summary>What the help says about its pages.</summary>
     public required Func<DeskWords, ImmutableArray<HelpTopic>> HelpTopics { get; init; }
 
-    /// <summary>True if it is in the menu's second part.</summary>
-    public bool IsInMoreMenu { get; init; }
+    public MenuPart Part { get; init; }
+
+    /// <summary>Only the main part shows icons.</summary>
+    public DeskIcon Icon { get; init; }
 
     /// <summary>Who sees it; by default everybody at a centre.</summary>
     public Func<DeskContext, bool> IsVisibleTo { get; init; } = at => at.IsCentre;
+
+    public static IEnumerable<DeskMenuEntry> VisibleIn(MenuPart part, DeskContext at) =>
+        All.Where(it => it.Part == part && it.IsVisibleTo(at));
+
+    /// <summary>The entry that a page belongs to; null for none.</summary>
+    public static DeskMenuEntry? ForPage(DeskContext at, string path) =>
+        All.Where(it => it.IsVisibleTo(at) && path.StartsWith(it.SelectPath(at.Links), StringComparison.Ordinal))
+            .MaxBy(it => it.RelativePath.Length);
 
     [AllValues]
     private static partial IEnumerable<DeskMenuEntry> DiscoverEntries();

@@ -16,10 +16,10 @@ public sealed record MemberProfileModel(Form<MemberProfile> Form) : IFormModel<M
 internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
     public static DeskMenuEntry Menu { get; } =
-        new(4, links => links.MemberProfile, at => at.Words.OurOrganisation)
+        new(6, links => links.MemberProfile, at => at.Words.OurOrganisation)
         {
             HelpTopics = words => words.HelpWithMemberProfile,
-            IsInMoreMenu = true,
+            Icon = DeskIcon.House,
             IsVisibleTo = at => at.MayManageStaff && at.IsMember,
         };
 

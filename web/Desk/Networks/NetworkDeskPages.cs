@@ -48,17 +48,17 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     private const int PageSize = 10;
 
     public static DeskMenuEntry MenuOfCentres { get; } =
-        new(4, links => links.Networks, at => at.Site.Words.Networks)
+        new(7, links => links.Networks, at => at.Site.Words.Networks)
         {
             HelpTopics = words => words.HelpWithNetworks,
-            IsInMoreMenu = true,
+            Icon = DeskIcon.Network,
         };
 
-    /// <summary>Networks are what a member comes for, and its menu has room.</summary>
+    /// <summary>Networks are what a member comes for, so they come earlier.</summary>
     public static DeskMenuEntry MenuOfMembers { get; } =
         MenuOfCentres with
         {
-            IsInMoreMenu = false,
+            Order = 4,
             IsVisibleTo = at => !at.IsCentre,
         };
 

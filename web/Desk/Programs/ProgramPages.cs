@@ -19,7 +19,7 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
         new(8, links => links.Programs, at => at.Words.ConnectedPrograms)
         {
             HelpTopics = words => words.HelpWithPrograms,
-            IsInMoreMenu = true,
+            Part = MenuPart.More,
             IsVisibleTo = at => at.MayManageStaff,
         };
 

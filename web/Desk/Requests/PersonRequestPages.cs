@@ -25,7 +25,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
         new(10, links => links.PersonRequests, at => at.Words.InTheMenu)
         {
             HelpTopics = words => words.HelpWithRequests,
-            IsInMoreMenu = true,
+            Part = MenuPart.More,
             IsVisibleTo = at => at.MayManageStaff,
         };
 

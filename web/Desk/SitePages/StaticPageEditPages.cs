@@ -46,7 +46,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         new(9, links => links.SitePages, at => at.Words.PagesOfTheSite)
         {
             HelpTopics = words => words.HelpWithPages,
-            IsInMoreMenu = true,
+            Part = MenuPart.More,
         };
 
     // csharpier-ignore

@@ -82,6 +82,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         new(1, links => links.HomePath, at => at.Words.Waiting)
         {
             HelpTopics = words => words.HelpWithTasks,
+            Icon = DeskIcon.Tasks,
             IsVisibleTo = _ => true,
         };
 

@@ -45,6 +45,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
         new(2, links => links.Updates, at => at.Words.News)
         {
             HelpTopics = it => [.. it.HelpWithNews, .. it.HelpWithSources],
+            Icon = DeskIcon.Update,
         };
 
     public static DeskMenuEntry MenuOfMembers { get; } =

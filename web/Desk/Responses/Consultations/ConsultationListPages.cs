@@ -63,6 +63,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         new(5, links => links.Responses, at => at.Words.JointTexts)
         {
             HelpTopics = words => [.. words.HelpWithResponses, .. JointTextHelp.HelpTopics(words)],
+            Icon = DeskIcon.Pen,
             IsVisibleTo = _ => true,
         };
 
