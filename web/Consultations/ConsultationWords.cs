@@ -56,7 +56,8 @@ internal static class ConsultationWords
             : $"{number} {words["sentre har skrevet under", "senter har skrive under", "centres have signed"]}";
 
         /// <summary>A municipality that has signed is not counted as a centre.</summary>
-        public string SignatureCountText(SubmissionView sent, SiteContext at) => at.MemberOrganisations.IntersectBy(sent.Signatories.Select(it => it.Centre), it => it.Id).Any()
+        public string SignatureCountText(SubmissionView sent, SiteContext at) =>
+            at.MemberOrganisations.IntersectBy(sent.Signatories.Select(it => it.Centre), it => it.Id).Any()
             ? $"{CountSignatures(sent)} {words["har skrevet under", "har skrive under", "signed"]}"
             : words.SignatureCountText(CountSignatures(sent));
 

@@ -130,7 +130,8 @@ internal static class CentreStatusWords
             return DescribeNextOpening(opening, words, now);
         }
 
-        var time = IsAfterTomorrow(opening.Closes, now) ? words["hele døgnet", "heile døgnet", "day and night"] : words.DescribeOngoingUntil(opening.Closes, now);
+        var time =
+            IsAfterTomorrow(opening.Closes, now) ? words["hele døgnet", "heile døgnet", "day and night"] : words.DescribeOngoingUntil(opening.Closes, now);
         return $"{words["Noen er der", "Nokon er der", "Someone is there"]} {time}";
     }
 

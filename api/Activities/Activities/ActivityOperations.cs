@@ -9,7 +9,8 @@ internal static class ActivityOperations
     private static readonly Access editorsOfOrganisers = Access.RoleInOrganisation(Role.Editor, "a centre that arranges the activity");
     private static readonly Access editorsOfOrganisersOrPartners = Access.RoleInOrganisation(Role.Editor, "a centre or partner that organises the activity");
     private static readonly Access editorsOfInvited = Access.RoleInOrganisation(Role.Editor, "the organisation that was asked or named");
-    private static readonly Access editorsOfOrganisersOrOneself = Access.RoleInOrganisation(Role.Editor, "a centre that arranges the activity") with { Oneself = true };
+    private static readonly Access editorsOfOrganisersOrOneself = Access.RoleInOrganisation(Role.Editor, "a centre that arranges the activity")
+        with { Oneself = true };
 
     public static Operation ProposeActivity { get; } = Operation.CreateWrite(
         "proposeActivity", "Proposes an activity, and invites other centres to arrange it too.", "activities.write", 201).WithAccess(editorsOfOwner);

@@ -16,7 +16,8 @@ internal static class RegistrationEndpoints
         group.MapPost("/{id}/registrations", Register).WithOperation(ActivityOperations.Register);
         group.MapMethods("/{id}/registrations", Endpoints.ReadMethods, List).WithOperation(ActivityOperations.ListRegistrations);
         group.MapPost("/{id}/registrations/list", RegisterAll).WithOperation(ActivityOperations.RegisterSeveral);
-        group.MapMethods("/{id}/registrations.csv", Endpoints.ReadMethods, DoorListCsv.Download).WithOperation(ActivityOperations.GetDoorList).ProducesFile(CsvFile.MediaType);
+        group.MapMethods("/{id}/registrations.csv", Endpoints.ReadMethods, DoorListCsv.Download)
+            .WithOperation(ActivityOperations.GetDoorList).ProducesFile(CsvFile.MediaType);
         group.MapMethods("/{id}/registrations/organisations", Endpoints.ReadMethods, CountByOrganisation).WithOperation(ActivityOperations.CountRegistrations);
         group.MapPatch("/{id}/registrations/{registration}", CorrectRegistrantDetails).WithOperation(ActivityOperations.CorrectRegistration);
         group.MapDelete("/{id}/registrations/{registration}", Erase).WithOperation(ActivityOperations.EraseRegistration);

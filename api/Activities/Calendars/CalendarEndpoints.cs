@@ -30,12 +30,17 @@ internal sealed class CalendarEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").InChapter(Chapter);
-        group.MapMethods("/all.ics", Endpoints.ReadMethods, GetFullCalendar).WithOperation(CalendarOperations.GetCalendar).ProducesFile(MediaType).WithResponseCache();
+        group.MapMethods("/all.ics", Endpoints.ReadMethods, GetFullCalendar)
+            .WithOperation(CalendarOperations.GetCalendar).ProducesFile(MediaType).WithResponseCache();
         group.MapMethods("/agenda.ics", Endpoints.ReadMethods, AgendaCalendar.Get).WithOperation(SelectionOperations.GetAgendaCalendar).ProducesFile(MediaType);
-        group.MapMethods("/centres/{id}.ics", Endpoints.ReadMethods, GetCentreCalendar).WithOperation(CalendarOperations.GetCalendarOfCentre).ProducesFile(MediaType).WithResponseCache();
-        group.MapMethods("/networks/{id}.ics", Endpoints.ReadMethods, GetNetworkCalendar).WithOperation(CalendarOperations.GetCalendarOfNetwork).ProducesFile(MediaType).WithResponseCache();
-        group.MapMethods("/activities/{id}.ics", Endpoints.ReadMethods, GetActivityCalendar).WithOperation(CalendarOperations.GetCalendarOfActivity).ProducesFile(MediaType);
-        group.MapMethods("/appointments/{id}.ics", Endpoints.ReadMethods, GetDiscreetAppointment).WithOperation(CalendarOperations.GetAppointment).ProducesFile(MediaType);
+        group.MapMethods("/centres/{id}.ics", Endpoints.ReadMethods, GetCentreCalendar)
+            .WithOperation(CalendarOperations.GetCalendarOfCentre).ProducesFile(MediaType).WithResponseCache();
+        group.MapMethods("/networks/{id}.ics", Endpoints.ReadMethods, GetNetworkCalendar)
+            .WithOperation(CalendarOperations.GetCalendarOfNetwork).ProducesFile(MediaType).WithResponseCache();
+        group.MapMethods("/activities/{id}.ics", Endpoints.ReadMethods, GetActivityCalendar)
+            .WithOperation(CalendarOperations.GetCalendarOfActivity).ProducesFile(MediaType);
+        group.MapMethods("/appointments/{id}.ics", Endpoints.ReadMethods, GetDiscreetAppointment)
+            .WithOperation(CalendarOperations.GetAppointment).ProducesFile(MediaType);
     }
 
     private static async Task<FileResult> GetFullCalendar(

@@ -32,7 +32,8 @@ internal sealed class EvaluationEndpoints : IEndpoints
         group.MapPost("/{id}/evaluation/redactions", RedactFreeTextAnswers).WithOperation(EvaluationOperations.RedactEvaluation);
         group.MapMethods("/{id}/evaluation/results", Endpoints.ReadMethods, GetResults).WithOperation(EvaluationOperations.GetEvaluationResults);
         var all = routes.V1.MapGroup("/evaluations").InChapter(Chapter);
-        all.MapMethods("/questions", Endpoints.ReadMethods, ApiResult<ListResponse<CommonQuestionResponse>> () => bank).WithOperation(EvaluationOperations.ListCommonQuestions);
+        all.MapMethods("/questions", Endpoints.ReadMethods, ApiResult<ListResponse<CommonQuestionResponse>> () => bank)
+            .WithOperation(EvaluationOperations.ListCommonQuestions);
         all.MapMethods("/results", Endpoints.ReadMethods, CompareAcrossActivities).WithOperation(EvaluationOperations.CompareEvaluations);
     }
 

@@ -49,7 +49,8 @@ internal sealed class EvidenceEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/evidence").InChapter(Chapter);
         group.MapMethods("/attendance", Endpoints.ReadMethods, GetAttendance).WithOperation(EvidenceOperations.GetAttendance);
-        group.MapMethods("/attendance.csv", Endpoints.ReadMethods, GetAttendanceCsv).WithOperation(EvidenceOperations.GetAttendanceFile).ProducesFile(CsvFile.MediaType);
+        group.MapMethods("/attendance.csv", Endpoints.ReadMethods, GetAttendanceCsv)
+            .WithOperation(EvidenceOperations.GetAttendanceFile).ProducesFile(CsvFile.MediaType);
     }
 
     private static async Task<ApiResult<AttendanceResponse>> GetAttendance(

@@ -24,7 +24,8 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").InChapter(CalendarEndpoints.Chapter);
-        group.MapMethods("/offerings/{id}.ics", Endpoints.ReadMethods, GetOfferingCalendar).WithOperation(OfferingOperations.GetCalendarOfOffering).ProducesFile(MediaType);
+        group.MapMethods("/offerings/{id}.ics", Endpoints.ReadMethods, GetOfferingCalendar)
+            .WithOperation(OfferingOperations.GetCalendarOfOffering).ProducesFile(MediaType);
         group.MapMethods("/centres/{id}/offerings.ics", Endpoints.ReadMethods, GetCentreCalendar).WithOperation(OfferingOperations.GetCalendarOfOfferings)
             .ProducesFile(MediaType).WithResponseCache();
     }

@@ -31,7 +31,8 @@ internal static class OfferingOperations
     public static Operation GetCalendarOfOffering { get; } = Operation.CreateRead("getCalendarOfOffering", "Returns an offering for a participant's own calendar.");
     public static Operation GetCalendarOfOfferings { get; } = Operation.CreateRead(
         "getCalendarOfOfferings", "Returns a centre's offerings as a calendar.") with { Cost = RequestCosts.Page };
-    public static Operation DeleteOfferingDate { get; } = Operation.CreateWrite("deleteOfferingDate", "Lets a day be as in other weeks again.", Scope).WithAccess(editors);
+    public static Operation DeleteOfferingDate { get; } = Operation.CreateWrite("deleteOfferingDate", "Lets a day be as in other weeks again.", Scope)
+        .WithAccess(editors);
 
     /// <summary>A key without a scope for offerings sees what the public sees.</summary>
     public static Caller ScopedToOfferings(this Caller caller) => CreateOffering.IsWithinScopesOf(caller) ? caller : Caller.Public;

@@ -9,11 +9,14 @@ internal static class ActivityReportEndpoints
     // csharpier-ignore
     public static void MapReports(this RouteGroupBuilder group)
     {
-        group.MapMethods("/{id}/report.md", Endpoints.ReadMethods, new Report(ActivityFileFormat.Markdown).Download).WithOperation(ProceedingsOperations.ReportMarkdown)
+        group.MapMethods("/{id}/report.md", Endpoints.ReadMethods, new Report(ActivityFileFormat.Markdown).Download)
+            .WithOperation(ProceedingsOperations.ReportMarkdown)
             .ProducesFile(DocumentMediaTypes.Markdown);
-        group.MapMethods("/{id}/report.html", Endpoints.ReadMethods, new Report(ActivityFileFormat.Html).Download).WithOperation(ProceedingsOperations.ReportHtml)
+        group.MapMethods("/{id}/report.html", Endpoints.ReadMethods, new Report(ActivityFileFormat.Html).Download)
+            .WithOperation(ProceedingsOperations.ReportHtml)
             .ProducesFile(DocumentMediaTypes.Html);
-        group.MapMethods("/{id}/report.docx", Endpoints.ReadMethods, new Report(ActivityFileFormat.Docx).Download).WithOperation(ProceedingsOperations.ReportDocx)
+        group.MapMethods("/{id}/report.docx", Endpoints.ReadMethods, new Report(ActivityFileFormat.Docx).Download)
+            .WithOperation(ProceedingsOperations.ReportDocx)
             .ProducesFile(DocumentMediaTypes.Docx);
     }
 

@@ -14,11 +14,14 @@ internal sealed class SubmissionEndpoints : IEndpoints
         var group = routes.V1.MapGroup("/consultations").InChapter(ConsultationEndpoints.Chapter);
         group.MapMethods("/{id}/response/findings", Endpoints.ReadMethods, ListFindings).WithOperation(ConsultationOperations.ListFindings);
         group.MapPost("/{id}/response/findings/{finding}/confirm", ConfirmFinding).WithOperation(ConsultationOperations.ConfirmFinding);
-        group.MapMethods("/{id}/response/export.md", Endpoints.ReadMethods, new Export(ResponseFormat.Markdown).Download).WithOperation(ConsultationOperations.ExportMarkdown)
+        group.MapMethods("/{id}/response/export.md", Endpoints.ReadMethods, new Export(ResponseFormat.Markdown).Download)
+            .WithOperation(ConsultationOperations.ExportMarkdown)
             .ProducesFile(DocumentMediaTypes.Markdown);
-        group.MapMethods("/{id}/response/export.html", Endpoints.ReadMethods, new Export(ResponseFormat.Html).Download).WithOperation(ConsultationOperations.ExportHtml)
+        group.MapMethods("/{id}/response/export.html", Endpoints.ReadMethods, new Export(ResponseFormat.Html).Download)
+            .WithOperation(ConsultationOperations.ExportHtml)
             .ProducesFile(DocumentMediaTypes.Html);
-        group.MapMethods("/{id}/response/export.docx", Endpoints.ReadMethods, new Export(ResponseFormat.Docx).Download).WithOperation(ConsultationOperations.ExportDocx)
+        group.MapMethods("/{id}/response/export.docx", Endpoints.ReadMethods, new Export(ResponseFormat.Docx).Download)
+            .WithOperation(ConsultationOperations.ExportDocx)
             .ProducesFile(DocumentMediaTypes.Docx);
         group.MapPost("/{id}/response/submit", Submit).WithOperation(ConsultationOperations.SubmitResponse);
         group.MapMethods("/{id}/submission", Endpoints.ReadMethods, GetSubmission).WithOperation(ConsultationOperations.GetSubmission);

@@ -21,7 +21,8 @@ internal sealed class FeedEndpoints : IEndpoints
         group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(FeedOperations.ListFeeds);
         group.MapMethods("/{feed}", Endpoints.ReadMethods, GetGeneralFeed).WithOperation(FeedOperations.GetFeed).Produces<FeedPageResponse>();
         group.MapMethods("/{kind}/{key}", Endpoints.ReadMethods, GetFeedByKindAndKey).WithOperation(FeedOperations.GetFeedOf).Produces<FeedPageResponse>();
-        group.MapMethods("/networks/{id}/members", Endpoints.ReadMethods, GetMembersOnlyFeed).WithOperation(FeedOperations.GetFeedOfMembers).Produces<FeedPageResponse>();
+        group.MapMethods("/networks/{id}/members", Endpoints.ReadMethods, GetMembersOnlyFeed)
+            .WithOperation(FeedOperations.GetFeedOfMembers).Produces<FeedPageResponse>();
         group.MapPins();
     }
 

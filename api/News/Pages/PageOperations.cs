@@ -11,5 +11,6 @@ internal static class PageOperations
     public static Operation PutPage { get; } = Operation.CreateConditionalPut("putPage", "Creates or changes a static page of the site.", "pages.write").WithAccess(editors);
     public static Operation PatchPage { get; } = Operation.ConditionalWrite(
         "patchPage", "Changes single fields of a page of the site.", "pages.write").WithAccess(editors);
-    public static Operation DeletePage { get; } = Operation.CreateWrite("deletePage", "Deletes a static page of the site.", "pages.write", 204).WithAccess(editors);
+    public static Operation DeletePage { get; } = Operation.CreateWrite("deletePage", "Deletes a static page of the site.", "pages.write", 204)
+        .WithAccess(editors);
 }

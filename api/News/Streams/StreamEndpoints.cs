@@ -26,10 +26,13 @@ internal sealed class StreamEndpoints : IEndpoints
     {
         var streams = routes.V1.MapGroup("").InChapter(Chapter);
         streams.MapMethods("/changes/stream", Endpoints.ReadMethods, StreamChanges).WithOperation(StreamOperations.StreamChanges).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/joint/stream", Endpoints.ReadMethods, StreamJointFeed).WithOperation(StreamOperations.StreamJointFeed).ProducesFile(MediaType);
+        streams.MapMethods("/feeds/joint/stream", Endpoints.ReadMethods, StreamJointFeed)
+            .WithOperation(StreamOperations.StreamJointFeed).ProducesFile(MediaType);
         streams.MapMethods("/feeds/all/stream", Endpoints.ReadMethods, StreamAllFeed).WithOperation(StreamOperations.StreamAllFeed).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/{kind}/{key}/stream", Endpoints.ReadMethods, StreamFeedByKindAndKey).WithOperation(StreamOperations.StreamFeedOf).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/networks/{id}/members/stream", Endpoints.ReadMethods, StreamMembersOnlyFeed).WithOperation(StreamOperations.StreamFeedOfMembers)
+        streams.MapMethods("/feeds/{kind}/{key}/stream", Endpoints.ReadMethods, StreamFeedByKindAndKey)
+            .WithOperation(StreamOperations.StreamFeedOf).ProducesFile(MediaType);
+        streams.MapMethods("/feeds/networks/{id}/members/stream", Endpoints.ReadMethods, StreamMembersOnlyFeed)
+            .WithOperation(StreamOperations.StreamFeedOfMembers)
             .ProducesFile(MediaType);
     }
 

@@ -22,5 +22,6 @@ internal static class CentreOperations
     public static Operation ListStaff { get; } = Operation.CreateRead(
         "listStaff", "Lists the people who act for a centre. Only for its staff.", "staff.read").WithAccess(staff) with { Cost = RequestCosts.Page };
     public static Operation PutStaff { get; } = Operation.CreateWrite("putStaff", "Assigns a person a role in a centre.", "staff.write").WithAccess(leaders);
-    public static Operation DeleteStaff { get; } = Operation.CreateWrite("deleteStaff", "Removes a person's role in a centre.", "staff.write", 204).WithAccess(leaders);
+    public static Operation DeleteStaff { get; } = Operation.CreateWrite("deleteStaff", "Removes a person's role in a centre.", "staff.write", 204)
+        .WithAccess(leaders);
 }

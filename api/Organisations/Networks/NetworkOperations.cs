@@ -34,7 +34,8 @@ internal static class NetworkOperations
         "Updates a network's memberships from a list. "
         + "Organisations that are not in the list keep their membership.",
         "memberships.write").WithAccess(leadersOfCoordinator);
-    public static Operation LeaveNetwork { get; } = Operation.CreateWrite("leaveNetwork", "Ends a membership.", "memberships.write").WithAccess(leadersOfMember);
+    public static Operation LeaveNetwork { get; } = Operation.CreateWrite("leaveNetwork", "Ends a membership.", "memberships.write")
+        .WithAccess(leadersOfMember);
 
     public static Operation RemoveUpdate { get; } = Operation.CreateWrite(
         "removeUpdateFromNetwork", "Removes a network from a published update for good.", "networks.write", 204).WithAccess(leadersOfCoordinator);

@@ -9,7 +9,8 @@ internal static class OpenDoorsOperations
     private static readonly Access editorsOfAny = new(Role.Editor, Role.Editor, "any centre");
 
     public static Operation GetHours { get; } = Operation.CreateRead("getHours", "Returns a centre's opening hours, and what to know before a visit.");
-    public static Operation PutHours { get; } = Operation.CreateConditionalPut("putHours", "Writes a centre's opening hours.", "centres.write").WithAccess(editors);
+    public static Operation PutHours { get; } = Operation.CreateConditionalPut("putHours", "Writes a centre's opening hours.", "centres.write")
+        .WithAccess(editors);
     public static Operation PatchHours { get; } = Operation.ConditionalWrite(
         "patchHours", "Changes single fields of a centre's opening hours.", "centres.write").WithAccess(editors);
     public static Operation CheckHours { get; } = Operation.CreateWrite("checkHours", "Confirms that a centre's opening hours are still right.", "centres.write").WithAccess(editors);

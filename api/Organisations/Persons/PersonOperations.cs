@@ -8,7 +8,8 @@ internal static class PersonOperations
     private static readonly Access operatorsOrOneself = Access.RoleInOrganisation(Role.Operator, "the person's") with { Oneself = true };
     private static readonly Access oneself = Access.RoleInOrganisation(Role.Operator, "the person's") with { Oneself = true, NotOperators = true };
 
-    public static Operation RegisterPerson { get; } = Operation.CreateWrite("registerPerson", "Registers a person.", "persons.write", 201).WithAccess(Access.LeadersOfAnyOrganisation);
+    public static Operation RegisterPerson { get; } = Operation.CreateWrite("registerPerson", "Registers a person.", "persons.write", 201)
+        .WithAccess(Access.LeadersOfAnyOrganisation);
     public static Operation GetPerson { get; } = Operation.CreateRead(
         "getPerson", "Returns a person. Only for themselves and their leaders.", "persons.read").WithAccess(leadersOrOneself);
     public static Operation CorrectPerson { get; } = Operation.CreateWrite(

@@ -28,7 +28,10 @@ internal static class Concepts
     public static Type[] Parts(Type concept) => Contract(concept)!.GetGenericArguments();
 
     public static string NameOf(Type concept) =>
-        (string)concept.GetProperty("Name")!.GetValue(Activator.CreateInstance(concept))!;
+        (string)
+            concept
+                .GetProperty(nameof(IAggregateDefinition<,>.GrainTypeName))!
+                .GetValue(Activator.CreateInstance(concept))!;
 
     /// <summary>Whether what happens to it is told to others.</summary>
     public static bool HasOutbox(Type concept) =>
@@ -36,7 +39,10 @@ internal static class Concepts
 
     /// <summary>Where its events have texts that can be erased.</summary>
     public static EventTexts TextsOf(Type concept) =>
-        (EventTexts)Contract(concept)!.GetProperty("Texts")!.GetValue(Activator.CreateInstance(concept))!;
+        (EventTexts)
+            Contract(concept)!
+                .GetProperty(nameof(IAggregateDefinition<,>.TextLocations))!
+                .GetValue(Activator.CreateInstance(concept))!;
 
     /// <summary>The tables that its events are written to.</summary>
     public static IReadOnlyCollection<string> TablesOf(Type concept) =>

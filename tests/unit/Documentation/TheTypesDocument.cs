@@ -74,14 +74,20 @@ public partial class TheTypesDocument
         );
         var comments = Constant()
             .Matches(source)
-            .ToDictionary(it => it.Groups["value"].Value, it => it.Groups["comment"].Value);
-        Assert.All(WaitingTypes.All, it => Assert.True(comments.ContainsKey(it), $"Give {it} a summary of one line."));
+            .ToDictionary(it => it.Groups["value"].Value, it => JoinCommentLines(it.Groups["comment"].Value));
+        Assert.All(WaitingTypes.All, it => Assert.True(comments.ContainsKey(it), $"Give {it} a summary."));
         return WaitingTypes
             .All.Order(StringComparer.Ordinal)
             .Select(it => $"| `{it}` | {comments[it]}{WhoClears(it)} |");
 
         static string WhoClears(string type) =>
             WaitingApiRules.TypesOnlyPeopleCanClear.Contains(type) ? " Only a person can clear it." : "";
+    }
+
+    private static string JoinCommentLines(string comment)
+    {
+        var lines = comment.Split("///", StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return string.Join(' ', lines);
     }
 
     private static IEnumerable<string> Metrics()
@@ -105,7 +111,9 @@ public partial class TheTypesDocument
         )
         select File.ReadAllText(file);
 
-    [GeneratedRegex("""<summary>(?<comment>.+)</summary>\s+public const string \w+ = "(?<value>[^"]+)";""")]
+    [GeneratedRegex(
+        """<summary>(?<comment>(?:(?!</summary>)[\s\S])+)</summary>\s+public const string \w+ = "(?<value>[^"]+)";"""
+    )]
     private static partial Regex Constant();
 
     [GeneratedRegex(

@@ -87,7 +87,8 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("closingPage", "GET", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Reader, renderer.ShowHandler<ClosingPage, ShownClosing>(LoadClosing)),
+        new("closingPage", "GET", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Reader,
+            renderer.ShowHandler<ClosingPage, ShownClosing>(LoadClosing)),
         new("goOnInClosedCentre", "POST", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Editor, Resolving(LoadClosing, SetDespiteClosing))
             { ButtonName = "svar", AllowedButtonValues = ClosingButtons.All },
     ];

@@ -20,8 +20,10 @@ internal sealed class SignOutEverywherePages(IGrainFactory grains, PageRenderer 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("signOutEverywherePage", "GET", ColleagueLinks.Route.SignOutEverywhere, Role.Reader, Resolving<PersonId>(ShowConfirmation)) { NeedsRecentSignIn = true },
-        new("signOutEverywhere", "POST", ColleagueLinks.Route.SignOutEverywhere, Role.Reader, Resolving<PersonId>(SignOutEverywhere)) { NeedsRecentSignIn = true },
+        new("signOutEverywherePage", "GET", ColleagueLinks.Route.SignOutEverywhere, Role.Reader, Resolving<PersonId>(ShowConfirmation))
+            { NeedsRecentSignIn = true },
+        new("signOutEverywhere", "POST", ColleagueLinks.Route.SignOutEverywhere, Role.Reader, Resolving<PersonId>(SignOutEverywhere))
+            { NeedsRecentSignIn = true },
         new("signedOutEverywherePage", "GET", ColleagueLinks.Route.AfterSignOutEverywhere, Role.Reader, Resolving<PersonId>(ShowNextSteps)),
     ];
 

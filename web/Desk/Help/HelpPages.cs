@@ -7,7 +7,8 @@ namespace NetworkBackend.Web.Desk.Help;
 internal sealed class HelpPages(PageRenderer renderer) : IDeskSection
 {
     // csharpier-ignore
-    public ImmutableArray<DeskPage> Pages => [new("helpPage", "GET", DeskLinks.Routes.Help, Role.Reader, (it, _) => renderer.RenderDeskPage<HelpPage>(it.Context))];
+    public ImmutableArray<DeskPage> Pages =>
+        [new("helpPage", "GET", DeskLinks.Routes.Help, Role.Reader, (it, _) => renderer.RenderDeskPage<HelpPage>(it.Context))];
 
     /// <summary>The address of the part about a page.</summary>
     /// <param name="at">The context of the page.</param>

@@ -26,8 +26,10 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("memberProfilePage", "GET", DeskLinks.Routes.MemberProfile, Role.Leader, renderer.ShowHandler<MemberProfilePage, MemberProfileModel>(LoadFormModel)),
-        new("saveMemberProfile", "POST", DeskLinks.Routes.MemberProfile, Role.Leader, editor.SaveHandler<MemberProfilePage, MemberProfileModel>(LoadFormModel, SaveProfile)),
+        new("memberProfilePage", "GET", DeskLinks.Routes.MemberProfile, Role.Leader,
+            renderer.ShowHandler<MemberProfilePage, MemberProfileModel>(LoadFormModel)),
+        new("saveMemberProfile", "POST", DeskLinks.Routes.MemberProfile, Role.Leader,
+            editor.SaveHandler<MemberProfilePage, MemberProfileModel>(LoadFormModel, SaveProfile)),
     ];
 
     private async Task<MemberProfileModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)

@@ -199,7 +199,8 @@ internal static class OfferingEditWords
         /// </summary>
         public string SummaryForVisitors(OfferingFacts facts) => string.Join(" · ", new[]
         {
-            words.LabelOf(facts.Access), facts.Price ?? words.Free, facts.ForWhom.IsEmpty ? words.ForAll : string.Join(", ", facts.ForWhom.Select(words.LabelOf)),
+            words.LabelOf(facts.Access), facts.Price ?? words.Free,
+            facts.ForWhom.IsEmpty ? words.ForAll : string.Join(", ", facts.ForWhom.Select(words.LabelOf)),
             facts.Place.Town is null ? words.OnlineOrByTelephone : facts.Place.Address ?? $"{facts.Place.Town}. {words.AddressOnContact}",
         });
 

@@ -22,7 +22,8 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
     public ImmutableArray<DeskPage> Pages =>
     [
         new("lostLinkPage", "GET", SignUpPaths.LostLink(new ActivityId("{id}")), Role.None, Show),
-        new("resendLink", "POST", SignUpPaths.LostLink(new ActivityId("{id}")), Role.None, ResendPrivateLink) { CountsAsSignUp = _ => true, HasPersonalData = true },
+        new("resendLink", "POST", SignUpPaths.LostLink(new ActivityId("{id}")), Role.None, ResendPrivateLink)
+            { CountsAsSignUp = _ => true, HasPersonalData = true },
     ];
 
     /// <summary>Where a link leads that does not work.</summary>

@@ -68,7 +68,8 @@ internal static class SignUpWords
             "Da får noen andre plassen.",
             "Då får nokon andre plassen.",
             "Then someone else gets the seat."];
-        public string PeopleCount(int number) => number == 1 ? words["1 person", "1 person", "1 person"] : $"{number} {words["personer", "personar", "people"]}";
+        public string PeopleCount(int number) =>
+            number == 1 ? words["1 person", "1 person", "1 person"] : $"{number} {words["personer", "personar", "people"]}";
 
         public string HowDoYouCome => words[
             "Hvordan vil du være med?", "Korleis vil du vere med?", "How would you like to take part?"];

@@ -54,7 +54,8 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
     [
         new("sitePagesPage", "GET", DeskLinks.Routes.SitePages, Role.Reader, List),
         new("sitePagePage", "GET", DeskLinks.Routes.SitePage(new("{side}")), Role.Reader, renderer.ShowHandler<SitePagePage, StaticPageForm>(LoadFormModel)),
-        new("saveSitePage", "POST", DeskLinks.Routes.SitePage(new("{side}")), Role.Editor, editor.SaveHandler<SitePagePage, StaticPageForm>(LoadFormModel, SavePage))
+        new("saveSitePage", "POST", DeskLinks.Routes.SitePage(new("{side}")), Role.Editor,
+            editor.SaveHandler<SitePagePage, StaticPageForm>(LoadFormModel, SavePage))
             { AcceptsFileUploads = true },
         new("removeSitePage", "POST", DeskLinks.Routes.SitePageRemoval(new("{side}")), Role.Editor, RemovePage) { AllowedButtonValues = [DeskButtons.Erase] },
     ];

@@ -55,7 +55,8 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
     [
         new("versionsPage", "GET", HistoryLinks.Route, Role.Editor, Resolving(FindText, List)),
         new("versionPage", "GET", HistoryLinks.Route.Version("{versjon}"), Role.Editor, Resolving(FindText, Show)),
-        new("takeBackVersion", "POST", HistoryLinks.Route.Version("{versjon}"), Role.Editor, Resolving(FindText, RestoreVersion)) { FindPublicTexts = LoadTextsToPublish },
+        new("takeBackVersion", "POST", HistoryLinks.Route.Version("{versjon}"), Role.Editor, Resolving(FindText, RestoreVersion))
+            { FindPublicTexts = LoadTextsToPublish },
     ];
 
     private async Task<DeskResponse> List(DeskRequest request, VersionedText text, CancellationToken cancellation)

@@ -63,15 +63,21 @@ internal sealed class SyndicationEndpoints : IEndpoints
         var feeds = routes.Files.MapGroup("/feeds").InChapter(Chapter);
 
         // These come first, because "/{feed}.{format}" fits them too.
-        feeds.MapMethods("/activities.rss", Endpoints.ReadMethods, GetAgendaAsRss).WithOperation(FeedOperations.GetActivityFeed).ProducesFile(FeedFormat.Rss.MediaType)
+        feeds.MapMethods("/activities.rss", Endpoints.ReadMethods, GetAgendaAsRss)
+            .WithOperation(FeedOperations.GetActivityFeed).ProducesFile(FeedFormat.Rss.MediaType)
             .WithOrder(-1);
-        feeds.MapMethods("/activities.{format}", Endpoints.ReadMethods, GetAgendaFeed).WithOperation(SelectionOperations.GetAgendaFeed).ProducesFile(mediaTypes).WithOrder(-1);
-        feeds.MapMethods("/consultations.{format}", Endpoints.ReadMethods, GetConsultationsFeed).WithOperation(SelectionOperations.GetConsultationFeed).ProducesFile(mediaTypes)
+        feeds.MapMethods("/activities.{format}", Endpoints.ReadMethods, GetAgendaFeed)
+            .WithOperation(SelectionOperations.GetAgendaFeed).ProducesFile(mediaTypes).WithOrder(-1);
+        feeds.MapMethods("/consultations.{format}", Endpoints.ReadMethods, GetConsultationsFeed)
+            .WithOperation(SelectionOperations.GetConsultationFeed).ProducesFile(mediaTypes)
             .WithOrder(-1);
-        feeds.MapMethods("/responses.{format}", Endpoints.ReadMethods, GetSubmittedResponsesFeed).WithOperation(SelectionOperations.GetResponseFeed).ProducesFile(mediaTypes).WithOrder(-1);
+        feeds.MapMethods("/responses.{format}", Endpoints.ReadMethods, GetSubmittedResponsesFeed)
+            .WithOperation(SelectionOperations.GetResponseFeed).ProducesFile(mediaTypes).WithOrder(-1);
         feeds.MapMethods("/{feed}.{format}", Endpoints.ReadMethods, GetGeneralFeed).WithOperation(FeedOperations.GetFeedFile).ProducesFile(mediaTypes);
-        feeds.MapMethods("/{kind}/{key}.{format}", Endpoints.ReadMethods, GetFeedByKindAndKey).WithOperation(FeedOperations.GetFeedFileOf).ProducesFile(mediaTypes);
-        feeds.MapMethods("/networks/{id}/members.{format}", Endpoints.ReadMethods, GetMembersOnlyFeed).WithOperation(FeedOperations.GetFeedFileOfMembers).ProducesFile(mediaTypes);
+        feeds.MapMethods("/{kind}/{key}.{format}", Endpoints.ReadMethods, GetFeedByKindAndKey)
+            .WithOperation(FeedOperations.GetFeedFileOf).ProducesFile(mediaTypes);
+        feeds.MapMethods("/networks/{id}/members.{format}", Endpoints.ReadMethods, GetMembersOnlyFeed)
+            .WithOperation(FeedOperations.GetFeedFileOfMembers).ProducesFile(mediaTypes);
         feeds.MapMethods("/{feed}/archives/{archive}.atom", Endpoints.ReadMethods, GetGeneralFeedArchive).WithOperation(FeedOperations.GetFeedArchive)
             .ProducesFile(FeedFormat.Atom.MediaType);
         feeds.MapMethods("/{kind}/{key}/archives/{archive}.atom", Endpoints.ReadMethods, GetArchiveByKindAndKey).WithOperation(FeedOperations.GetFeedArchiveOf)

@@ -35,7 +35,8 @@ internal static class ConsultationListWords
             "You have said that you will not respond to this."];
         public string WeAnswerAfterAll => words[
             "Vi vil svare likevel", "Vi vil svare likevel", "We will respond after all"];
-        public string CentresWillNotRespond(string centres) => $"{centres} {words["svarer ikke på denne.", "svarer ikkje på denne.", "will not respond to this."]}";
+        public string CentresWillNotRespond(string centres) =>
+            $"{centres} {words["svarer ikke på denne.", "svarer ikkje på denne.", "will not respond to this."]}";
         public string NobodyHasBegun => words[
             "Ingen har begynt på et svar ennå.",
             "Ingen har byrja på eit svar enno.",
