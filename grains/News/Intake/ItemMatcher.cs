@@ -1,4 +1,5 @@
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Updates;
 
@@ -249,6 +250,7 @@ internal sealed class ItemMatcher(KnownItems known)
         }
 
         var hash = WrittenText.Hash(item.Text.Title, item.Text.Body);
+        var unmarkedHash = WrittenText.Hash(item.Text.Title, ExcerptMark.RemoveFrom(item.Text.Body));
         var text = KnownItems.ToComparableText(item.Text.Title, item.Text.Body);
         var withSameWords = updates
             .Where(it => IsKeyOfKind(it.Key, StoredKeyPrefixes.Text))
@@ -259,8 +261,9 @@ internal sealed class ItemMatcher(KnownItems known)
             let isAlike = old.IsErased
                 ? withSameWords.Contains(old.Item.Update)
                 : DuplicateRules.AreSameNews(text, old.Item.ComparableText)
-            where old.Hash == hash || isAlike
-            orderby old.Hash == hash descending, (old.Item.PublishedAt - at).Duration()
+            let isIdentical = old.Hash == hash || old.Hash == unmarkedHash
+            where isIdentical || isAlike
+            orderby isIdentical descending, (old.Item.PublishedAt - at).Duration()
             select old.Item;
         if (matches.FirstOrDefault() is { } match)
         {

@@ -1,3 +1,6 @@
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.Sources.Cleaning;
+
 namespace NetworkBackend.Updates;
 
 /// <summary>Updates that are read from a centre's own website.</summary>
@@ -22,6 +25,8 @@ internal sealed partial record Update
         var hasNewLink = from.LinkHash is not null && from.LinkHash != Imported?.LinkHash;
         var newOrigin = isOtherSource || hasNewLink ? from : null;
         var revised = Hashes with { Texts = hashes.Texts };
+        var unmarkedHash = WrittenText.Hash(news.Text.Title, ExcerptMark.RemoveFrom(news.Text.Body));
+        var wasErased = IsRedacted(from.Said.Hash) || IsRedacted(unmarkedHash);
         return State switch
         {
             UpdateState.Unknown when news.IsHeld => new UpdateDrafted(
@@ -47,7 +52,7 @@ internal sealed partial record Update
             ),
             _ when from.Said == Imported.Said
                     || !Hashes.Texts.SequenceEqual([Imported.Said])
-                    || IsRedacted(from.Said.Hash) => Decision.AlreadySo,
+                    || wasErased => Decision.AlreadySo,
             UpdateState.Published => new UpdateRevised(Revision + 1, revised, now, AtSource: true, newOrigin),
             _ => new UpdateEdited(revised, AtSource: true, newOrigin),
         };

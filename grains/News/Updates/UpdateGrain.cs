@@ -4,6 +4,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Sources.Cleaning;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Updates;
@@ -223,7 +224,8 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
     {
-        await KeepRemovedPostAway(news.Owner, [news.Text], news.Source, externalId: null, cancellation);
+        var unmarked = news.Text with { Body = ExcerptMark.RemoveFrom(news.Text.Body) };
+        await KeepRemovedPostAway(news.Owner, [news.Text, unmarked], news.Source, externalId: null, cancellation);
         var (hashes, stored) = UpdateTexts.ToHashesAndTexts(
             new UpdateContent([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture)
             {

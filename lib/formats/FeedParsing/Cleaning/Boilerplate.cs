@@ -53,14 +53,16 @@ internal static partial class Boilerplate
     /// <summary>Removes the ending of an excerpt, such as "Read more" and "appeared first on".</summary>
     /// <param name="body">The text.</param>
     /// <param name="item">The URL of the whole text. Links to other URLs were written by people and stay.</param>
-    public static void RemoveExcerptEnding(INode body, string? item)
+    /// <returns>True if the ending said that the text goes on. Complete texts can end in "appeared first on".</returns>
+    public static bool RemoveExcerptEnding(INode body, string? item)
     {
+        var isExcerpt = false;
         for (var i = 0; i < MostEnds; i++)
         {
             var last = body.Descendants<IText>().LastOrDefault(it => !string.IsNullOrWhiteSpace(it.Data));
             if (last is null)
             {
-                return;
+                break;
             }
 
             var link = last.Ancestors<IElement>().FirstOrDefault(it => it.LocalName == "a");
@@ -71,16 +73,21 @@ internal static partial class Boilerplate
             else if (link is not null && LinksToItem(link, item) && IsReadMore(link, body))
             {
                 link.Remove();
+                isExcerpt = true;
             }
             else if (link is null && FindAdditionStart(last, body) is { } end)
             {
+                var addition = last.Data[end..];
+                isExcerpt |= BracketedEllipsisPattern().IsMatch(addition) || ReadMorePattern().IsMatch(addition);
                 last.Data = last.Data[..end];
             }
             else
             {
-                return;
+                break;
             }
         }
+
+        return isExcerpt;
     }
 
     /// <summary>True for a text that only says that the content is not available.</summary>
@@ -213,6 +220,9 @@ internal static partial class Boilerplate
         1000
     )]
     private static partial Regex GeneratedPhrasePattern();
+
+    [GeneratedRegex(@"^\s*\[(?:…|\.\.\.)\]\s*$")]
+    private static partial Regex BracketedEllipsisPattern();
 
     /// <summary>Phrases that lead to the whole text, but can also end a person's sentence.</summary>
     [GeneratedRegex(

@@ -34,6 +34,9 @@ internal sealed record CleanText(
     /// <summary>True if the end of the text is missing, because it was too long.</summary>
     public bool IsTruncated { get; private init; }
 
+    /// <summary>True if the source said that the text goes on. Neither of the texts shows that.</summary>
+    public bool IsExcerpt { get; private init; }
+
     /// <summary>The sound and films that played within it.</summary>
     public ImmutableArray<FeedMedia> EmbeddedMedia { get; init; } = [];
 
@@ -51,7 +54,7 @@ internal sealed record CleanText(
 
         var players = Enclosures.FindEmbeddedMedia(body, at);
         Boilerplate.RemoveFetchRssFooter(body);
-        Boilerplate.RemoveExcerptEnding(body, item);
+        var isExcerpt = Boilerplate.RemoveExcerptEnding(body, item);
         MarkdownText markdown = new(at);
         markdown.ConvertToBlocks(body);
         var blocks = markdown.Blocks;
@@ -65,6 +68,7 @@ internal sealed record CleanText(
         return new(text, plain, markdown.PictureUrls, markdown.PictureDescriptions)
         {
             IsTruncated = html.Length > Longest,
+            IsExcerpt = isExcerpt,
             EmbeddedMedia = players,
         };
     }

@@ -77,6 +77,12 @@ internal static partial class FeedCleaner
             return (null, new(link, DropCodes.Empty));
         }
 
+        // The keys of an item come from its plain text, so that stays without the mark.
+        if (text.IsExcerpt)
+        {
+            text = text with { Markdown = ExcerptMark.AppendTo(text.Markdown) };
+        }
+
         return (
             new(
                 Id: item.Id,

@@ -43,6 +43,20 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
+    public async Task a_new_excerpt_is_marked_and_one_from_an_earlier_release_is_neither_doubled_nor_revised()
+    {
+        var earlier = Item("1", "Kafé på torsdag", $"{Story} […]");
+        var source = await Registered(Feed(earlier + Item("2", "Tur", "Turen er gratis for alle [&#8230;]")));
+        await TakenByAnEarlierRelease(source, Feed(earlier), Story);
+
+        await Polled(source);
+
+        await ShowsOnce("Kafé på torsdag", "Tur");
+        var items = (await Gateway.Public.Get($"/feeds/centres/{Centre}.json")).Items;
+        Assert.Contains("<p>Turen er gratis for alle […]</p>\n", items.Select(it => $"{it.GetProperty("content_html")}"));
+    }
+
+    [Fact]
     public async Task an_item_is_imported_once_across_polls_tracking_parameters_and_sources()
     {
         var source = await Registered(Feed(Item("1", "Kafé på torsdag", Story)));

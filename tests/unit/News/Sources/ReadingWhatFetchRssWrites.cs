@@ -29,7 +29,7 @@ public class ReadingWhatFetchRssWrites
         var item = Assert.Single(items);
         Assert.Equal("Kurs i selvstyrking på nyåret & plass til flere", item.Title);
         Assert.Equal(
-            "Kurs i selvstyrking på nyåret & plass til flere. Meld deg på innen 15. desember.",
+            "Kurs i selvstyrking på nyåret & plass til flere. Meld deg på innen 15. desember. […]",
             item.MarkdownBody
         );
     }

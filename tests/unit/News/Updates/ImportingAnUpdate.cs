@@ -114,6 +114,19 @@ public class ImportingAnUpdate
     }
 
     [Fact]
+    public void a_text_that_was_erased_without_the_excerpt_mark_does_not_return_with_it()
+    {
+        var corrected = imported.After(Import(imported, second));
+        var erased = corrected.After(corrected.Redact(Editor(Kbt), new(1, [], "navn"), first.Texts, "hash", Noon));
+        UpdateText excerpt = new("nb", "Kafé", "Vi har åpent. […]");
+        var marked = SaidIn(Written.Content with { Texts = [excerpt] });
+        var news = News() with { Text = excerpt };
+
+        Assert.NotEmpty(corrected.Import(news, From(marked), marked, Noon).Events);
+        Assert.Empty(erased.Import(news, From(marked), marked, Noon).Events);
+    }
+
+    [Fact]
     public void an_imported_update_cannot_invite_co_publishers() =>
         Assert.Equal(
             "update.imported_not_joint",

@@ -111,11 +111,6 @@ public class CleaningTexts
     [InlineData(
         "<p>Åpent</p><p>Innlegget <a href=\"https://example.org/1\">Åpent</a> dukket først opp på <a href=\"https://example.org\">Oss</a>.</p>"
     )]
-    [
-        InlineData("<p>Åpent […]</p>"),
-        InlineData("<p>Åpent</p><p><a href=\"https://example.org/1\">Les mer</a></p>"),
-        InlineData("Åpent <a href=\"https://example.org/1\">Continue reading Åpent →</a>")
-    ]
     public void a_footer_added_by_a_feed_generator_is_removed(string html) =>
         Assert.Equal("Åpent", GivenFeeds.Cleaned(html).MarkdownBody);
 
