@@ -1,21 +1,33 @@
 using System.Globalization;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Updates;
+using NetworkBackend.Web.Materials;
 using NetworkBackend.Web.Pictures;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
 
 /// <summary>
-/// The byline and pictures of an entry as part of its content, because most feed readers show nothing else.
+/// The byline, pictures and files of an entry as part of its content, because most feed readers show nothing else.
 /// </summary>
 internal static class EntryHtml
 {
-    public static string RenderBylineAndFigures(SyndicatedEntry entry, string language, string site)
+    public static string RenderAfterText(SyndicatedEntry entry, string language, string site)
     {
         var words = SiteWords.ForLanguage(language);
         var byline = entry.Byline is { } writer ? $"<p>{EscapeHtml(words.BylineOf(writer))}</p>" : "";
-        return byline + RenderFigures(entry.Figures(), site, words);
+        return byline + RenderFigures(entry.Figures(), site, words) + RenderFileLinks(entry, site, words);
+    }
+
+    /// <summary>RSS has only one enclosure for each item, and many readers show none.</summary>
+    public static string RenderFileLinks(SyndicatedEntry entry, string site, SiteWords words)
+    {
+        var items =
+            from file in entry.Files
+            let address = EscapeHtml(site + FileUrls.LatestVersionPath(file))
+            let typeAndSize = EscapeHtml(MaterialWords.FormatTypeAndSize(file, words))
+            select $"<li><a href=\"{address}\">{EscapeHtml(file.Name)}</a> ({typeAndSize})</li>";
+        return entry.Files.IsEmpty ? "" : $"<ul>{string.Concat(items)}</ul>";
     }
 
     public static string RenderFigures(IEnumerable<Figure> figures, string site, SiteWords words) =>

@@ -177,7 +177,7 @@ internal static class FeedHtmlPages
             <article>
             <h2 lang="{entry.Language}"><a href="{HtmlEncode(entry.Url)}">{HtmlEncode(entry.Title)}</a></h2>
             {RenderByline(entry.News!, words)}<p lang="{entry.Language}">{HtmlEncode(entry.Summary)}</p>
-            {RenderGallery(entry, words)}</article>
+            {RenderGallery(entry, words)}{RenderFileLinks(entry, words)}</article>
 
             """;
 
@@ -185,6 +185,9 @@ internal static class FeedHtmlPages
         entry.Figures.IsEmpty
             ? ""
             : $"<div class=\"gallery\" lang=\"no\">{EntryHtml.RenderFigures(entry.Figures, site: "", SiteWords.ForLanguage(words.Language))}</div>\n";
+
+    private static string RenderFileLinks(FeedOutputEntry entry, FeedWords words) =>
+        EntryHtml.RenderFileLinks(entry.News!, site: "", SiteWords.ForLanguage(words.Language));
 
     private static string RenderByline(SyndicatedEntry entry, FeedWords words)
     {

@@ -1,4 +1,6 @@
 using System.Text;
+using System.Xml.Linq;
+using AngleSharp.Html.Parser;
 using NetworkBackend.Files;
 
 namespace NetworkBackend.Tests.Files;
@@ -261,6 +263,31 @@ public class SharingFiles(RunningGateway gateway)
             StringComparison.Ordinal
         );
         Assert.Contains("\"duration_in_seconds\":750", await Feed("json"), StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData("atom"), InlineData("rss"), InlineData("json"), InlineData("html")]
+    public async Task every_feed_format_links_to_all_attached_files_in_its_text(string format)
+    {
+        var centre = await gateway.Centre();
+        var invitation = await Upload(centre, Papers.Pdf("Velkommen"), "Invitasjon.pdf");
+        var programme = await Upload(centre, Papers.Pdf("Klokka 10"), "Mat & program.pdf");
+        await Publish(centre, invitation.Text("id"), programme.Text("id"));
+
+        var feed = await gateway.Public.Get($"/feeds/centres/{centre}.{format}").IsStatus(200);
+
+        var text = Encoding.UTF8.GetString(feed.Body);
+        var html = format switch
+        {
+            "html" => text,
+            "json" => feed.Items.Single().GetProperty("content_html").GetString()!,
+            _ => XDocument.Parse(text).Descendants().Single(it => it.Name.LocalName is "content" or "encoded").Value,
+        };
+        var links = new HtmlParser().ParseDocument(html).QuerySelectorAll("li a[href*='/filer/']");
+        var site = format == "html" ? "" : gateway.Public.Http.BaseAddress!.GetLeftPart(UriPartial.Authority);
+        Assert.Equal(
+            [("Invitasjon.pdf", site + invitation.Text("url")), ("Mat & program.pdf", site + programme.Text("url"))],
+            links.Select(it => (it.TextContent, it.GetAttribute("href")!))
+        );
     }
 
     private static ByteArrayContent Body(byte[] file) => new(file) { Headers = { ContentType = new(Pdf) } };
