@@ -202,6 +202,11 @@ internal sealed class ActivityEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
+        if (write.Body.Validate() is { } problem)
+        {
+            return problem;
+        }
+
         var command = write.Command with { Expected = null };
         var outcome = await grains
             .Activity(id)

@@ -13,7 +13,7 @@ internal static class ActivityOperations
         with { Oneself = true };
 
     public static Operation ProposeActivity { get; } = Operation.CreateWrite(
-        "proposeActivity", "Proposes an activity, and invites other centres to arrange it too.", "activities.write", 201).WithAccess(editorsOfOwner);
+        "proposeActivity", "Creates an activity as a proposal, or published at once, and invites co-organisers.", "activities.write", 201).WithAccess(editorsOfOwner);
     public static Operation RepeatActivity { get; } = Operation.CreateWrite(
         "repeatActivity",
         "Proposes the same activity at another date or centre: its texts, programme, seats and rules, without the people.",
@@ -42,8 +42,7 @@ internal static class ActivityOperations
         "reportActivity", "Marks an activity as reported.", "activities.write").WithAccess(editorsOfOrganisers);
     public static Operation ReshapeActivity { get; } = Operation.ConditionalWrite(
         "reshapeActivity",
-        "Changes an activity's format, size or date, or cancels it, and moves all registrations in one step. "
-        + "Can also return a preview.",
+        "Moves, postpones or cancels an activity, or changes its format or size. All registrations are kept.",
         "activities.write").WithAccess(editorsOfOrganisers);
     public static Operation RedactActivity { get; } = Operation.CreateWrite(
         "redactActivity", "Permanently removes earlier titles, summaries and programmes of an activity.", "activities.write").WithAccess(editorsOfOrganisers);

@@ -221,7 +221,7 @@ internal partial record ProfileRecord
     [MaxLength(3), Distinct]
     public ImmutableArray<SignUpQuestion>? Questions { get; init; }
 
-    /// <summary>Whether it is in a centre's house. In a change, omit it to keep it.</summary>
+    /// <summary>Whether it is on a centre's premises (its house). In a change, omit it to keep it.</summary>
     public LocationRecord? Location { get; init; }
 
     /// <summary>
@@ -261,6 +261,12 @@ internal sealed record ActivityRequest : ProfileRecord
     public required ActivityFormat Format { get; init; }
 
     /// <summary>
+    /// True to confirm the activity at once. Registration opens too, unless the activity has no exact times, has begun,
+    /// has a <c>signUpUrl</c>, or has an <c>access</c> other than <c>sign-up</c>.
+    /// </summary>
+    public bool Publish { get; init; }
+
+    /// <summary>
     /// The start, with an offset, or without one in Norwegian local time. Send <c>starts</c> and <c>ends</c>, or a
     /// <c>period</c>.
     /// </summary>
@@ -289,7 +295,8 @@ internal sealed record ActivityRequest : ProfileRecord
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId> InviteMembers { get; init; } = [];
 
-    public required PoolsRequest Pools { get; init; }
+    /// <summary>The seats for each mode of the format. Omit it for no limit.</summary>
+    public PoolsRequest? Pools { get; init; }
 
     public SeatRulesRecord? Rules { get; init; }
 
@@ -327,7 +334,7 @@ internal sealed record ActivityRequest : ProfileRecord
             RequestTimes.ParseActivityTime(Starts, Ends, Period),
             [.. Programme.Select(it => it.ToSession())],
             Organisers,
-            Pools.ToPlan(),
+            Pools?.ToPlan() ?? UnlimitedSeats(),
             Rules?.ToRules() ?? SeatRules.Usual
         )
         {
@@ -337,7 +344,15 @@ internal sealed record ActivityRequest : ProfileRecord
             CertificateAfter = CertificateAfter,
             Welcome = Welcome,
             SignUpUntil = SignUpUntil,
+            Then = Publish ? ActivityStep.Publish : ActivityStep.None,
         };
+
+    private SeatPlan UnlimitedSeats() =>
+        new(
+            Physical: Format == ActivityFormat.Digital ? null : PoolPlan.Unlimited,
+            Digital: Format == ActivityFormat.Physical ? null : PoolPlan.Unlimited,
+            SharesUntil: null
+        );
 }
 
 /// <summary>When and where the same activity takes place again.</summary>
@@ -399,8 +414,10 @@ internal sealed record HeadCountRequest
 /// <summary>A change of the format or schedule. All registrations are kept.</summary>
 internal sealed record ShapeRequest
 {
-    /// <summary>The new format, or a postponement or cancellation.</summary>
-    public required ActivityShape To { get; init; }
+    /// <summary>
+    /// The new format, or a postponement or cancellation. Omit it to change only the time, place or seats.
+    /// </summary>
+    public ActivityShape? To { get; init; }
 
     /// <summary>The seats in person. Omit it to keep them.</summary>
     public PoolRequest? Physical { get; init; }
@@ -434,9 +451,19 @@ internal sealed record ShapeRequest
     [MaxLength(200)]
     public ImmutableArray<DayMoveRecord> Days { get; init; } = [];
 
+    /// <summary>A reason alone is refused, so that a cancellation that forgets <c>to</c> does not seem to work.</summary>
+    public Problem? Validate()
+    {
+        var keepsTimeAndPlace = this is { Starts: null, Ends: null, Days.IsEmpty: true, Place: null, Location: null };
+        var keepsSeats = Physical is null && Digital is null;
+        return To is null && keepsTimeAndPlace && keepsSeats
+            ? GatewayProblems.Shape.WithErrors([new("$.to", ["is required unless you change the time, place or seats"])])
+            : null;
+    }
+
     public ShapeChange ToChange() =>
         new(
-            To,
+            To.GetValueOrDefault(),
             Physical?.ToPlan(),
             Digital?.ToPlan(),
             RequestTimes.ParseMoment(Starts),
@@ -445,6 +472,7 @@ internal sealed record ShapeRequest
             Reason
         )
         {
+            KeepsFormat = To is null,
             Place = Place,
             Location = Location?.ToLocation(),
             Days = [.. Days.Select(it => new DayMove(it.Day, RequestTimes.ParseMoment(it.Starts)))],

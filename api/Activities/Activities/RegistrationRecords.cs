@@ -27,7 +27,8 @@ internal sealed record RegistrationRequest
 
     public static Problem NameRequired => Explanations.ProblemFor("registration.no_name");
 
-    public required AttendanceMode Mode { get; init; }
+    /// <summary>How the person attends. Required only if the activity is <c>hybrid</c>.</summary>
+    public AttendanceMode? Mode { get; init; }
 
     /// <summary>The number of people, including the registrant.</summary>
     [Range(1, 100)]
@@ -139,6 +140,12 @@ internal sealed record RegistrationRequest
     /// <summary>One registration of a list, or its error. The list itself is not validated beyond its length.</summary>
     public static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) ParseListItem(JsonElement sent)
     {
+        // As a request of its own, this would register the caller.
+        if (sent.ValueKind == JsonValueKind.Object && sent.GetPropertyCount() == 0)
+        {
+            return (null, null, GatewayProblems.Shape with { Detail = EmptyRow });
+        }
+
         var read = ParseAndValidateRow(sent);
         if (read.Problem is { } problem && IsEmptyRow(sent))
         {
@@ -181,11 +188,12 @@ internal sealed record RegistrationRequest
     }
 
     public NewRegistration ToRegistration() =>
-        new(Mode, Party, ShareOf, Organisation, Person)
+        new(Mode.GetValueOrDefault(), Party, ShareOf, Organisation, Person)
         {
             Details = Name is null
                 ? null
                 : new(Name, Email, Phone, Note, ExternalId) { Answers = new(Food, Overnight, Transport) },
+            IsModeOmitted = Mode is null,
             Again = Again,
             IsNamesake = Namesake,
         };

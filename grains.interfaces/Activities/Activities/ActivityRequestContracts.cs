@@ -14,6 +14,11 @@ public enum ActivityStep
 
     /// <summary>A proposal is confirmed, and registration opens.</summary>
     Open,
+
+    /// <summary>
+    /// A proposal is confirmed. Registration opens if it has a coming day with exact times, and people sign up here.
+    /// </summary>
+    Publish,
 }
 
 /// <summary>The request to create an activity.</summary>

@@ -109,6 +109,10 @@ public sealed partial record NewRegistration(
     /// </summary>
     [Id(4)]
     public string? Language { get; init; }
+
+    /// <summary>True to use the activity's only mode instead of <see cref="Mode"/>. A hybrid one refuses it.</summary>
+    [Id(5)]
+    public bool IsModeOmitted { get; init; }
 }
 
 /// <summary>A registration, as returned to the participant and to organisers.</summary>

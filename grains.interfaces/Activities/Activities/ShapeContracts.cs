@@ -73,6 +73,12 @@ public sealed partial record ShapeChange(
     /// <summary>One more day of a course, as its only session.</summary>
     [Id(10)]
     public ProgrammeSession? AddedDay { get; init; }
+
+    /// <summary>
+    /// True to use the current format instead of <see cref="To"/>. A postponed or cancelled activity refuses it.
+    /// </summary>
+    [Id(11)]
+    public bool KeepsFormat { get; init; }
 }
 
 /// <summary>The result of a format or schedule change.</summary>

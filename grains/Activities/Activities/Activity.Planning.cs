@@ -1,6 +1,7 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Updates;
@@ -307,11 +308,18 @@ internal sealed partial record Activity
     private Decision<ActivityEvent> AdvancePhase(Caller by, ActivityStep step, DateTimeOffset now) =>
         (step, Phase) switch
         {
-            (ActivityStep.Confirm or ActivityStep.Open, ActivityPhase.Proposed) => Confirm(by, basedOn: null, now)
+            (not ActivityStep.None, ActivityPhase.Proposed) => Confirm(by, basedOn: null, now)
                 .Then(events => With(events).AdvancePhase(by, step, now)),
             (ActivityStep.Open, _) => OpenRegistration(by, basedOn: null, now),
+            (ActivityStep.Publish, _) when OpensWhenPublished(now) => OpenRegistration(by, basedOn: null, now),
             _ => Decision.AlreadySo,
         };
+
+    private bool OpensWhenPublished(DateTimeOffset now)
+    {
+        var isSignUpHere = Facts!.Profile is { Access: null or OfferingAccess.SignUp, SignUpUrl: null };
+        return isSignUpHere && Times.Starts is not null && Schedule.NextDayStart(now) is not null;
+    }
 
     private PlannedSeats CurrentSeatPlan => new(Seats.Physical?.Plan, Seats.Digital?.Plan, SharesUntil);
 

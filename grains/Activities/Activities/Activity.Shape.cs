@@ -41,6 +41,7 @@ internal sealed partial record Activity
             return refused;
         }
 
+        change = WithKeptFormat(change);
         var profile = Facts!.Profile with
         {
             Place = change.Place is "" ? null : change.Place ?? Facts.Profile.Place,
@@ -80,6 +81,7 @@ internal sealed partial record Activity
             return refusal;
         }
 
+        shape = WithKeptFormat(shape);
         if (shape.Location is not null)
         {
             // Staff have said which centre is the venue, so that is not inferred from the address.
@@ -139,9 +141,18 @@ internal sealed partial record Activity
         }
     }
 
-    /// <summary>The days of a course follow its start, and must stay within the calendar.</summary>
-    private static Refusal? CheckShapeInput(ShapeChange change)
+    private ShapeChange WithKeptFormat(ShapeChange change) =>
+        change.KeepsFormat ? change with { To = FormatOrHalt } : change;
+
+    private Refusal? CheckShapeInput(ShapeChange change)
     {
+        // A website that only corrects a time must not bring back an activity that staff have called off.
+        if (change.KeepsFormat && Halt != ActivityHaltState.None)
+        {
+            return ActivityRefusals.ShapeRequired;
+        }
+
+        // The days of a course follow its start, and must stay within the calendar.
         var ofDays = change.Days.SelectMany(it => new[] { it.Starts, it.Ends });
         Moment?[] times = [change.Starts, change.Ends, change.AddedDay?.Starts, .. ofDays];
         var isMistyped = times.Select(it => it?.Local?.Year ?? it?.Instant?.Year).Any(year => year is < 1000 or > 9000);

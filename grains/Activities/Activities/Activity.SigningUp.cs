@@ -23,10 +23,11 @@ internal sealed partial record Activity
         EarlierRegistrationOfPerson? repeats = null
     )
     {
+        var onlyMode = Format == ActivityFormat.Digital ? AttendanceMode.Digital : AttendanceMode.Physical;
         Registration requested = new(
             id,
             Seats.NextOrder,
-            registration.Mode,
+            registration.IsModeOmitted ? onlyMode : registration.Mode,
             registration.Party,
             registration.ShareOf,
             RegistrationState.Registered,
@@ -36,6 +37,7 @@ internal sealed partial record Activity
             ?? CheckWhoRegisters(by, registration)
             ?? CheckNotRegistered(earlier, now)
             ?? CheckSignUpIsOpen(by, now)
+            ?? CheckModeIsKnown(registration)
             ?? CheckRequestedSeats(by, requested)
             ?? CheckRegistrantTextLimits(registration.Details);
         if (refusal is not null)
@@ -54,6 +56,9 @@ internal sealed partial record Activity
             EnteredWith = registration.Person is null ? null : by.Key,
         };
     }
+
+    private Refusal? CheckModeIsKnown(NewRegistration registration) =>
+        registration.IsModeOmitted && Format == ActivityFormat.Hybrid ? ActivityRefusals.ModeRequired : null;
 
     private static Refusal? CheckRegistrantTextLimits(RegistrantDetails? details) =>
         details is null ? null : RegistrantDetailsFields.All.Check(details);

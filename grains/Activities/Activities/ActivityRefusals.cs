@@ -98,6 +98,9 @@ internal static class ActivityRefusals
         RefusalKind.NotFound, "activity.no_door_link",
         "The link for the door was withdrawn or replaced, or has ended. An organiser makes a new one with `POST …/door-link`.");
     public static Refusal NoSeatsForMode { get; } = new(RefusalKind.Invalid, "shape.no_seats", "Give the number of physical seats.");
+    public static Refusal ShapeRequired { get; } = new(
+        RefusalKind.Conflict, "shape.to_required",
+        "The activity is postponed or cancelled. Send its format in `to` if it takes place after all.");
     public static Refusal SeatsOfNothing { get; } = new(
         RefusalKind.Invalid, "shape.seats_of_nothing", "The new format has no seats of that mode. Leave them out.");
     public static Refusal DateToCome { get; } = new(RefusalKind.Invalid, "shape.needs_date", "Give a start time in the future.");
@@ -134,6 +137,8 @@ internal static class ActivityRefusals
     public static Refusal NotOpen { get; } = new(RefusalKind.Conflict, "registration.not_open", "The activity is not open for registration.");
     public static Refusal NoSuchMode { get; } = new(
         RefusalKind.Invalid, "registration.no_such_mode", "The activity does not offer this mode. `pools` lists those that it has.");
+    public static Refusal ModeRequired { get; } = new(
+        RefusalKind.Invalid, "registration.mode_required", "The activity is hybrid. Send `mode`: `physical` or `digital`.");
     public static Refusal PartyTooLarge { get; } = new(
         RefusalKind.Invalid, "registration.party_too_large",
         "The group is larger than the activity allows. Check its rules and its pools, and register in smaller groups.");
