@@ -4,24 +4,383 @@ namespace NetworkBackend.Api.Activities;
 
 internal static class ActivityApiRules
 {
+    public static ApiRule CreatingAnActivity =>
+        new(
+            [ActivityOperations.ProposeActivity],
+            """
+            Creates an activity. With `publish: true`, it is public at once, and is
+            [announced](/docs/activities#confirmActivity) if the key has `updates.publish`. If it cannot be confirmed,
+            nothing is created. Without `publish`, only the organisers and the invited organisations see it until you
+            confirm it.
+            """
+        );
+
+    public static ApiRule EditingAnActivity =>
+        new(
+            [ActivityOperations.ChangeActivity],
+            """
+            Changes the fields that you send, and keeps the others. Even `profile`, which replaces the whole
+            description, keeps an omitted `tags`, `location`, `access`, `price` or `signUpUrl`. To move or cancel a
+            public activity, use [`POST …/shape`](/docs/activities#reshapeActivity) instead.
+            """
+        );
+
+    public static ApiRule PlaceAndHouse =>
+        new(
+            [ActivityOperations.ProposeActivity],
+            """
+            **Place.** With the `location` `{ "kind": "house", "centre": "kbt" }`, the activity takes place on that
+            centre's premises, which the API calls its house. It then has the centre's address, and `place` names the
+            room. For any other venue, send `{ "kind": "elsewhere" }`, and put the address and the town in `place`.
+            Without `location`, an activity is in a house if its place has an organiser's street address, or in the
+            owner's if it has no place. A place that the server does not recognise gets no map.
+            """
+        );
+
+    public static ApiRule ChangingThePlace =>
+        new(
+            [ActivityOperations.ChangeActivity],
+            """
+            **Place.** If you change only `place`, to another street or town, the activity leaves the centre's premises
+            (its [house](/docs/activities#proposeActivity)). To fix the spelling without notifying anybody, add
+            `placeCorrection: true`.
+            """
+        );
+
+    public static ApiRule TimesAndSignUpDeadline =>
+        new(
+            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
+            """
+            **Times.** An activity with only a `period`, such as `2027-05-03/2027-05-05`, cannot open for registration.
+            Public sign-up lasts through the day in `signUpUntil`, but no longer than until the activity's last day
+            starts.
+            """
+        );
+
+    public static ApiRule ReservedSeats =>
+        new(
+            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
+            """
+            **Seats.** A registration that names a centre in `shareOf` gets that centre's reserved seats (`shares`)
+            first, then general ones. A `PATCH` can reduce the seats as long as nobody loses one. Otherwise it returns
+            `409 seats.fewer`, and you need [`POST …/shape`](/docs/manual/api/activities#change-format-or-schedule).
+            """
+        );
+
+    public static ApiRule AllowedNetworks =>
+        new(
+            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
+            """
+            **Network.** `network` must be a network in which the owner may post. In a centre's activity, a co-organising
+            centre can also name a network that it coordinates.
+            """
+        );
+
+    public static ApiRule ChangingFormatOrSchedule =>
+        new(
+            [ActivityOperations.ReshapeActivity],
+            """
+            To move the activity, send `starts` and a `reason`. To cancel it, send `to: cancelled` and a `reason`. A
+            postponed or cancelled activity resumes only if you send its format in `to`.
+
+            - If the date changes, all participants are asked whether they can still come. The programme and
+              `sharesUntil` move with the date. So does `signUpUntil` before the activity has begun, but never into the
+              past.
+            - Participants of a mode that no longer exists move to the other one.
+            - With fewer seats, the last who registered lose theirs, and go to the waiting list ahead of everybody who
+              registered later.
+            - Affected participants answer with `…/choose`, or by accepting an offered seat. Their deadline,
+              `chooseUntil`, is `choiceDays` after the change, or the start if that is earlier. Those who do not answer
+              keep their place, unless you send `unanswered: release`.
+            """
+        );
+
+    public static ApiRule NotifiedParticipants =>
+        new(
+            [ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity],
+            """
+            **Notifications.** If the time, place, format or state of one of a participant's upcoming dates changes, the
+            participant gets an e-mail, and their private page points out the change. That also holds if the cause is a
+            change to the host centre, or to the weekly offering that the activity belongs to. The other organisers get
+            a notice about each such change, and about a new title.
+            """
+        );
+
+    public static ApiRule CourseSchedule =>
+        new(
+            [ActivityOperations.ProposeActivity, ActivityOperations.ReshapeActivity],
+            """
+            **Courses.** An activity whose programme has several days is a course. Its first day begins at `starts`, and
+            its last day ends at `ends`. All other hours come from the sessions. If two of its days are more than three
+            days apart, a `starts` or `ends` that is over a day away from the nearest session does not lengthen any day.
+            It only widens the period in which you can add sessions.
+            """
+        );
+
+    public static ApiRule MovingCourseDays =>
+        new(
+            [ActivityOperations.ReshapeActivity],
+            """
+            You can change a course until its last day. When its next day moves, the later days move with it. `ends`
+            without `starts` shortens or lengthens the last day, and drops the days after it. `days` can also move or
+            drop a past day, unless attendance or a head count is recorded for it (`activity.day_was_held`). If a new
+            programme cancels the first or last day, the start or end follows. E-mails, participants' pages and feeds
+            name a dropped day until it has passed.
+            """
+        );
+
+    public static ApiRule HostTasksAfterChanges =>
+        new(
+            [ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity],
+            """
+            **The host** is the centre whose premises (its house) the activity names in `location`.
+
+            | change | the host's task |
+            |---|---|
+            | A day moves, is added or is dropped. | `agenda.named_host` again. A host that has said no is asked again only about a new time. |
+            | An organiser presses *It goes ahead anyway* on a closed day. The desk first asks whether the host has agreed. | `agenda.named_host` again. If the host says no, all days are marked *Call first*. |
+            | The activity is cancelled, postponed, or leaves the house. | `agenda.house_not_needed`, which *OK* or `…/accept` clears. For a cancellation, it also ends with the last planned day. |
+
+            A host that co-organises gets the organisers' task instead.
+            """
+        );
+
+    public static ApiRule CausesOfRingFirst =>
+        new(
+            [ActivityOperations.ReshapeActivity],
+            """
+            A day says *Call first* for these causes, until staff remove them:
+
+            - **The centre where the activity takes place is closed that day, or has shorter hours.** Staff move or
+              cancel the day, or press *It goes ahead anyway* on the activity's desk page.
+            - **The activity was created so that people can sign up for one date of a weekly offering, and that date of
+              the offering is cancelled.** Staff cancel the activity too, or restore that date.
+            - **The centre whose premises the activity would use (the
+              [host](/docs/manual/api/activities#partners-and-hosts)) has declined.** Staff choose another place, or the
+              host agrees.
+            - **The server was restored from a backup, and a change to the activity's time or place made after that
+              backup was lost.** Staff enter both time and place again, at the desk or with this request, even if they
+              are unchanged. A `digital` activity needs only the time.
+            """
+        );
+
+    public static ApiRule CorrectingAReason =>
+        new(
+            [ActivityOperations.ReshapeActivity],
+            """
+            To correct the `reason` for the latest change, send only the same `to` and the new `reason`. Nobody is
+            notified.
+
+            If the participants' names were erased before the change, every active registration is cancelled with the
+            cause `erased`, because nobody can be notified.
+            """
+        );
+
+    public static ApiRule NewsAboutTheActivity =>
+        new(
+            [ActivityOperations.ConfirmActivity],
+            """
+            Makes the activity public, and publishes its announcement: an [update](/docs/manual/api/updates) in the news
+            feeds of all organisers. An activity that is unlisted or over is not announced. Withdrawing the announcement
+            does not cancel the activity.
+            """
+        );
+
     public static ApiRule KeepingTheAnnouncementCurrent =>
         new(
             [ActivityOperations.ConfirmActivity, ActivityOperations.ChangeActivity],
             """
-            **The announcement** is the update that confirming publishes. Centres that become organisers later co-publish
-            it, and centres that leave are removed from it. Changes of time, place, format and organisers always appear in
-            the update, and so does a cancellation with its reason. A key without `updates.publish` is refused if it changes
-            anything else that the update shows, such as the activity's title, summary or tags. The update of a cancelled
-            activity stays in the feeds, with `Avlyst: ` (cancelled) before the title. `listed: false` withdraws the update,
-            and listing the activity again publishes a new one. An update that staff withdrew stays withdrawn, and a centre
-            that withdrew its consent is added again only if it joins the activity anew.
-            Topics, tags and networks that were added to the update stay. A
-            member's announcement is withdrawn when it loses its last network.
+            **The announcement** follows the activity's time, place, format, organisers and tags. It lists the days of a
+            course, and names those on which people should call first. A cancellation adds its reason, and `Avlyst: `
+            (cancelled) before the title. `listed: false` withdraws the announcement, and listing the activity again
+            publishes a new one.
 
-            No announcement is published for an activity that is unlisted or over, or if the key's scopes lack
-            `updates.publish`. After `announce: false`, later changes do not publish one either. If you edit the
-            announcement's text, your text stays until a fact that the announcement states is changed in the activity. The
-            announcement lists the days of a course, and names those on which people should ring first.
+            - A key without `updates.publish` cannot change the title, summary, tags or other texts that the
+              announcement shows.
+            - If you edit the announcement's text, your text stays until a fact that it states is changed in the
+              activity. Topics, tags and networks that you add to it stay.
+            - An announcement that staff withdrew stays withdrawn. A centre that withdrew its consent is added again
+              only if it joins the activity anew. A member's announcement is withdrawn when it loses its last network.
+            """
+        );
+
+    public static ApiRule ErasingEarlierTexts =>
+        new(
+            [ActivityOperations.RedactActivity, ActivityOperations.ChangeActivity],
+            """
+            **Earlier texts.** To erase a text, first remove it from the activity with `PATCH`. Then `POST …/redactions`
+            `{ reason }` permanently erases its earlier descriptions, programmes and reasons for changes, the messages that
+            were sent to participants, and earlier versions of its announcement. `PATCH` with `eraseEarlier: true` does both
+            in one request, and works even after the activity was held.
+            """
+        );
+
+    public static ApiRule ParticipantDetailsRetention =>
+        new(
+            [ActivityOperations.GetRegistration, ActivityOperations.ProposeActivity],
+            """
+            **Retention.** The server erases the details of participants by itself:
+
+            | erased | when |
+            |---|---|
+            | names | `retentionDays` after the activity ends, or when the person is erased. The counts are kept. After the first registration, `retentionDays` can only be lowered |
+            | notes and answers of a cancelled registration | at once; the other details seven days later |
+            """
+        );
+
+    public static ApiRule MemberAndCommissionedActivities =>
+        new(
+            [ActivityOperations.ProposeActivity],
+            """
+            **Member organisations**, such as municipalities, can own an activity in a network that [allows
+            it](/docs/networks#putNetwork). They then see all its participants.
+
+            **User-led evaluations.** If a service, such as a clinic, has commissioned the activity to get feedback from
+            its own users, list the service in `partners` with the role `commissioner`. It sees only what the public
+            sees, and cannot be an organiser. A report on the results can have
+            [recommendations](/docs/updates#putRecommendations) for the service.
+            """
+        );
+
+    public static ApiRule AnswersOfHosts =>
+        new(
+            [ActivityOperations.AcceptActivity],
+            """
+            An invited centre or member that accepts becomes a co-organiser. A [partner or
+            host](/docs/manual/api/activities#partners-and-hosts) uses the same request to agree to being named, and
+            does not become an organiser.
+
+            The host's task lists the upcoming days on which the activity uses its premises, even if the activity is
+            unlisted. If those days change, the host is asked again. Until it answers, its previous answer applies.
+            """
+        );
+
+    public static ApiRule PartnerCommissionerOrHostDeclining =>
+        new(
+            [ActivityOperations.LeaveActivity],
+            """
+            An organiser leaves, or an invited organisation declines. [Partners and
+            hosts](/docs/manual/api/activities#partners-and-hosts) decline with the same request:
+
+            | who declines | what happens |
+            |---|---|
+            | a partner | It leaves `partners`, and cannot be added again until it agrees (`409 activity.partner_declined`). |
+            | a commissioner | The public page, the report and public responses no longer name it. It keeps all its restrictions, and the sign-up form and participants' pages still name it. |
+            | the host, also by declining an invitation or by leaving as organiser | The activity says [*Call first*](/docs/manual/api/activities#ring-first). |
+
+            The owner then has the task `activity.reshaped`.
+            """
+        );
+
+    public static ApiRule RejoiningNeedsNewInvitation =>
+        new(
+            [ActivityOperations.AcceptActivity, ActivityOperations.LeaveActivity],
+            """
+            Once the activity is confirmed, a centre that accepted and then left needs a new invitation to rejoin.
+            """
+        );
+
+    public static ApiRule RegisteringAParticipant =>
+        new(
+            [ActivityOperations.Register],
+            """
+            To register somebody as an organiser, send their `name`. Without `name` or `person`, the request registers
+            the person to whom the API key belongs; a key from the desk belongs to nobody. The new registration is
+            `registered` or `waitlisted`. Seats are given in the order of arrival, and counted separately for each mode
+            of attendance.
+            """
+        );
+
+    public static ApiRule BulkRegistration =>
+        new(
+            [ActivityOperations.RegisterSeveral],
+            """
+            Returns the `status` of each row in `items`, with the `registration`, or the `code` and `detail` of an
+            error. If you correct the list and send it again, use a new `Idempotency-Key`, or none. Give the
+            `privateLink` to people who have no e-mail address: only the first response contains it, but staff can also
+            show it at the desk.
+            """
+        );
+
+    public static ApiRule RegisteringOutsideSignUp =>
+        new(
+            [ActivityOperations.Register, ActivityOperations.RegisterSeveral],
+            """
+            Organisers can register people from publication until the retention period ends, also while sign-up is not
+            open and after the activity, unless it is postponed or cancelled. They can cancel a registration that they
+            added after the last day began; it then leaves the counts.
+            """
+        );
+
+    public static ApiRule PollingTheList =>
+        new(
+            [ActivityOperations.ListRegistrations],
+            """
+            Poll this list to keep a copy current. Webhooks report neither an ordinary sign-up nor a participant's own
+            cancellation.
+            """
+        );
+
+    public static ApiRule MailToParticipants =>
+        new(
+            [ActivityOperations.Register],
+            """
+            **Notifications.** If a [mail server](/docs/manual/operate/mail) is configured, participants who have no API key get
+            an e-mail about their seat and about [each change](/docs/activities#reshapeActivity). The subject line does
+            not say what or where the activity is, because other people may see the participant's inbox.
+            """
+        );
+
+    public static ApiRule SeatOffers =>
+        new(
+            [ActivityOperations.Register, ActivityOperations.AcceptOffer],
+            """
+            **The waiting list.** Vacant seats go to the first person on the waiting list whose party fits, also while
+            the activity is only `confirmed`. The seats are `offered` for `offerHours`, but never beyond the start of
+            the activity, or of the next day of a course. The participant takes them with `…/accept`; if the offer
+            expires, the registration is cancelled. With `offerHours: 0`, seats are assigned immediately. A party that
+            is too large for the free seats is skipped at most `mostPasses` times; after that, free seats are kept for
+            it.
+            """
+        );
+
+    public static ApiRule ReimportingRegistrationRows =>
+        new(
+            [ActivityOperations.RegisterSeveral, ActivityOperations.Register],
+            """
+            **Sending a person again.** A row for a person who is already registered returns `200`. Without an
+            `externalId`, a row matches a registration only if it has the same name, and the same e-mail address or
+            telephone number.
+
+            | the row has | result |
+            |---|---|
+            | nothing new | no change, even if the telephone number or e-mail address is formatted differently |
+            | changed fields | only the fields that differ from your previous row are updated, so the participant's own changes are kept. An empty string removes a value that you sent before |
+            | another spelling of the name, with the same e-mail address or telephone number | the name is corrected |
+            | another name | `409 registration.other_name` with the existing `registration`, because overwriting it would show the new person's details to the holder of its private link. If the person has changed their surname, send `PATCH` `{ name }` to the registration. If the first name or the contact details differ too, the server assumes that your ids have shifted by a row. The server then corrects none of the following rows (`409 registration.ids_moved`) |
+            | a new id for the same name and contact | `409 registration.other_id`, because the id has probably changed by accident, as when a spreadsheet turns `001` into `1`. Send `namesake: true` if it really is a different person |
+            | a person who cancelled or was erased | they are not registered again, and the `state` is `cancelled`. `again: true` registers them anew; send it only once, or every later list will undo their cancellation |
+            """
+        );
+
+    public static ApiRule RecordingAndUndoingAttendance =>
+        new(
+            [ActivityOperations.AttendActivity],
+            """
+            Records that a participant came. You can undo that with `DELETE` on the same path, until the activity is
+            `reported`.
+            """
+        );
+
+    public static ApiRule AttendanceDays =>
+        new(
+            [ActivityOperations.AttendActivity, ActivityOperations.TakeBackAttendance],
+            """
+            `days` lists the days of the activity's programme. Without a programme, it lists every day from the start to the
+            end, in Norwegian time. `…/attend?day=2027-01-12` records one day. Without `day`, attendance is recorded for the
+            latest of these days that has begun. The hours before 05:00 count as the previous day. Before the activity
+            begins, attendance is recorded for the first day. Attendance figures count each person once, however many days
+            they came.
             """
         );
 
@@ -54,29 +413,6 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule AttendanceDays =>
-        new(
-            [ActivityOperations.AttendActivity, ActivityOperations.TakeBackAttendance],
-            """
-            `days` lists the days of the activity's programme. Without a programme, it lists every day from the start to the
-            end, in Norwegian time. `…/attend?day=2027-01-12` records one day. Without `day`, attendance is recorded for the
-            latest of these days that has begun. The hours before 05:00 count as the previous day. Before the activity
-            begins, attendance is recorded for the first day. Attendance figures count each person once, however many days
-            they came.
-            """
-        );
-
-    public static ApiRule ErasingEarlierTexts =>
-        new(
-            [ActivityOperations.RedactActivity, ActivityOperations.ChangeActivity],
-            """
-            **Earlier texts.** To erase a text, first remove it from the activity with `PATCH`. Then `POST …/redactions`
-            `{ reason }` permanently erases its earlier descriptions, programmes and reasons for changes, the messages that
-            were sent to participants, and earlier versions of its announcement. `PATCH` with `eraseEarlier: true` does both
-            in one request, and works even after the activity was held.
-            """
-        );
-
     public static ApiRule CorrectingGroupSize =>
         new(
             [ActivityOperations.CorrectRegistration],
@@ -86,38 +422,12 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule ChangingPlaceAndAccess =>
-        new(
-            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
-            """
-            **Place and access.** A change keeps `location`, `access`, `price`, `signUpUrl` and `signUpUntil` if it omits
-            them. But if you change only `place`, to another street or town, the activity leaves its house. Without
-            `location`, an activity is in a house if its place has an organiser's street address, or in the owner's if it
-            has no place. A place that the server does not recognise gets no map.
-
-            Public sign-up closes at the first start. With `signUpUntil`, it closes at the end of that day, or when the last
-            day of the activity starts if that is earlier.
-            """
-        );
-
     public static ApiRule ChangingAttendanceMode =>
         new(
             [ActivityOperations.ChooseMode],
             """
             A participant who is waiting moves to the end of the other mode's waiting list. A participant who has a seat can
             change only if the other mode has a free one.
-            """
-        );
-
-    public static ApiRule SeatOffers =>
-        new(
-            [ActivityOperations.Register, ActivityOperations.AcceptOffer],
-            """
-            Vacant seats go to the first person on the waiting list whose party fits. The seats are `offered` for
-            `offerHours`, but never beyond the start of the activity, or of the next day of a course. The participant takes
-            them with `…/accept`; if the offer expires, the registration is cancelled. With `offerHours: 0`, seats are
-            assigned immediately. A party that is too large for the free seats is skipped at most `mostPasses` times; after
-            that, free seats are kept for it.
             """
         );
 
@@ -131,121 +441,70 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule RegisteringByPersonId =>
-        new(
-            [ActivityOperations.Register],
-            """
-            Editors can also register somebody by id (`person`) instead of by name. They then see the name only if the
-            person belongs to their organisation.
-            """
-        );
-
-    public static ApiRule RejoiningNeedsNewInvitation =>
-        new(
-            [ActivityOperations.AcceptActivity, ActivityOperations.LeaveActivity],
-            """
-            Once the activity is confirmed, a centre that accepted and then left needs a new invitation to rejoin.
-
-            Partners, and the centre whose house a confirmed activity names, answer with the same two requests. See
-            [Partners and hosts](/docs/manual/api/activities#partners-and-hosts).
-            """
-        );
-
-    public static ApiRule ReimportingRegistrationRows =>
-        new(
-            [ActivityOperations.RegisterSeveral, ActivityOperations.Register],
-            """
-            A row for a person who is already registered returns `200`. Without an `externalId`, a row matches a
-            registration only if it has the same name, and the same e-mail address or telephone number.
-
-            | the row has | result |
-            |---|---|
-            | nothing new | no change, even if the telephone number or e-mail address is formatted differently |
-            | changed fields | only the fields that differ from your previous row are updated, so the participant's own changes are kept. An empty string removes a value that you sent before |
-            | another spelling of the name, with the same e-mail address or telephone number | the name is corrected |
-            | another name | `409 registration.other_name` with the existing `registration`, because overwriting it would show the new person's details to the holder of its private link. If the person has changed their surname, send `PATCH` `{ name }` to the registration. If the first name or the contact details differ too, the server assumes that your ids have shifted by a row. The server then corrects none of the following rows (`409 registration.ids_moved`) |
-            | a new id for the same name and contact | `409 registration.other_id`, because the id has probably changed by accident, as when a spreadsheet turns `001` into `1`. Send `namesake: true` if it really is a different person |
-            | a person who cancelled or was erased | they are not registered again, and the `state` is `cancelled`. `again: true` registers them anew; send it only once, or every later list will undo their cancellation |
-            """
-        );
-
-    public static ApiRule ChangingFormatOrSchedule =>
-        new(
-            [ActivityOperations.ReshapeActivity],
-            """
-            - All registrations are kept. Participants of a mode that no longer exists move to the other one.
-            - With fewer seats, the last who registered lose theirs, and go to the waiting list ahead of everybody who
-              registered later.
-            - If the date changes, all participants are asked whether they can still come. The programme and `sharesUntil`
-              move with the date.
-            - Affected participants confirm or change their mode of attendance with `…/choose`, or by accepting an offered
-              seat. Their deadline, `chooseUntil`, is `choiceDays` after the change, or the start of the activity if that is
-              earlier. Participants who do not answer keep their place. If you send `unanswered: release` with the change,
-              their registrations are cancelled at the deadline.
-
-            If a course is under way, `starts` is the new start of its next day, and the later days move with it. `days`
-            moves or drops single days of the programme instead. That includes a past day, unless attendance or a head
-            count is recorded for it (`activity.day_was_held`). If the whole activity moves before it has begun,
-            `signUpUntil` moves by as many days, but never into the past.
-
-            If a restore has lost a change of time or place, the agenda says `ring-first`. To end that, send a time together
-            with `place` or a house in `location`, even if they are unchanged. A `digital` activity needs only the time.
-
-            To correct the `reason` for the latest change, send `POST …/shape` again with only the same `to` (the new format
-            or state) and the new `reason`. Nobody is notified.
-
-            If you change an activity's `format` or schedule after all its participants' names were erased, every active
-            registration is cancelled with the cause `erased`, because nobody can be notified.
-
-            `ends` without `starts` shortens or lengthens the last day of a course, and drops the days after it. E-mails,
-            participants' pages and feeds name a dropped day until it has passed. While days remain, participants can leave
-            and keep the days that they attended, organisers can add people, and vacant seats are offered to the waiting
-            list.
-            """
-        );
-
-    public static ApiRule ReservedSeats =>
-        new(
-            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
-            """
-            `shares` reserve seats for people of a centre until `sharesUntil`. A registration that names the centre in
-            `shareOf` gets reserved seats first, then general ones. A `PATCH` can reduce the seats as long as nobody loses
-            one. Otherwise it returns `409 seats.fewer`, and you need
-            [`POST …/shape`](/docs/manual/api/activities#change-format-or-schedule).
-            """
-        );
-
     public static ApiRule HeadCountAndStandardEvaluation =>
         new(
             [ActivityOperations.HoldActivity],
             """
+            Marks the activity as `held`, and records the head count in `attended`. If you also recorded individual
+            attendance, the higher of the two numbers is used.
+
+            `askParticipants: true` asks five standard questions for 14 days, if at least three people attended, or five
+            if the activity has a commissioner.
+
             Until the last day of a course has begun, this request only records `attended`, and the course runs on.
-
-            `askParticipants: true` opens the standard evaluation, as the desk does: five standard questions for 14 days.
-            The evaluation opens only if at least three people attended, or five if the activity has a commissioner.
-
-            Repeat the request to correct the head count in `attended`. If you also recorded individual attendance, the
-            higher of the two numbers is used.
             """
         );
 
-    public static ApiRule TagsOnActivityAndAnnouncement =>
+    public static ApiRule RingFirstDays =>
         new(
-            [ActivityOperations.ChangeActivity],
+            [ActivityOperations.GetActivity],
             """
-            **Tags.** `tags` are free keywords, as on updates. The activity's
-            [announcement](/docs/activities#confirmActivity) gets the same tags. A `PATCH` that replaces
-            the whole description (`profile`) but omits `tags` keeps the stored tags.
+            `ringFirst` lists the days that may not take place, each with `date`, `state` and `cause`. The field is left out
+            if there are none. Exports omit it, because it also depends on the host's opening hours and on the current time.
             """
         );
 
-    public static ApiRule StartAndEndFormats =>
+    public static ApiRule PrivateLinkRecipients =>
         new(
-            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
+            [ActivityOperations.ReplacePrivateLink],
             """
-            `starts` and `ends` take the same forms as [`publishAt`](/docs/updates#scheduleUpdate). If the exact time
-            is unknown, send `period` instead: a year, a month, a day, or a first and last day (`2027-05-03/2027-05-05`).
-            Registration can open only when the exact times are set.
+            Revokes both of a participant's [links](/docs/manual/privacy/access#private-links), and returns a new
+            `privateLink`. A participant with an e-mail address gets the new link by e-mail. If the participant has no
+            e-mail address, give them the new seat link yourself. On the site and at the desk, the button *Make a new
+            link* also replaces the links. Somebody who has only the seat link can press that button too. The server
+            then replaces only the seat link, and the participant's own link keeps working.
+
+            Partner organisations, and API keys that may write registrations but not read them, are not meant to see a
+            participant's stored details. Such a caller could try to get the participant's own link by changing the
+            e-mail address to one that it controls. When such a caller changes the address, the server therefore sends
+            only the seat link. Later e-mails also contain only the seat link, until an organiser enters another
+            address.
+
+            When a partner creates a registration, however, the server e-mails the participant's own link to the address
+            given. A partner that enters its own address can therefore read all of the participant's details, until an
+            organiser corrects the address. The design page explains [why there are two
+            links](/docs/manual/design/privacy#private-links).
+
+            When an organiser imports a list of participants, somebody on the list may already have signed up on the
+            public site. The import can then add details, such as an e-mail address, to that sign-up. The page that the
+            sign-up's private link opens does not show those added details, because a stranger could have signed up in
+            that person's name.
+
+            A participant can choose *Lost your link?* on the activity's page to have their existing link e-mailed
+            again, at most once a day. If several sign-ups have the same address, one e-mail contains all their links.
+            The request revokes no link, and the page gives the same answer whether or not the address is registered.
+
+            When staff cancel a duplicate sign-up, the e-mail about the cancellation mentions the remaining sign-up only
+            if both have the same e-mail address.
+            """
+        );
+
+    public static ApiRule RegisteringByPersonId =>
+        new(
+            [ActivityOperations.Register],
+            """
+            Editors who register somebody by id (`person`) see the name only if the person belongs to their
+            organisation.
             """
         );
 
@@ -267,288 +526,13 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule AllowedNetworks =>
-        new(
-            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
-            """
-            **Network.** `network` must be a network in which the owner may post. In a centre's activity, a co-organising
-            centre can also name a network that it coordinates.
-            """
-        );
-
-    public static ApiRule PartnerCommissionerOrHostDeclining =>
-        new(
-            [ActivityOperations.LeaveActivity],
-            """
-            | who says no | what happens |
-            |---|---|
-            | a partner | It leaves `partners`, and cannot be added again until it agrees (`409 activity.partner_declined`). |
-            | a commissioner | The public page, the report and public responses no longer name it. It keeps all its restrictions, and the sign-up form and participants' pages still name it. |
-            | the host, also by declining an invitation or by leaving as organiser | The activity says [*Ring first*](/docs/manual/api/activities#ring-first). |
-
-            After a no, the owner has the task `activity.reshaped`.
-            """
-        );
-
-    public static ApiRule HostTasksAfterChanges =>
-        new(
-            [ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity],
-            """
-            **The host** is the centre whose house the activity names in `location`.
-
-            | change | the host's task |
-            |---|---|
-            | A day moves, is added or is dropped. | `agenda.named_host` again. A host that has said no is asked again only about a new time. |
-            | An organiser presses *It goes ahead anyway* on a closed day. The desk first asks whether the host has agreed. | `agenda.named_host` again. If the host says no, all days are marked *Ring first*. |
-            | The activity is cancelled, postponed, or leaves the house. | `agenda.house_not_needed`, which *OK* or `…/accept` clears. For a cancellation, it also ends with the last planned day. |
-
-            A host that co-organises gets the organisers' task instead.
-            """
-        );
-
     public static ApiRule PartnerPermissions =>
         new(
             [ActivityOperations.Register, ActivityOperations.ListRegistrations],
             """
-            A partner can list, read, correct, cancel and erase only the registrations that it made. It sees only the
-            details that it sent and that nobody else has changed since. Webhooks about offered seats go only to the
-            organisers, so partners must poll the registration's `state`.
-            """
-        );
-
-    public static ApiRule BulkRegistration =>
-        new(
-            [ActivityOperations.RegisterSeveral],
-            """
-            The request takes up to 100 rows and returns the `status` of each in `items`, with the `registration`, or the
-            `code` and `detail` of an error. If you correct the list and send it again, use a new `Idempotency-Key`, or
-            none. Give the `privateLink` to people who have no e-mail address: only the first response contains it, but
-            staff can also show it at the desk.
-            """
-        );
-
-    public static ApiRule ParticipantDetailsRetention =>
-        new(
-            [ActivityOperations.GetRegistration, ActivityOperations.ProposeActivity],
-            """
-            **Retention.** The server erases the details of participants by itself:
-
-            | erased | when |
-            |---|---|
-            | names | `retentionDays` after the activity ends, or when the person is erased. The counts are kept. After the first registration, `retentionDays` can only be lowered |
-            | notes and answers of a cancelled registration | at once; the other details seven days later |
-            """
-        );
-
-    public static ApiRule CourseSchedule =>
-        new(
-            [ActivityOperations.ProposeActivity, ActivityOperations.ReshapeActivity],
-            """
-            **Courses.** The first day of a course begins at `starts`, and its last day ends at `ends`. All other hours come
-            from the sessions. If two of its days are more than three days apart, a `starts` or `ends` that is over a day
-            away from the nearest session does not lengthen any day. It only widens the period in which you can add
-            sessions.
-            """
-        );
-
-    public static ApiRule RingFirstDays =>
-        new(
-            [ActivityOperations.GetActivity],
-            """
-            `ringFirst` lists the days that may not take place, each with `date`, `state` and `cause`. The field is left out
-            if there are none. Exports omit it, because it also depends on the host's opening hours and on the current time.
-            """
-        );
-
-    public static ApiRule MemberUnlistedAndCommissionedActivities =>
-        new(
-            [ActivityOperations.ProposeActivity],
-            """
-            `PATCH /v1/activities/{id}` edits an activity, and `POST …/again` copies the activity to another date.
-
-            - **Member organisations.** A member is an organisation that is not a centre, such as a municipality. Invite members
-              with `inviteMembers`. A member can also own an activity in a network that [allows
-              it](/docs/networks#putNetwork), and then sees all participants of that activity.
-            - **Unlisted.** An activity with `listed: false` can be found only through its link or QR code.
-            - **User-led evaluations.** If a service, such as a clinic, has commissioned the activity to get feedback from its
-              own users, list the service in `partners` with the role `commissioner`. A commissioner gets the same API responses
-              as the public, never sees who takes part, and cannot be an organiser of that activity. If you publish the results
-              as a report, you can add [recommendations](/docs/updates#putRecommendations) for the service.
-            """
-        );
-
-    public static ApiRule PlaceAndAccess =>
-        new(
-            [ActivityOperations.ProposeActivity],
-            """
-            `location` says where an activity or a [weekly offering](/docs/manual/api/activities#weekly-offerings) takes place. With
-            `{ "kind": "house", "centre": "kbt" }`, it takes place on that centre's premises, which the API calls its house. An
-            activity then has the centre's address, and `place` names the room. For any other venue, send
-            `{ "kind": "elsewhere" }`, and put the address and the town in `place`. An activity with the format `digital` is
-            online.
-
-            `access` says what people must do to take part: `walk-in`, `contact-first`, `sign-up` or `referral`. The public site
-            shows the label *Just come* only if `access` is `walk-in`. You can add a `price` as text, a last day for signing up
-            (`signUpUntil`), and the address of a sign-up form on another site (`signUpUrl`).
-            """
-        );
-
-    public static ApiRule AnswersOfHosts =>
-        new(
-            [ActivityOperations.AcceptActivity],
-            """
-            A partner or host agrees or declines with `POST …/organisers/{organisation}/accept` or `…/leave`, or under *Where
-            others name us* at the [desk](/docs/manual/concepts#the-desk), the web interface for staff. An organisation that
-            agrees in this way does not become an organiser.
-
-            The host's task lists the upcoming days on which the activity uses the host's premises, even if the activity is
-            unlisted. If those days change, the host is asked again. Until it answers, the public pages assume that the host's
-            previous answer still applies.
-            """
-        );
-
-    public static ApiRule SeatsByMode =>
-        new(
-            [ActivityOperations.Register],
-            """
-            Seats are counted separately for each mode of attendance, `physical` and `digital`. `pools` has one entry for each
-            mode that the activity offers.
-
-            `POST …/registrations` `{ mode, party, organisation?, shareOf? }` registers the person to whom the API key belongs.
-            `party` is the number of people that the registration covers. Requests are processed in the order of arrival. The
-            new registration has the state `registered` or `waitlisted`.
-
-            `POST …/registrations/{r}/cancel` frees a seat. The server offers it to somebody on the waiting list, who takes it
-            with `POST …/registrations/{r}/accept`.
-            """
-        );
-
-    public static ApiRule RecordingAndUndoingAttendance =>
-        new(
-            [ActivityOperations.AttendActivity],
-            """
-            **Attendance.** `POST …/registrations/{r}/attend` records that a participant came. You can undo that with `DELETE`
-            on the same path, until the activity is `reported`.
-            """
-        );
-
-    public static ApiRule MailToParticipants =>
-        new(
-            [ActivityOperations.Register],
-            """
-            **Notifications.** If a [mail server](/docs/manual/operate/mail) is configured, participants who have no API key get
-            an e-mail about their seat and about [each change](/docs/activities#reshapeActivity). The subject line does
-            not say what or where the activity is, because other people may see the participant's inbox.
-            """
-        );
-
-    public static ApiRule MovingCourseDays =>
-        new(
-            [ActivityOperations.ReshapeActivity],
-            """
-            An activity whose programme has several days is a course. You can change a course until its last day.
-            `days: [{ day, starts }]` moves each listed `day` of the course to the new time in `starts`. If a new programme
-            cancels the first or last day of a conference, its start or end follows.
-            """
-        );
-
-    public static ApiRule NotifiedParticipants =>
-        new(
-            [ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity],
-            """
-            Participants can be affected by a change to the activity itself, to the centre where it takes place, or to the
-            weekly offering that it belongs to. After any such change, the server checks each participant's upcoming dates. If
-            the time, place, format or state of a date has changed, the participant gets an e-mail, and the page behind their
-            private link points out the change.
-
-            The activity's other organisers, including member organisations, get a notice about each such change, and also when
-            the title changes.
-
-            To fix the spelling of the place without notifying anybody, send `placeCorrection: true` in the `PATCH`.
-            """
-        );
-
-    public static ApiRule CausesOfRingFirst =>
-        new(
-            [ActivityOperations.ReshapeActivity],
-            """
-            A day says *Ring first* for these causes, until staff remove them:
-
-            - **The centre where the activity takes place is closed that day, or has shorter hours.** Staff move or cancel the
-              day, or press *It goes ahead anyway* on the activity's desk page.
-            - **The activity was created so that people can sign up for one date of a weekly offering, and that date of the
-              offering is cancelled.** Staff cancel the activity too, or restore that date.
-            - **The centre whose premises the activity would use (the [host](/docs/manual/api/activities#partners-and-hosts))
-              has declined.** Staff choose another place, or the host agrees.
-            - **The server was restored from a backup, and a change to the activity's time or place made after that backup was
-              lost.** Staff enter both time and place again, at the desk or with `POST …/shape`.
-            """
-        );
-
-    public static ApiRule NewsAboutTheActivity =>
-        new(
-            [ActivityOperations.ConfirmActivity],
-            """
-            When you confirm an activity, the server publishes an announcement, which is an [update](/docs/manual/api/updates)
-            that appears in the news feeds of all organisers. The server revises the announcement when the activity changes.
-            To confirm without an announcement, send
-            `{ "announce": false }` with `POST /v1/activities/{id}/confirm`.
-
-            Withdrawing the announcement does not cancel the activity.
-            """
-        );
-
-    public static ApiRule DaysAtTheDesk =>
-        new(
-            [ActivityOperations.ReshapeActivity],
-            """
-            At the desk, staff edit a course as a list of days, each with a date, a start and an end.
-
-            The programme of each day consists of sessions. If staff move a day without changing its length, the sessions move
-            with it. If they change the day's length, the sessions keep their times as far as those fit within the new start and
-            end.
-            """
-        );
-
-    public static ApiRule PrivateLinkRecipients =>
-        new(
-            [ActivityOperations.ReplacePrivateLink],
-            """
-            `POST /v1/activities/{id}/registrations/{r}/private-link` revokes both of a participant's
-            [links](/docs/manual/privacy/access#private-links), and returns a new `privateLink`. A participant with an e-mail
-            address gets the new link by e-mail. If the participant has no e-mail address, give them the new seat link yourself.
-            On the site and at the desk, the button *Make a new link* also replaces the links. Somebody who has only the seat
-            link can press that button too. The server then replaces only the seat link, and the participant's own link keeps
-            working.
-
-            Partner organisations, and API keys that may write registrations but not read them, are not meant to see a
-            participant's stored details. Such a caller could try to get the participant's own link by changing the e-mail
-            address to one that it controls. When such a caller changes the address, the server therefore sends only the seat
-            link. Later e-mails also contain only the seat link, until an organiser enters another address.
-
-            When a partner creates a registration, however, the server e-mails the participant's own link to the address given.
-            A partner that enters its own address can therefore read all of the participant's details, until an organiser
-            corrects the address. The design page explains [why there are two links](/docs/manual/design/privacy#private-links).
-
-            When an organiser imports a list of participants, somebody on the list may already have signed up on the public
-            site. The import can then add details, such as an e-mail address, to that sign-up. The page that the sign-up's
-            private link opens does not show those added details, because a stranger could have signed up in that person's name.
-
-            A participant can choose *Lost your link?* on the activity's page to have their existing link e-mailed again, at
-            most once a day. If several sign-ups have the same address, one e-mail contains all their links. The request revokes
-            no link, and the page gives the same answer whether or not the address is registered.
-
-            When staff cancel a duplicate sign-up, the e-mail about the cancellation mentions the remaining sign-up only if both
-            have the same e-mail address.
-            """
-        );
-
-    public static ApiRule PreventingDuplicateRegistrations =>
-        new(
-            [ActivityOperations.Register],
-            """
-            A double click creates only one registration. The server also creates only one when a list that an organiser imports
-            repeats a person, when a program repeats its own `externalId`, or when a person registers twice with their own key.
+            **Partners.** A partner can list, read, correct, cancel and erase only the registrations that it made. It
+            sees only the details that it sent and that nobody else has changed since. Webhooks about offered seats go
+            only to the organisers, so partners must poll the registration's `state`.
             """
         );
 }

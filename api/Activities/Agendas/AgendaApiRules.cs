@@ -6,31 +6,6 @@ namespace NetworkBackend.Api.Agendas;
 
 internal static class AgendaApiRules
 {
-    public static ApiRule CausesAndStates =>
-        new(
-            [AgendaOperations.ListAgenda],
-            """
-            The first matching row of this table gives the cause and state.
-
-            | `cause` | `state` | when |
-            |---|---|---|
-            | `called-off`, `postponed` | `cancelled` | its organisers have cancelled or postponed it |
-            | `schedule-lost` | `ring-first` | a restore has lost a change of an activity's time or place, and staff have not entered both again |
-            | `host-declined` | `ring-first` | the centre in whose house it is has said no. A closed day there still cancels an offering |
-            | `called-off` | `ring-first` | staff have cancelled a date of an offering, but not the activity that handles the sign-up for that date |
-            | `centre-closed` | `cancelled` | an offering at the centre falls on a day that the centre has closed with an [exception](/docs/centres#putHours) |
-            | `centre-closed` | `ring-first` | an exception closes the centre on that day, and the occurrence is either an offering that is held elsewhere or online, or an activity at the centre. A single occurrence that lasts several days keeps this state until the last closed day among them has passed |
-            | `shorter-hours` | `ring-first` | the centre has shorter hours that day, and they cut into an occurrence there that starts within the usual hours |
-            | `unchecked` | `ring-first` | for 180 days, nobody has confirmed that the offering still takes place. Its dates then appear only on its own page and in its own calendar |
-            | `eve` | `ring-first` | it is 24 or 31 December or Easter Saturday, and staff have added neither an exception nor an activity for this date of an offering. Offerings with `holidays: open` stay `on` |
-
-            `location` says in whose house something is. Without it, an offering is at the centre if it has the centre's
-            street address, or no address and the centre's town. Letter case and abbreviations such as "gt." do not matter.
-            An activity without `location` follows the centre's closings unless its place names another street or town. An
-            occurrence outside the usual opening hours is not cancelled, because groups often meet in the evening.
-            """
-        );
-
     public static ApiRule WhatCountsAsAnOccurrence =>
         new(
             [AgendaOperations.ListAgenda],
@@ -65,20 +40,29 @@ internal static class AgendaApiRules
             """
         );
 
-    public static ApiRule FeedEntryDatesAndIds =>
+    public static ApiRule CausesAndStates =>
         new(
-            [FeedOperations.GetActivityFeed, SelectionOperations.GetAgendaFeed],
+            [AgendaOperations.ListAgenda],
             """
-            An item's start and end times are in its title. Items have no `pubDate`, because websites would sort by it
-            and so change the order. Each date has its own `guid`, so that feed readers show next week's meeting of a
-            group as a new item.
+            **Cancelled and uncertain dates.** The first matching row gives the cause and state.
 
-            Feeds have only the next date of each offering and activity. If you send `from`, feeds instead have each
-            item's first date in the requested period, even if that date has passed.
+            | `cause` | `state` | when |
+            |---|---|---|
+            | `called-off`, `postponed` | `cancelled` | its organisers have cancelled or postponed it |
+            | `schedule-lost` | `ring-first` | a restore has lost a change of an activity's time or place, and staff have not entered both again |
+            | `host-declined` | `ring-first` | the centre in whose house it is has said no. A closed day there still cancels an offering |
+            | `called-off` | `ring-first` | staff have cancelled a date of an offering, but not the activity that handles the sign-up for that date |
+            | `centre-closed` | `cancelled` | an offering at the centre falls on a day that the centre has closed with an [exception](/docs/centres#putHours) |
+            | `centre-closed` | `ring-first` | an exception closes the centre on that day, and the occurrence is either an offering that is held elsewhere or online, or an activity at the centre. A single occurrence that lasts several days keeps this state until the last closed day among them has passed |
+            | `shorter-hours` | `ring-first` | the centre has shorter hours that day, and they cut into an occurrence there that starts within the usual hours |
+            | `unchecked` | `ring-first` | for 180 days, nobody has confirmed that the offering still takes place. Its dates then appear only on its own page and in its own calendar |
+            | `eve` | `ring-first` | it is 24 or 31 December or Easter Saturday, and staff have added neither an exception nor an activity for this date of an offering. Offerings with `holidays: open` stay `on` |
 
-            In feeds, a corrected entry keeps its id. If staff remove a date that a feed has already shown, the entry
-            stays in the feed, marked as cancelled, until the date has passed. Some feed readers never show corrections
-            of an entry that they already have.
+            `location` says on which centre's premises (its house) something is. Without it, an offering is at the
+            centre if it has the centre's street address, or no address and the centre's town. Letter case and
+            abbreviations such as "gt." do not matter. An activity without `location` follows the centre's closings
+            unless its place names another street or town. An occurrence outside the usual opening hours is not
+            cancelled, because groups often meet in the evening.
             """
         );
 
@@ -95,6 +79,23 @@ internal static class AgendaApiRules
             | structured data for search engines | left out | `EventCancelled` for an activity |
 
             For a cancelled date of an offering, structured data gives the next date that does take place instead.
+            """
+        );
+
+    public static ApiRule FeedEntryDatesAndIds =>
+        new(
+            [FeedOperations.GetActivityFeed, SelectionOperations.GetAgendaFeed],
+            """
+            An item's start and end times are in its title. Items have no `pubDate`, because websites would sort by it
+            and so change the order. Each date has its own `guid`, so that feed readers show next week's meeting of a
+            group as a new item.
+
+            Feeds have only the next date of each offering and activity. If you send `from`, feeds instead have each
+            item's first date in the requested period, even if that date has passed.
+
+            In feeds, a corrected entry keeps its id. If staff remove a date that a feed has already shown, the entry
+            stays in the feed, marked as cancelled, until the date has passed. Some feed readers never show corrections
+            of an entry that they already have.
             """
         );
 }

@@ -4,6 +4,23 @@ namespace NetworkBackend.Api.Evaluations;
 
 internal static class EvaluationApiRules
 {
+    public static ApiRule EvaluationWorkflow =>
+        new(
+            [EvaluationOperations.PutEvaluation],
+            """
+            Defines the questionnaire with which participants evaluate the activity. You can write your own questions,
+            or choose standard questions by their `key`. `GET /v1/evaluations/questions` lists the standard questions.
+
+            Each participant can answer once, after the activity has begun: `POST …/evaluation/answers`. People without
+            an API key send a `code` that organisers create with `POST …/evaluation/codes`.
+
+            The evaluation closes permanently at the time in its field `until`, or when you send
+            `POST …/evaluation/close`. Organisers can then read `GET …/evaluation/results`. Once the activity is
+            `reported`, the results are public, except for free-text answers. The design page explains [how the answers
+            stay anonymous](/docs/manual/design/privacy#evaluations).
+            """
+        );
+
     public static ApiRule RedactingFreeTextAnswers =>
         new(
             [EvaluationOperations.RedactEvaluation],
@@ -33,24 +50,6 @@ internal static class EvaluationApiRules
             [EvaluationOperations.PutEvaluation],
             """
             After the first answer, only the closing time, `until`, can change.
-            """
-        );
-
-    public static ApiRule EvaluationWorkflow =>
-        new(
-            [EvaluationOperations.PutEvaluation],
-            """
-            `PUT …/evaluation` defines the questionnaire with which participants evaluate the activity. You can write your own
-            questions, or choose standard questions by their `key`. `GET /v1/evaluations/questions` lists the standard
-            questions.
-
-            Each participant can answer once, after the activity has begun: `POST …/evaluation/answers`. People without an API
-            key send a `code` that organisers create with `POST …/evaluation/codes`.
-
-            The evaluation closes permanently at the time in its field `until`, or when you send `POST …/evaluation/close`.
-            Organisers can then read `GET …/evaluation/results`. Once the activity is `reported`, the results are public, except
-            for free-text answers. The design page explains [how the answers stay
-            anonymous](/docs/manual/design/privacy#evaluations).
             """
         );
 }

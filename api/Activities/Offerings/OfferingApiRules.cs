@@ -4,69 +4,33 @@ namespace NetworkBackend.Api.Offerings;
 
 internal static class OfferingApiRules
 {
-    public static ApiRule CalendarSubscriptions =>
-        new(
-            [OfferingOperations.GetCalendarOfOffering],
-            """
-            An offering that has been public keeps its calendar. The calendar is empty while the offering is paused, ended or
-            only for members, because calendar programs keep their last copy after an error.
-            """
-        );
-
-    public static ApiRule PutAndPatch =>
-        new(
-            [OfferingOperations.ChangeOffering, OfferingOperations.PatchOffering],
-            """
-            `PUT /v1/offerings/{id}` accepts what `GET` returned. If you omit `exceptions`, the stored ones are kept; `[]`
-            removes them. A `PUT` cannot change `id`, `owner` and `state`, and ignores `changed`, `years` and `came`.
-            `PATCH` changes single fields; an empty string removes a text, `from` or `until`.
-
-            `tags` are free keywords, as on updates. A `PUT` without the field keeps them.
-
-            A change that omits `location` keeps it, unless the new town or address is not that of the house.
-
-            Suppose that you moved one Tuesday to 19:00, and then move the whole offering to Wednesdays. That Tuesday no
-            longer takes place. Nor does a date that you added, if it falls outside the offering's new period (`from` to
-            `until`). In both cases, the date's [exception](/docs/centres#putHours) is kept with
-            `onClosedDays: false`, and applies again if the schedule later includes its day.
-            """
-        );
-
-    public static ApiRule RefusingDuplicates =>
+    public static ApiRule StatesAndVisibility =>
         new(
             [OfferingOperations.CreateOffering],
             """
-            `POST /v1/offerings?refuseDuplicate=true` returns `409 offering.duplicate` if the centre has an offering with
-            the same title, town and weekly times in an overlapping period. Drafts count, and offerings that have ended do
-            not. The desk skips such duplicates when it imports a list of offerings.
-            """
-        );
+            Creates a service that a centre provides every week or on request. It is a draft unless you send
+            `publish: true`.
 
-    public static ApiRule ChangingAnEndedOffering =>
-        new(
-            [OfferingOperations.EndOffering, OfferingOperations.PatchOffering, OfferingOperations.RedactOffering],
-            """
-            After an offering has ended, `PATCH` still corrects its texts, and it stays ended. `PUT` and other changes get
-            `409 offering.ended`. You can also erase all texts of an ended offering with `POST …/redactions` `{ reason }`,
-            which keeps its attendance counts.
-            """
-        );
-
-    public static ApiRule ShownInDefaultsToNetworks =>
-        new(
-            [OfferingOperations.CreateOffering, OfferingOperations.ChangeOffering],
-            """
-            If you create an offering without `shownIn`, those of its `networks` that the centre may use are copied into
-            that field. Later, change `shownIn` itself, because `networks` then counts only for members-only offerings.
-            """
-        );
-
-    public static ApiRule AttendanceCounts =>
-        new(
-            [OfferingOperations.PutOfferingDate],
-            """
-            Only the centre sees how many `came` on each date. Other readers see `years`, which has the total of each past
-            year, if it is at least five.
+            - **States**: an offering goes through `draft` → `published` ↔ `paused`. An offering in any of these states
+              can become `ended`, which is final.
+            - **Unchecked**: staff confirm with `POST …/check` that an offering's details are still right. After 180
+              days without a confirmation, the offering is hidden from the lists and the centre's calendar.
+            - **Members only**: `audience: members` shows the offering only to the organisations that belong to one of
+              its `networks`, as for [updates](/docs/manual/api/updates#members-only).
+            - **Another centre's house**: if an offering takes place on another centre's premises, that centre (the
+              host) gets a task when the offering is published. The host agrees or declines at the desk, or with
+              `POST …/hosts/{centre}` `{ agrees }`. If the host declines, all dates are labelled *Call first*, which
+              asks visitors to telephone before they come, and the offering's owner gets a task. The label and the task
+              remain until the offering moves to another place or the host agrees. The host can see the offering's
+              times, even if the offering is for members only. The host is
+              [notified](/docs/manual/api/activities#partners-and-hosts) when the times or `despiteClosing` change, and
+              when the offering is paused or ended.
+            - **Seats**: if people must sign up for one date, create an [activity](/docs/manual/api/activities) with the
+              offering's id in `offering`.
+            - **Calendars** are at `/calendars/offerings/{id}.ics` and `/calendars/centres/{id}/offerings.ics`. A
+              participant's family may see the calendar, and an offering's name can reveal a health problem. Calendar
+              entries therefore have a generic title, such as "Gruppe" (group) or "Kurs" (course), and do not say why a
+              date was changed.
             """
         );
 
@@ -74,19 +38,27 @@ internal static class OfferingApiRules
         new(
             [OfferingOperations.CreateOffering],
             """
-            [`location`](/docs/activities#proposeActivity) says whether the offering takes place on a centre's
-            premises, which the API calls its house. Even if it does, send the centre's street address in `address`, because the
-            API does not fill it in. Without `address`, the offering's page tells visitors to ask for the address. If the centre
-            later moves, the server updates the offering's `town` and `address`.
+            **Address.** Send the street address in `address`, even if [`location`](/docs/activities#proposeActivity)
+            names a centre's premises (its house). Without `address`, the offering's page tells visitors to ask for the
+            address. If the centre later moves, the server updates the offering's `town` and `address`.
             """
         );
 
-    public static ApiRule ListingDates =>
+    public static ApiRule PutAndPatch =>
         new(
-            [OfferingOperations.ListOfferingDates],
+            [OfferingOperations.ChangeOffering, OfferingOperations.PatchOffering],
             """
-            `GET /v1/offerings/dates` lists the dates of offerings in [the agenda](/docs/manual/partners/feeds), for a period of
-            up to two months. A page has up to 2,000 dates, and `next` links to the following page.
+            `PUT /v1/offerings/{id}` accepts what `GET` returned. If you omit `exceptions`, the stored ones are kept;
+            `[]` removes them. A `PUT` cannot change `id`, `owner` and `state`, and ignores `changed`, `years` and
+            `came`. `PATCH` changes single fields; an empty string removes a text, `from` or `until`.
+
+            A change that omits `tags` keeps them. It also keeps an omitted `location`, unless the new town or address
+            is not that of the centre's premises.
+
+            Suppose that you moved one Tuesday to 19:00, and then move the whole offering to Wednesdays. That Tuesday no
+            longer takes place. Nor does a date that you added, if it falls outside the offering's new period (`from` to
+            `until`). In both cases, the date's [exception](/docs/centres#putHours) is kept with `onClosedDays: false`,
+            and applies again if the schedule later includes its day.
             """
         );
 
@@ -107,28 +79,59 @@ internal static class OfferingApiRules
             """
         );
 
-    public static ApiRule StatesAndVisibility =>
+    public static ApiRule AttendanceCounts =>
+        new(
+            [OfferingOperations.PutOfferingDate],
+            """
+            Only the centre sees how many `came` on each date. Other readers see `years`, which has the total of each past
+            year, if it is at least five.
+            """
+        );
+
+    public static ApiRule ListingDates =>
+        new(
+            [OfferingOperations.ListOfferingDates],
+            """
+            Lists the dates of offerings in [the agenda](/docs/manual/partners/feeds), for a period of up to two months.
+            A page has up to 2,000 dates.
+            """
+        );
+
+    public static ApiRule ShownInDefaultsToNetworks =>
+        new(
+            [OfferingOperations.CreateOffering, OfferingOperations.ChangeOffering],
+            """
+            If you create an offering without `shownIn`, those of its `networks` that the centre may use are copied into
+            that field. Later, change `shownIn` itself, because `networks` then counts only for members-only offerings.
+            """
+        );
+
+    public static ApiRule CalendarSubscriptions =>
+        new(
+            [OfferingOperations.GetCalendarOfOffering],
+            """
+            An offering that has been public keeps its calendar. The calendar is empty while the offering is paused, ended or
+            only for members, because calendar programs keep their last copy after an error.
+            """
+        );
+
+    public static ApiRule RefusingDuplicates =>
         new(
             [OfferingOperations.CreateOffering],
             """
-            - **States**: an offering goes through `draft` → `published` ↔ `paused`. An offering in any of these states can
-              become `ended`, which is final.
-            - **Unchecked**: staff confirm with `POST …/check` that an offering's details are still right. After 180 days
-              without a confirmation, the offering is hidden from the lists and the centre's calendar.
-            - **Members only**: `audience: members` shows the offering only to the organisations that belong to one of its
-              `networks`, as for [updates](/docs/manual/api/updates#members-only).
-            - **Another centre's house**: if an offering takes place on another centre's premises, that centre (the host) gets a
-              task when the offering is published. The host agrees or declines at the desk, or with `POST …/hosts/{centre}`
-              `{ agrees }`. If the host declines, all dates are labelled *Ring first*, which asks visitors to telephone before
-              they come, and the offering's owner gets a task. The label and the task remain until the offering moves to another
-              place or the host agrees. The host can see the offering's times, even if the offering is for members only. The
-              host is [notified](/docs/manual/api/activities#partners-and-hosts) when the times or `despiteClosing` change, and
-              when the offering is paused or ended.
-            - **Seats**: if people must sign up for one date, create an [activity](/docs/manual/api/activities) with the
-              offering's id in `offering`.
-            - **Calendars** are at `/calendars/offerings/{id}.ics` and `/calendars/centres/{id}/offerings.ics`. A participant's
-              family may see the calendar, and an offering's name can reveal a health problem. Calendar entries therefore have a
-              generic title, such as "Gruppe" (group) or "Kurs" (course), and do not say why a date was changed.
+            `POST /v1/offerings?refuseDuplicate=true` returns `409 offering.duplicate` if the centre has an offering with
+            the same title, town and weekly times in an overlapping period. Drafts count, and offerings that have ended do
+            not. The desk skips such duplicates when it imports a list of offerings.
+            """
+        );
+
+    public static ApiRule ChangingAnEndedOffering =>
+        new(
+            [OfferingOperations.EndOffering, OfferingOperations.PatchOffering, OfferingOperations.RedactOffering],
+            """
+            After an offering has ended, `PATCH` still corrects its texts, and it stays ended. `PUT` and other changes get
+            `409 offering.ended`. You can also erase all texts of an ended offering with `POST …/redactions` `{ reason }`,
+            which keeps its attendance counts.
             """
         );
 }

@@ -4,6 +4,33 @@ namespace NetworkBackend.Api.Proceedings;
 
 internal static class ProceedingsApiRules
 {
+    public static ApiRule WritingMinutes =>
+        new(
+            [ProceedingsOperations.PutMinutes],
+            """
+            Stores the minutes of the activity. Participants approve them afterwards with `POST …/minutes/agree`
+            `{ hash }`, where `hash` identifies the text that they have read.
+            """
+        );
+
+    public static ApiRule WritingGroupWork =>
+        new(
+            [ProceedingsOperations.PutQuestion, ProceedingsOperations.PutTable],
+            """
+            In group work, participants discuss a question at several tables. Store the question first, and then each
+            table's answer.
+            """
+        );
+
+    public static ApiRule WritePreconditions =>
+        new(
+            [ProceedingsOperations.PutMinutes, ProceedingsOperations.PutQuestion, ProceedingsOperations.PutTable],
+            """
+            Send `If-None-Match: *` to create a text, and its `ETag` in `If-Match` to change it. `hash` is the SHA-256 of
+            the title, an empty line and the text.
+            """
+        );
+
     public static ApiRule ReadPermissions =>
         new(
             [
@@ -34,36 +61,15 @@ internal static class ProceedingsApiRules
             """
         );
 
-    public static ApiRule WritePreconditions =>
-        new(
-            [ProceedingsOperations.PutMinutes, ProceedingsOperations.PutQuestion, ProceedingsOperations.PutTable],
-            """
-            Send `If-None-Match: *` to create a text, and its `ETag` in `If-Match` to change it. `hash` is the SHA-256 of
-            the title, an empty line and the text.
-            """
-        );
-
-    public static ApiRule MinutesAndGroupWork =>
-        new(
-            [ProceedingsOperations.PutMinutes],
-            """
-            In group work, participants discuss a question at several tables. Store the question with
-            `PUT …/groupwork/{question}`, and each table's answer with `PUT …/groupwork/{question}/tables/{table}`. Store the
-            minutes of the activity with `PUT …/minutes`.
-
-            Participants approve the minutes after the activity with `POST …/minutes/agree` `{ hash }`, where `hash` identifies
-            the text that they have read.
-            """
-        );
-
     public static ApiRule ReportContents =>
         new(
             [ProceedingsOperations.ReportMarkdown],
             """
-            `GET …/report.md`, `.html` and `.docx` combine the minutes and group work with attendance figures and evaluation
-            results. They leave out the participants' names and the evaluation's free-text answers. These documents are public
-            once the activity is `reported`. They omit the attendance if nobody was counted or checked in. An update that was
-            made from the minutes names the activity in `source`. Only its owner sees that field while the activity is unlisted.
+            The report, also as `.html` and `.docx`, combines the minutes and group work with attendance figures and
+            evaluation results. It leaves out the participants' names and the evaluation's free-text answers. It is
+            public once the activity is `reported`. It omits the attendance if nobody was counted or checked in. An
+            update that was made from the minutes names the activity in `source`. Only its owner sees that field while
+            the activity is unlisted.
             """
         );
 }

@@ -4,16 +4,18 @@ namespace NetworkBackend.Api.Push;
 
 internal static class HubApiRules
 {
-    public static ApiRule DeliveryContentsAndRetries =>
+    public static ApiRule SubscriptionWorkflow =>
         new(
             [HubOperations.AskHub],
             """
-            A delivery of a filtered news feed also includes up to 100 older entries that have changed. Past dates are
-            removed from an agenda feed within 15 minutes.
+            Subscribes your server to a feed, without a key. The form-encoded request needs `hub.mode` (`subscribe` or
+            `unsubscribe`), the feed's URL in `hub.topic`, and your own URL in `hub.callback`. Add `hub.secret` to get
+            signed deliveries.
 
-            Failed deliveries are retried with growing intervals until the lease ends, always with the current document. A
-            subscriber can end the subscription by responding with `410`. If the feed ceases to exist, the subscriber gets
-            `hub.mode=denied`.
+            The server responds with `202`, and then verifies the callback with `hub.challenge`. The subscriber gets the
+            whole feed immediately, and again within seconds after each change. Each delivery has the headers
+            `Content-Type` and `Link` (`hub`, `self`), and also `X-Hub-Signature: sha256=…` if you gave a secret. A
+            subscription expires unless you renew it by subscribing again.
             """
         );
 
@@ -27,18 +29,16 @@ internal static class HubApiRules
             """
         );
 
-    public static ApiRule SubscriptionWorkflow =>
+    public static ApiRule DeliveryContentsAndRetries =>
         new(
             [HubOperations.AskHub],
             """
-            Send a form-encoded request to `POST /websub`, without a key. The request needs `hub.mode` (`subscribe` or
-            `unsubscribe`), the feed's URL in `hub.topic`, and your own URL in `hub.callback`. Add `hub.secret` to get
-            signed deliveries.
+            A delivery of a filtered news feed also includes up to 100 older entries that have changed. Past dates are
+            removed from an agenda feed within 15 minutes.
 
-            The server responds with `202`, and then verifies the callback with `hub.challenge`. The subscriber gets the
-            whole feed immediately, and again within seconds after each change. Each delivery has the headers
-            `Content-Type` and `Link` (`hub`, `self`), and also `X-Hub-Signature: sha256=…` if you gave a secret. A
-            subscription expires unless you renew it by subscribing again.
+            Failed deliveries are retried with growing intervals until the lease ends, always with the current document. A
+            subscriber can end the subscription by responding with `410`. If the feed ceases to exist, the subscriber gets
+            `hub.mode=denied`.
             """
         );
 }

@@ -4,12 +4,16 @@ namespace NetworkBackend.Api.Pictures;
 
 internal static class PictureApiRules
 {
-    public static ApiRule EffectsOfDeletingAPicture =>
+    public static ApiRule PicturesInUpdates =>
         new(
-            [PictureOperations.DeletePicture],
+            [PictureOperations.UploadPicture],
             """
-            Its captions and credits are erased in all revisions of all updates, which report that as `update.redacted`. In
-            an update with several pictures, the next one takes its place.
+            Stores a picture, which you then use by its `id`, for example in an update's `picture` or `pictures`. When
+            another centre agrees to co-publish the update, its [consent](/docs/manual/api/updates#consent) also covers
+            the captions, credits and byline.
+
+            `DELETE /v1/pictures/{id}` erases a picture everywhere. [Redacting](/docs/manual/api/updates#redact) a
+            revision of an update in all languages also erases that revision's pictures, unless they are used elsewhere.
             """
         );
 
@@ -35,16 +39,12 @@ internal static class PictureApiRules
             """
         );
 
-    public static ApiRule PicturesInUpdates =>
+    public static ApiRule EffectsOfDeletingAPicture =>
         new(
-            [PictureOperations.UploadPicture],
+            [PictureOperations.DeletePicture],
             """
-            For several pictures, send up to 30 in `pictures`, such as `[{"id": "pic-…", "caption": "Bålet", "credit": "KBT"}]`.
-            `byline` names the update's author. When another centre agrees to co-publish the update, its
-            [consent](/docs/manual/api/updates#consent) also covers the captions, credits and byline.
-
-            `DELETE /v1/pictures/{id}` erases a picture everywhere. [Redacting](/docs/manual/api/updates#redact) a revision of
-            an update in all languages also erases that revision's pictures, unless they are used elsewhere.
+            Its captions and credits are erased in all revisions of all updates, which report that as `update.redacted`. In
+            an update with several pictures, the next one takes its place.
             """
         );
 }

@@ -5,13 +5,55 @@ namespace NetworkBackend.Api.Feeds;
 
 internal static class FeedApiRules
 {
-    public static ApiRule ArchivesAfterErasure =>
+    public static ApiRule LanguageAndOrder =>
         new(
-            [FeedOperations.GetFeedArchive, FeedOperations.GetFeedArchiveOf, FeedOperations.GetFeedArchiveOfMembers],
+            [
+                FeedOperations.GetFeed,
+                FeedOperations.GetFeedOf,
+                FeedOperations.GetFeedOfMembers,
+                FeedOperations.GetFeedFile,
+                FeedOperations.GetFeedFileOf,
+                FeedOperations.GetFeedFileOfMembers,
+            ],
             """
-            When an entry leaves the feed, the URL of an archive that had it returns `410 feed.archive_cleared`, and the
-            feed links to a new archive without it. If only an earlier revision is erased, the archive loses that text and
-            keeps its URL. The same happens when an imported or mirrored update is revised; a newer document then has the entry.
+            - **Language.** `lang` takes `nb` (Bokmål), `nn` (Nynorsk), `se` (Northern Sámi), `en` or `lettlest`
+              (easy-to-read Norwegian). A missing Norwegian, easy-to-read or Sámi text falls back to Bokmål or Nynorsk.
+              If those are missing too, or a requested English text is missing, you get the first of the update's
+              `texts`.
+            - **Order.** Entries are sorted by when they were added to the feed: if a centre agrees today to co-publish
+              an old update, that update is first in the centre's feed. An update enters a selection when it is
+              published, or later, when a change to its centres, networks, topics, tags or kind makes it match. Editing
+              its text does not move it in the list.
+            """
+        );
+
+    public static ApiRule PinnedEntriesAndFilteredFeeds =>
+        new(
+            [FeedOperations.GetFeed, FeedOperations.GetFeedOf, FeedOperations.GetFeedOfMembers],
+            """
+            The first page of the feed lists up to ten pinned entries in `pinned`.
+
+            In a filtered feed, `version` is null and `pinned` is empty.
+            """
+        );
+
+    public static ApiRule EntryFields =>
+        new(
+            [FeedOperations.GetFeedFile, FeedOperations.GetFeedFileOf, FeedOperations.GetFeedFileOfMembers],
+            """
+            `networks/{id}/members` needs the key of an organisation that belongs to the network.
+
+            - **Identity.** An entry has the same id in all feeds: `tag:recoveryknutepunkt.no,2018:updates/{id}`.
+              Editing the update changes the entry's `updated` (`date_modified` in JSON).
+            - **Archives** (RFC 5005). Older changes to an Atom feed are kept in archive documents. The feed contains
+              every change since the newest archive, and links to that archive with `prev-archive`. Follow these links
+              to read every entry.
+            - **Files.** Every format links to an update's attached files in the entry's text.
+            - **Selections.** Atom and JSON Feed mark an update as deleted when it no longer matches the selection. If
+              you filter by `q`, or by a tag other than the [suggested ones](/docs/manual/partners/feeds#tags), these
+              formats also mark some updates as deleted that never matched. The extra deletions protect people whose
+              names were removed from an update. Without them, a reader could filter by such a name, and see from the
+              deletion which update had contained it.
             """
         );
 
@@ -35,72 +77,6 @@ internal static class FeedApiRules
             because feed readers and websites would show a notice of the withdrawal as the newest story. An imported update
             that was [merged as a duplicate](/docs/sources#listMergeProposals) points to the update that replaces it
             (`merged_into` in JSON).
-            """
-        );
-
-    public static ApiRule PinExpiryAndPermissions =>
-        new(
-            [FeedOperations.PinEntry, FeedOperations.PinEntryOf, FeedOperations.PinEntryOfMembers],
-            """
-            `until` takes the same forms as [`publishAt`](/docs/updates#scheduleUpdate). A pin also ends when the entry
-            leaves the feed.
-
-            A centre's editors can pin entries in its feed. Editors of the centres that coordinate a network can pin in the
-            network's feeds. Only operators can pin in `joint`, `all` and topic feeds.
-            """
-        );
-
-    public static ApiRule EntryFields =>
-        new(
-            [FeedOperations.GetFeedFile, FeedOperations.GetFeedFileOf, FeedOperations.GetFeedFileOfMembers],
-            """
-            Every format takes `limit` (default 20). In every format, `networks/{id}/members` needs the key of an
-            organisation that belongs to the network.
-
-            - **Identity.** An entry has the same id in all feeds: `tag:recoveryknutepunkt.no,2018:updates/{id}`.
-              Editing the update changes the entry's `updated` (`date_modified` in JSON).
-            - **Archives** (RFC 5005). Older changes to an Atom feed are kept in archive documents. The feed contains
-              every change since the newest archive, and links to that archive with `prev-archive`. Follow these links
-              to read every entry.
-
-            - Atom and JSON Feed mark an update as deleted when it no longer matches the selection. If you filter by
-              `q`, or by a tag other than the
-              [suggested ones](/docs/manual/partners/feeds#tags), these formats also mark some updates as deleted that never
-              matched. The extra deletions protect people whose names were removed from an update. Without them, a
-              reader could filter by such a name, and see from the deletion which update had contained it.
-            """
-        );
-
-    public static ApiRule LanguageAndOrder =>
-        new(
-            [
-                FeedOperations.GetFeed,
-                FeedOperations.GetFeedOf,
-                FeedOperations.GetFeedOfMembers,
-                FeedOperations.GetFeedFile,
-                FeedOperations.GetFeedFileOf,
-                FeedOperations.GetFeedFileOfMembers,
-            ],
-            """
-            - **Language.** `lang` takes `nb` (Bokmål), `nn` (Nynorsk), `se` (Northern Sámi), `en` or `lettlest`
-              (easy-to-read Norwegian). A missing Norwegian, easy-to-read or Sámi text falls back to Bokmål or Nynorsk.
-              If those are missing too, or a requested English text is missing, you get the first of the update's
-              `texts`.
-            - **Order.** Entries are sorted by when they were added to the feed: if a centre agrees today to co-publish
-              an old update, that update is first in the centre's feed.
-
-            - An update enters a selection when it is published, or later, when a change to its centres, networks,
-              topics, tags or kind makes it match. Editing its text does not move it in the list.
-            """
-        );
-
-    public static ApiRule PinnedEntriesAndFilteredFeeds =>
-        new(
-            [FeedOperations.GetFeed, FeedOperations.GetFeedOf, FeedOperations.GetFeedOfMembers],
-            """
-            The first page of the feed lists up to ten pinned entries in `pinned`.
-
-            In a filtered feed, `version` is null and `pinned` is empty.
             """
         );
 
@@ -141,6 +117,28 @@ internal static class FeedApiRules
             """
         );
 
+    public static ApiRule ArchivesAfterErasure =>
+        new(
+            [FeedOperations.GetFeedArchive, FeedOperations.GetFeedArchiveOf, FeedOperations.GetFeedArchiveOfMembers],
+            """
+            When an entry leaves the feed, the URL of an archive that had it returns `410 feed.archive_cleared`, and the
+            feed links to a new archive without it. If only an earlier revision is erased, the archive loses that text and
+            keeps its URL. The same happens when an imported or mirrored update is revised; a newer document then has the entry.
+            """
+        );
+
+    public static ApiRule PinExpiryAndPermissions =>
+        new(
+            [FeedOperations.PinEntry, FeedOperations.PinEntryOf, FeedOperations.PinEntryOfMembers],
+            """
+            `until` takes the same forms as [`publishAt`](/docs/updates#scheduleUpdate). A pin also ends when the entry
+            leaves the feed.
+
+            A centre's editors can pin entries in its feed. Editors of the centres that coordinate a network can pin in the
+            network's feeds. Only operators can pin in `joint`, `all` and topic feeds.
+            """
+        );
+
     public static ApiRule ConsultationFeeds =>
         new(
             [
@@ -149,10 +147,10 @@ internal static class FeedApiRules
                 SelectionOperations.GetConsultationFeed,
             ],
             """
-            - Submitted responses and open consultations cannot be filtered by tag. Open consultations cannot be
-              filtered by centre or place either. The kinds of open consultations are `response` and `oral-hearing`. The
-              list of submitted responses includes printed op-eds only if you ask for `kind=op-ed`. For both lists, `q`
-              searches the consultation's title, its questions, and the name of the authority that issued it.
+            Submitted responses and open consultations cannot be filtered by tag. Open consultations cannot be filtered
+            by centre or place either. The kinds of open consultations are `response` and `oral-hearing`. The list of
+            submitted responses includes printed op-eds only if you ask for `kind=op-ed`. For both lists, `q` searches
+            the consultation's title, its questions, and the name of the authority that issued it.
             """
         );
 }

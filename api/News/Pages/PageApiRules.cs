@@ -4,6 +4,19 @@ namespace NetworkBackend.Api.Pages;
 
 internal static class PageApiRules
 {
+    public static ApiRule WritePermissions =>
+        new(
+            [PageOperations.PutPage],
+            """
+            Writes a text of the site that is not news. Editors of the centres that coordinate the national network can
+            write every such page. A page that has the field `centre` belongs to that centre, whose editors can change
+            it, too. They create it with *New page* at the desk, or it comes from their [old
+            website](/docs/manual/operate/wordpress). Its id begins with the centre's. It leaves the search and the
+            sitemap when the centre closes. `DELETE` removes a page. If you delete a built-in page, such as `/om`
+            (About), it shows its default text again.
+            """
+        );
+
     public static ApiRule AttachedFiles =>
         new(
             [PageOperations.PutPage],
@@ -12,19 +25,6 @@ internal static class PageApiRules
             leave out of the list are erased.
 
             Each `PUT` erases the page's previous text, because it may have named people.
-            """
-        );
-
-    public static ApiRule WritePermissions =>
-        new(
-            [PageOperations.PutPage],
-            """
-            `/v1/pages/{id}` holds the texts of the site that are not news. Editors of the centres that coordinate the national
-            network write these pages with `PUT`. A page that has the field `centre` belongs to that centre, whose editors can
-            change it, too. They create it with *New page* at the desk, or it comes from their [old
-            website](/docs/manual/operate/wordpress). Its id begins with the centre's. It leaves the search and the sitemap when
-            the centre closes. `DELETE` removes a page. If you delete a built-in page, such as `/om` (About), it shows its
-            default text again.
             """
         );
 }

@@ -4,20 +4,20 @@ namespace NetworkBackend.Api.Recommendations;
 
 internal static class RecommendationApiRules
 {
-    public static ApiRule RecordingAnswerAndFollowUpDay =>
+    public static ApiRule RecommendationWorkflow =>
         new(
-            [RecommendationOperations.AnswerRecommendation],
+            [RecommendationOperations.PutRecommendations],
             """
-            If the service has no editors on this server, the report's owner records the answer. `again` is the day on which
-            the owner and the service follow up; only `will-not` can omit it.
-            """
-        );
+            A report is an update that has the field [`material`](/docs/updates#draftUpdate). It can have up to 50
+            recommendations, each of which proposes an action to a health or welfare service, such as a clinic. Everybody who
+            can read the report can read them. They disappear when the report is withdrawn or erased.
 
-    public static ApiRule ErasingEarlierTexts =>
-        new(
-            [RecommendationOperations.PutRecommendations, RecommendationOperations.AnswerRecommendation],
-            """
-            `eraseEarlier: true` in a recommendation or an answer erases its earlier texts permanently.
+            1. The owner of the report writes the recommendations with `PUT …/recommendations`.
+            2. The service answers with `PUT …/recommendations/{number}/answer`: `will-do`, `partly` or `will-not`.
+            3. At a later follow-up, the report's owner or the service records what has been done about the recommendation, with
+            `POST …/recommendations/{number}/seen`.
+
+            [Tasks](/docs/manual/reference/types#tasks) remind the organisations to answer and to follow up.
             """
         );
 
@@ -33,20 +33,20 @@ internal static class RecommendationApiRules
             """
         );
 
-    public static ApiRule RecommendationWorkflow =>
+    public static ApiRule RecordingAnswerAndFollowUpDay =>
         new(
-            [RecommendationOperations.PutRecommendations],
+            [RecommendationOperations.AnswerRecommendation],
             """
-            A report is an update that has the field [`material`](/docs/updates#draftUpdate). It can have up to 50
-            recommendations, each of which proposes an action to a health or welfare service, such as a clinic. Everybody who
-            can read the report can read them. They disappear when the report is withdrawn or erased.
+            If the service has no editors on this server, the report's owner records the answer. `again` is the day on which
+            the owner and the service follow up; only `will-not` can omit it.
+            """
+        );
 
-            1. The owner of the report writes the recommendations with `PUT …/recommendations`.
-            2. The service answers with `PUT …/recommendations/{number}/answer`: `will-do`, `partly` or `will-not`.
-            3. At a later follow-up, the report's owner or the service records what has been done about the recommendation, with
-            `POST …/recommendations/{number}/seen`.
-
-            [Tasks](/docs/manual/reference/types#tasks) remind the organisations to answer and to follow up.
+    public static ApiRule ErasingEarlierTexts =>
+        new(
+            [RecommendationOperations.PutRecommendations, RecommendationOperations.AnswerRecommendation],
+            """
+            `eraseEarlier: true` in a recommendation or an answer erases its earlier texts permanently.
             """
         );
 }

@@ -5,6 +5,49 @@ namespace NetworkBackend.Api.Sources;
 
 internal static class SourceApiRules
 {
+    public static ApiRule HowItemsBecomeUpdates =>
+        new(
+            [SourceOperations.RegisterSource],
+            """
+            Imports the news of a centre's website from its feed. The format is detected from the content: RSS 0.9x to
+            2.0, RDF, Atom 0.3 and 1.0, JSON Feed. If you set `held`, every imported item stays a draft until an editor
+            publishes it. If the scopes of your API key lack `updates.publish`, the server always sets `held`.
+
+            Each item of the feed becomes an [update](/docs/manual/api/updates) with `origin: imported`. The update gets
+            the item's original publication date. If all items of the feed have the same date, the server uses the time
+            of import instead.
+
+            - When an item changes at the source, its update gets a new revision with the new text and link. Once a
+              person has edited the text on this server, changes in the feed are no longer applied.
+            - If only an item's link changes, the server normally keeps the old link, because some feeds have new links
+              at every poll. It does store the new link if the update has been revised but still has its first link. The
+              reason is that a website may remove a person's name from a title first, and from the post's URL later.
+            - A change in the source's feed never erases earlier revisions, but [staff can erase
+              them](/docs/manual/privacy/requests#erase-a-name-in-a-text).
+            - An item that disappears from its source remains published on this server.
+            - Imported updates cannot be co-published (`409 update.imported_not_joint`).
+            """
+        );
+
+    public static ApiRule CleaningImportedContent =>
+        new(
+            [SourceOperations.RegisterSource],
+            """
+            The server prepares each item as follows:
+
+            - **Cleaning**: scripts, trackers and generated footers are removed. Images in the text are removed, and
+              their alternative texts are listed below it.
+            - **Excerpts** end in "[…]" if the feed says that the text goes on, with that mark or a "Read more" link.
+            - **Picture**: the first picture that is at least 300 pixels wide becomes the main picture of a new item.
+              The server stores a copy, because some picture URLs, such as Facebook's, expire. Lazy-loaded pictures
+              (`data-src`, `srcset`) and thumbnails count, too.
+            - **Enclosures** with sound or film become `media`. Other files, and embedded media players, become links
+              below the text.
+            - **Titles** that a program generated, such as "Untitled" or a cut-off start of the text, are replaced by
+              the first sentence of the text.
+            """
+        );
+
     public static ApiRule AllowedUrlsAndPolling =>
         new(
             [SourceOperations.RegisterSource],
@@ -19,110 +62,6 @@ internal static class SourceApiRules
 
             If a source names a WebSub hub and `--public-address` is set, the server subscribes to that hub. It then polls
             only every six hours, as long as the hub misses no item.
-            """
-        );
-
-    public static ApiRule HealthStatesAndCodes =>
-        new(
-            [SourceOperations.GetSourceHealth],
-            """
-            A source is `failing` after three failed polls in a row. It is `silent` when it has published nothing for three
-            of its usual intervals, and for at least a week. July and the days from 22 December to 2 January do not count
-            towards that time.
-
-            | `code` in `dropped` | reason |
-            |---|---|
-            | `item.empty` `item.placeholder` | the item is empty, or only says that its content is unavailable |
-            | `item.repeated` | the item occurs twice in the feed, and only the first is imported |
-            | `item.said_here` | the centre has already published the same news here |
-            | `item.from_another_source` | the item was already imported from another source of the centre. Its changes come from that source until the source is stopped or removed |
-            """
-        );
-
-    public static ApiRule CleaningImportedContent =>
-        new(
-            [SourceOperations.RegisterSource],
-            """
-            - **Cleaning**: scripts, trackers and generated footers are removed. Images in the text are removed, and their
-              alternative texts are listed below it.
-            - **Picture**: the first picture that is at least 300 pixels wide becomes the main picture of a new item. The
-              server stores a copy, because some picture URLs, such as Facebook's, expire. Lazy-loaded pictures (`data-src`,
-              `srcset`) and thumbnails count, too.
-            - **Enclosures** with sound or film become `media`. Other files, and embedded media players, become links below
-              the text.
-            - **Titles** that a program generated, such as "Untitled" or a cut-off start of the text, are replaced by the
-              first sentence of the text.
-            """
-        );
-
-    public static ApiRule HowItemsBecomeUpdates =>
-        new(
-            [SourceOperations.RegisterSource],
-            """
-            Editors add a source with `POST /v1/centres/{id}/sources` `{ address, label, language?, held? }`. The format is
-            detected from the content: RSS 0.9x to 2.0, RDF, Atom 0.3 and 1.0, JSON Feed. If you set `held`, every imported item
-            stays a draft until an editor publishes it. If the scopes of your API key lack `updates.publish`, the server always
-            sets `held`.
-
-            Each item of the feed becomes an [update](/docs/manual/api/updates) with `origin: imported`. The update gets the
-            item's original publication date. If all items of the feed have the same date, the server uses the time of import
-            instead.
-
-            - When an item changes at the source, its update gets a new revision with the new text and link. Once a person has
-              edited the text on this server, changes in the feed are no longer applied.
-            - If only an item's link changes, the server normally keeps the old link, because some feeds have new links at every
-              poll. It does store the new link if the update has been revised but still has its first link. The reason is that a
-              website may remove a person's name from a title first, and from the post's URL later.
-            - A change in the source's feed never erases earlier revisions, but [staff can erase
-              them](/docs/manual/privacy/requests#erase-a-name-in-a-text).
-            - An item that disappears from its source remains published on this server.
-            - Imported updates cannot be co-published (`409 update.imported_not_joint`).
-            """
-        );
-
-    public static ApiRule ChangingTheAddress =>
-        new(
-            [SourceOperations.ChangeSource, SourceOperations.RemoveSource],
-            """
-            When a website moves, change its source's `address` with `PATCH /v1/sources/{id}`, or with *Change the address* at
-            the desk. The server then imports no post twice, and does not bring back the posts that staff have withdrawn or
-            erased. If the move gives the posts new ids and URLs, the server recognises them by their text and date. An
-            unrecognised post from before the move stays away if it has the same time of publication as a withdrawn or erased
-            post. A removed post can come back if that time has changed too, or if the feed has no dates.
-
-            If you remove a source, the updates that were imported from it stay published. If you later add the same website as
-            a new source, posts that staff have erased may be imported again.
-            """
-        );
-
-    public static ApiRule FlawsAndNotices =>
-        new(
-            [SourceOperations.GetSourceHealth],
-            """
-            `GET /v1/sources/{id}/health` returns the source's `state`, `flaws` (what was wrong with the feed) and `dropped`
-            (items that were not imported). The centre gets a [notice](/docs/consultations#listNotices) when a source
-            keeps failing, or has had no new posts for a long time.
-            """
-        );
-
-    public static ApiRule DetectingAndMergingDuplicates =>
-        new(
-            [IntakeOperations.ListMergeProposals],
-            """
-            Within one source, items are identified by their ids, or by their URLs if they have no ids. Each item is also
-            compared with the items of the centre's other sources, and with the centre's own updates. It is a duplicate if it
-            has the same URL, or nearly the same title and text. To count as nearly the same, two texts must be at least 90 %
-            alike, name the same numbers, weekdays and months, and be published within 5 days of each other.
-
-            If a post has been imported, and the centre later publishes the same news directly on this server, the imported
-            update gets the state `merged`. It disappears from all feeds, and its field `mergedInto` has the id of the new
-            update. Only the centre can still read the merged update's texts. If the centre erases a text of the new update, the
-            server erases the merged update's texts too.
-
-            If the server is unsure whether two updates are duplicates, it lists the pair in
-            `GET /v1/centres/{id}/merge-proposals` for an editor to decide. To merge an imported update permanently, send
-            `POST /v1/updates/{id}/merge` with `If-Match` and `{ into }`, the id of the update to keep. To keep both updates,
-            send `DELETE …/merge-proposals/{update}/{into}`.
             """
         );
 
@@ -167,6 +106,69 @@ internal static class SourceApiRules
             `merged`, and their URLs lead to the update that is shown. Erasing the post also erases its merged copies at once.
             Copies that have not been merged are erased at the next run of the mirror or the WordPress import, unless staff have
             edited them.
+            """
+        );
+
+    public static ApiRule FlawsAndNotices =>
+        new(
+            [SourceOperations.GetSourceHealth],
+            """
+            Returns the source's `state`, `flaws` (what was wrong with the feed) and `dropped` (items that were not
+            imported). The centre gets a [notice](/docs/consultations#listNotices) when a source keeps failing, or has
+            had no new posts for a long time.
+            """
+        );
+
+    public static ApiRule HealthStatesAndCodes =>
+        new(
+            [SourceOperations.GetSourceHealth],
+            """
+            A source is `failing` after three failed polls in a row. It is `silent` when it has published nothing for three
+            of its usual intervals, and for at least a week. July and the days from 22 December to 2 January do not count
+            towards that time.
+
+            | `code` in `dropped` | reason |
+            |---|---|
+            | `item.empty` `item.placeholder` | the item is empty, or only says that its content is unavailable |
+            | `item.repeated` | the item occurs twice in the feed, and only the first is imported |
+            | `item.said_here` | the centre has already published the same news here |
+            | `item.from_another_source` | the item was already imported from another source of the centre. Its changes come from that source until the source is stopped or removed |
+            """
+        );
+
+    public static ApiRule ChangingTheAddress =>
+        new(
+            [SourceOperations.ChangeSource, SourceOperations.RemoveSource],
+            """
+            When a website moves, change its source's `address` with `PATCH /v1/sources/{id}`, or with *Change the address* at
+            the desk. The server then imports no post twice, and does not bring back the posts that staff have withdrawn or
+            erased. If the move gives the posts new ids and URLs, the server recognises them by their text and date. An
+            unrecognised post from before the move stays away if it has the same time of publication as a withdrawn or erased
+            post. A removed post can come back if that time has changed too, or if the feed has no dates.
+
+            If you remove a source, the updates that were imported from it stay published. If you later add the same website as
+            a new source, posts that staff have erased may be imported again.
+            """
+        );
+
+    public static ApiRule DetectingAndMergingDuplicates =>
+        new(
+            [IntakeOperations.ListMergeProposals],
+            """
+            Lists the pairs of updates that may be duplicates, for an editor to decide. To merge an imported update
+            permanently, send `POST /v1/updates/{id}/merge` with `If-Match` and `{ into }`, the id of the update to
+            keep. To keep both updates, send `DELETE …/merge-proposals/{update}/{into}`.
+
+            Within one source, items are identified by their ids, or by their URLs if they have no ids. Each item is
+            also compared with the items of the centre's other sources, and with the centre's own updates. It is a
+            duplicate if it has the same URL, or nearly the same title and text. To count as nearly the same, two texts
+            must be at least 90 % alike, name the same numbers, weekdays and months, and be published within 5 days of
+            each other.
+
+            If a post has been imported, and the centre later publishes the same news directly on this server, the
+            imported update gets the state `merged`. It disappears from all feeds, and its field `mergedInto` has the id
+            of the new update. Only the centre can still read the merged update's texts. If the centre erases a text of
+            the new update, the server erases the merged update's texts too.
             """
         );
 }

@@ -4,22 +4,6 @@ namespace NetworkBackend.Api.Streams;
 
 internal static class StreamApiRules
 {
-    public static ApiRule ConnectionLimits =>
-        new(
-            [
-                StreamOperations.StreamChanges,
-                StreamOperations.StreamJointFeed,
-                StreamOperations.StreamAllFeed,
-                StreamOperations.StreamFeedOf,
-                StreamOperations.StreamFeedOfMembers,
-            ],
-            """
-            Clients that read nothing for 30 seconds are disconnected. Streams of members-only content end after a minute
-            and can be opened again. Each key can have 500 open streams. Without a key, that limit applies to each IP
-            address.
-            """
-        );
-
     public static ApiRule ResumingAndReconnecting =>
         new(
             [
@@ -38,6 +22,22 @@ internal static class StreamApiRules
               return `429` or `503` to a request that accepts only `text/event-stream`. It returns an empty stream instead,
               whose `retry` field tells the browser when to reconnect. A reverse proxy can still return `502` or `503`. So if
               you get an `error` event and `readyState` is `CLOSED`, wait a few seconds and create a new `EventSource`.
+            """
+        );
+
+    public static ApiRule ConnectionLimits =>
+        new(
+            [
+                StreamOperations.StreamChanges,
+                StreamOperations.StreamJointFeed,
+                StreamOperations.StreamAllFeed,
+                StreamOperations.StreamFeedOf,
+                StreamOperations.StreamFeedOfMembers,
+            ],
+            """
+            Clients that read nothing for 30 seconds are disconnected. Streams of members-only content end after a minute
+            and can be opened again. Each key can have 500 open streams. Without a key, that limit applies to each IP
+            address.
             """
         );
 }

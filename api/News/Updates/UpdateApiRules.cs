@@ -5,111 +5,44 @@ namespace NetworkBackend.Api.Updates;
 
 internal static class UpdateApiRules
 {
-    public static ApiRule RequiringAChangeKind =>
-        new(
-            [UpdateOperations.ReviseUpdate],
-            """
-            With `requireChangeKind: true`, a `PATCH` that changes what another centre has accepted is refused unless it has
-            `newContent` (`update.change_kind_required`). Your program can then ask its user whether the change is a
-            correction or new content, as the desk does.
-            """
-        );
-
-    public static ApiRule ConsentTransitions =>
-        new(
-            [UpdateOperations.AnswerInvitation],
-            """
-            | current state | `accept` | `decline` | `withdraw` |
-            |---|---|---|---|
-            | `invited` | `accepted` | `declined` | `409 consent.not_accepted` |
-            | `accepted` | consents to any corrections since the centre last accepted; otherwise no change | `409 consent.accepted` | `withdrawn` |
-            | `declined` | `accepted` | no change | `409 consent.not_accepted` |
-            | `withdrawn` | `accepted` | `declined` | no change |
-
-            A centre that is asked again after new content can still withdraw.
-
-            An optional `comment` (up to 2,000 characters) is for the owner: only the owner and the centre that wrote it see
-            it, in `centres`.
-
-            To consent only to the version that you have read, send its `ETag` as `If-Match`.
-            """
-        );
-
-    public static ApiRule CopyingAnUpdate =>
+    public static ApiRule CreatingAnUpdate =>
         new(
             [UpdateOperations.DraftUpdate],
             """
-            `copyOf` creates a copy of another update of the same centre, even of a withdrawn one. Fields that you send
-            replace the copied ones, unless they are empty. Invitations, erased attachments and networks that the centre has
-            left are not copied. The copy of an update for members is for members too.
+            Creates a piece of news. With `publish: true`, it is public at once in the owner's feed. It appears in an
+            invited centre's feed only when that centre [accepts](/docs/updates#answerInvitation).
             """
         );
 
-    public static ApiRule DeletingADraft =>
+    public static ApiRule CorrectingAnUpdate =>
         new(
-            [UpdateOperations.DeleteDraft],
+            [UpdateOperations.ReviseUpdate, UpdateOperations.PutUpdateText],
             """
-            The draft is erased permanently. Drafts deleted at the desk can be restored there for 30 days, and return
-            `410 update.deleted` meanwhile. An update that was published cannot be deleted: withdraw it, and
-            [redact](/docs/manual/api/updates#redact) its texts if necessary.
+            Changes a draft, or adds a revision to a published update. Co-publishers stay, unless you send
+            `newContent: true`, which asks them for their [consent](/docs/manual/api/updates#consent) again.
             """
         );
 
-    public static ApiRule AllowingOrRefusingEmptyBodies =>
+    public static ApiRule MediaAndMaterials =>
         new(
-            [UpdateOperations.DraftUpdate, UpdateOperations.ReviseUpdate],
+            [UpdateOperations.DraftUpdate],
             """
-            A text's `body` may be empty. With `requireBody: true`, `POST` and `PATCH` refuse an update that has only titles
-            (`update.no_body`), as the desk does when it publishes.
+            **Podcasts.** In `media`, link to the audio file itself, with its `mediaType` and `bytes`, so that RSS feeds
+            include it as an `enclosure`.
+
+            **Materials** stay useful for years, such as reports and booklets. The site lists them on the page
+            `/ressurser`, and `GET /v1/updates?isMaterial=true` returns them. `forWhom` names the intended readers, and
+            does not restrict access. `"isMaterial": false` in a `PATCH` makes a material an ordinary update again.
             """
         );
 
-    public static ApiRule LangAndLanguageParameters =>
+    public static ApiRule MembersAsPublishersAndOwners =>
         new(
-            [UpdateOperations.ListUpdates],
+            [UpdateOperations.DraftUpdate],
             """
-            `lang` puts each update's text in that language first, whereas `language` returns only materials in that
-            language.
-            """
-        );
-
-    public static ApiRule SortOrder =>
-        new(
-            [UpdateOperations.ListUpdates],
-            """
-            Updates are sorted by their publication date, imported ones by that of the original, and drafts by their
-            creation.
-            """
-        );
-
-    public static ApiRule MarkingAnswersAsRead =>
-        new(
-            [UpdateOperations.ReadAnswers],
-            """
-            This marks the invited centres' answers as read if `{centre}` is the owner. For any other centre, it marks the
-            owner's corrections as read. This clears the centre's task `update.answered` or `update.corrected`.
-            """
-        );
-
-    public static ApiRule RevisionHistory =>
-        new(
-            [UpdateOperations.ListRevisions, UpdateOperations.GetRevision],
-            """
-            If a source, the WordPress import or a mirror brought the update, only its current revision is public. Staff of
-            the owner and of invited organisations also read the earlier ones. Others get `404 update.no_revision` for them.
-            """
-        );
-
-    public static ApiRule RedactionLimitsAndEffects =>
-        new(
-            [UpdateOperations.RedactUpdate],
-            """
-            - You cannot redact an earlier revision's text while the current revision has the identical text
-              (`409 update.text_still_stands`). Edit the update first, or redact the current revision.
-            - A published update without any text left disappears from all feeds until a new revision has one.
-            - The same update cannot use a redacted text again.
-            - Programs that follow [`/v1/changes`](/docs/manual/api/changes) get `update.redacted`, and must delete their
-              copy of the revision.
+            **Member organisations**, such as municipalities, are listed in the update's `members`, not in `centres`. An
+            update that a member owns has the `ownerKind` `member`. It appears in the feed `all` and in the feeds of its
+            topics only if a centre co-publishes it.
             """
         );
 
@@ -123,29 +56,28 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule ScheduledPublishing =>
+    public static ApiRule CopyingAnUpdate =>
         new(
-            [UpdateOperations.ScheduleUpdate],
+            [UpdateOperations.DraftUpdate],
             """
-            Updates that were due while the server was down are published at the next start. If publishing is refused at the
-            scheduled time, the update remains a draft, and `missed` has the error code.
+            **Copies.** `copyOf` leaves out erased attachments, and networks that the centre has left.
             """
         );
 
-    public static ApiRule WithdrawingAgainReplacesReason =>
+    public static ApiRule PermissionsByKeyScope =>
         new(
-            [UpdateOperations.WithdrawUpdate],
+            [UpdateOperations.DraftUpdate],
             """
-            Withdrawing an update again with another `reason` replaces and erases the earlier reason.
-            """
-        );
+            **Permissions.** These limits also apply to lists, feeds, search, the change log and event streams:
 
-    public static ApiRule ActivityAndConsultationAnnouncements =>
-        new(
-            [UpdateOperations.GetUpdate],
-            """
-            An update that the server publishes about an activity or a joint text names it in `activity` or `consultation`.
-            A withdrawn update has no `activity`, because the id of an unlisted activity is its private link.
+            | permission | reads | changes |
+            |---|---|---|
+            | `updates.read` | drafts, and [members-only](/docs/manual/api/updates#members-only) updates | nothing |
+            | `updates.write` | the same | drafts |
+            | `updates.publish` | the same | publishes, schedules, withdraws, merges and redacts. With `updates.write`, it also edits published and scheduled updates |
+            | `consents.write` | updates that the centre is invited to co-publish | the centre's answer |
+            | `sources.write` | the centre's imported updates | [sources](/docs/manual/api/mirror#add-a-source) |
+            | any other | what the public sees | nothing |
             """
         );
 
@@ -181,40 +113,13 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule PermissionsByKeyScope =>
+    public static ApiRule RequiringAChangeKind =>
         new(
-            [UpdateOperations.DraftUpdate],
+            [UpdateOperations.ReviseUpdate],
             """
-            If an API key is limited to certain scopes, it can read and change only what these permissions allow:
-
-            - `updates.read`. Reads: drafts, and [members-only](/docs/manual/api/updates#members-only) updates. Changes:
-              nothing.
-            - `updates.write`. Reads: the same as `updates.read`. Changes: drafts.
-            - `updates.publish`. Reads: the same as `updates.read`. Changes: publishes, schedules, withdraws, merges and redacts
-              updates. Together with `updates.write`, it also edits published updates and scheduled drafts.
-            - `consents.write`. Reads: updates that the centre is invited to co-publish. Changes: the centre's answer to the
-              invitation.
-            - `sources.write`. Reads: updates that were imported from the centre's sources (feeds of other websites). Changes:
-              [sources](/docs/manual/api/mirror#add-a-source).
-            - any other. Reads: what the public sees. Changes: nothing.
-
-            These limits on reading apply to lists, feeds, search, the change log and event streams, too. The reference of
-            `POST /v1/activities/{id}/confirm` says which permission a key needs to publish or change the [announcement of an
-            activity](/docs/activities#confirmActivity).
-            """
-        );
-
-    public static ApiRule MembersAsPublishersAndOwners =>
-        new(
-            [UpdateOperations.DraftUpdate],
-            """
-            A member is an organisation that is not a centre, such as a municipality. Invite members to co-publish with
-            `inviteMembers`. They accept or decline as centres do, and are listed in the update's field `members`; `centres`
-            lists only centres.
-
-            A member can own an update if the update belongs to a network that [allows
-            it](/docs/networks#putNetwork). The update's field `ownerKind` is then `member`. Such an update
-            appears in the feed `all` and in the feeds of its topics only if a centre co-publishes it.
+            With `requireChangeKind: true`, a `PATCH` that changes what another centre has accepted is refused unless it has
+            `newContent` (`update.change_kind_required`). Your program can then ask its user whether the change is a
+            correction or new content, as the desk does.
             """
         );
 
@@ -222,27 +127,116 @@ internal static class UpdateApiRules
         new(
             [UpdateOperations.ScheduleUpdate],
             """
-            `publishAt` in `POST /v1/updates`, or `PUT …/schedule` with `If-Match`, sets the time at which the server publishes
-            a draft.
-
-            Send a time with its UTC offset, or local Norwegian time without one (`2026-12-01T09:00`). Local times that are
-            skipped or repeated when summer time begins or ends return `422`, and the error says what to send instead.
+            Sets the time at which the server publishes a draft. Send a time with its UTC offset, or local Norwegian
+            time without one (`2026-12-01T09:00`). Local times that are skipped or repeated when summer time begins or
+            ends return `422`, and the error says what to send instead.
             """
         );
 
-    public static ApiRule MediaAndMaterials =>
+    public static ApiRule ScheduledPublishing =>
         new(
-            [UpdateOperations.DraftUpdate],
+            [UpdateOperations.ScheduleUpdate],
             """
-            An update's field `media` lists up to 20 links to video or audio, such as
-            `{ "kind": "film", "url": "https://…", "seconds": 720, "captions": true }`. For a podcast, link to the audio file
-            itself, with its `mediaType` and `bytes`, so that RSS feeds include the file as an `enclosure`.
+            Updates that were due while the server was down are published at the next start. If publishing is refused at the
+            scheduled time, the update remains a draft, and `missed` has the error code.
+            """
+        );
 
-            A material is an update that stays useful for years, such as a report or a booklet. To mark an update as a material,
-            send for example `"material": { "kind": "booklet", "forWhom": ["relatives"] }`. The site then lists the update on
-            the page `/ressurser` (resources), however old the update is. `forWhom` names the intended readers, and does not
-            restrict access. Without `forWhom`, the material is meant for everybody. `"isMaterial": false` in a `PATCH` makes
-            the material an ordinary update again. `GET /v1/updates?isMaterial=true` lists all materials.
+    public static ApiRule SortOrder =>
+        new(
+            [UpdateOperations.ListUpdates],
+            """
+            Updates are sorted by their publication date, imported ones by that of the original, and drafts by their
+            creation.
+            """
+        );
+
+    public static ApiRule ConsentTransitions =>
+        new(
+            [UpdateOperations.AnswerInvitation],
+            """
+            The invited centre's `answer` changes its consent as follows:
+
+            | current state | `accept` | `decline` | `withdraw` |
+            |---|---|---|---|
+            | `invited` | `accepted` | `declined` | `409 consent.not_accepted` |
+            | `accepted` | consents to any corrections since the centre last accepted; otherwise no change | `409 consent.accepted` | `withdrawn` |
+            | `declined` | `accepted` | no change | `409 consent.not_accepted` |
+            | `withdrawn` | `accepted` | `declined` | no change |
+
+            A centre that is asked again after new content can still withdraw.
+
+            An optional `comment` (up to 2,000 characters) is for the owner: only the owner and the centre that wrote it
+            see it, in `centres`.
+
+            To consent only to the version that you have read, send its `ETag` as `If-Match`.
+            """
+        );
+
+    public static ApiRule DeletingADraft =>
+        new(
+            [UpdateOperations.DeleteDraft],
+            """
+            The draft is erased permanently. Drafts deleted at the desk can be restored there for 30 days, and return
+            `410 update.deleted` meanwhile. An update that was published cannot be deleted: withdraw it, and
+            [redact](/docs/manual/api/updates#redact) its texts if necessary.
+            """
+        );
+
+    public static ApiRule LangAndLanguageParameters =>
+        new(
+            [UpdateOperations.ListUpdates],
+            """
+            `lang` puts each update's text in that language first, whereas `language` returns only materials in that
+            language.
+            """
+        );
+
+    public static ApiRule MarkingAnswersAsRead =>
+        new(
+            [UpdateOperations.ReadAnswers],
+            """
+            This marks the invited centres' answers as read if `{centre}` is the owner. For any other centre, it marks the
+            owner's corrections as read. This clears the centre's task `update.answered` or `update.corrected`.
+            """
+        );
+
+    public static ApiRule RevisionHistory =>
+        new(
+            [UpdateOperations.ListRevisions, UpdateOperations.GetRevision],
+            """
+            If a source, the WordPress import or a mirror brought the update, only its current revision is public. Staff of
+            the owner and of invited organisations also read the earlier ones. Others get `404 update.no_revision` for them.
+            """
+        );
+
+    public static ApiRule RedactionLimitsAndEffects =>
+        new(
+            [UpdateOperations.RedactUpdate],
+            """
+            - You cannot redact an earlier revision's text while the current revision has the identical text
+              (`409 update.text_still_stands`). Edit the update first, or redact the current revision.
+            - A published update without any text left disappears from all feeds until a new revision has one.
+            - The same update cannot use a redacted text again.
+            - Programs that follow [`/v1/changes`](/docs/manual/api/changes) get `update.redacted`, and must delete their
+              copy of the revision.
+            """
+        );
+
+    public static ApiRule WithdrawingAgainReplacesReason =>
+        new(
+            [UpdateOperations.WithdrawUpdate],
+            """
+            Withdrawing an update again with another `reason` replaces and erases the earlier reason.
+            """
+        );
+
+    public static ApiRule ActivityAndConsultationAnnouncements =>
+        new(
+            [UpdateOperations.GetUpdate],
+            """
+            An update that the server publishes about an activity or a joint text names it in `activity` or `consultation`.
+            A withdrawn update has no `activity`, because the id of an unlisted activity is its private link.
             """
         );
 }

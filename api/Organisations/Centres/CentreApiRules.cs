@@ -4,6 +4,16 @@ namespace NetworkBackend.Api.Centres;
 
 internal static class CentreApiRules
 {
+    public static ApiRule UniqueIds =>
+        new(
+            [CentreOperations.PutCentre],
+            """
+            Creates a centre, which only the operator can do, or replaces a centre's profile. An organisation is either
+            a centre or a member, such as a municipality or an association. No two organisations can have the same id.
+            The ids of networks are in a separate namespace.
+            """
+        );
+
     public static ApiRule ClosingDown =>
         new(
             [CentreOperations.CloseCentre],
@@ -31,15 +41,6 @@ internal static class CentreApiRules
             """
         );
 
-    public static ApiRule KeepingTheLastLeader =>
-        new(
-            [CentreOperations.PutStaff, CentreOperations.DeleteStaff],
-            """
-            **The last leader.** With `?keepLeader=true`, `PUT` and `DELETE /v1/centres/{id}/staff/{person}` refuse to leave
-            the centre without a leader (`409 staff.last_leader`). The desk always refuses this.
-            """
-        );
-
     public static ApiRule RedactingEarlierProfiles =>
         new(
             [CentreOperations.RedactCentre],
@@ -56,18 +57,6 @@ internal static class CentreApiRules
             Where `contact.openingHours` is empty, the API fills it with a text computed from the opening hours, such as
             `Mandag til fredag kl. 8–15.30`. The site shows the centre's own `contact.openingHours` only if its hours have
             no `times`.
-            """
-        );
-
-    public static ApiRule UniqueIds =>
-        new(
-            [CentreOperations.PutCentre],
-            """
-            An organisation is either a centre or a member, such as a municipality or an association. No two organisations can
-            have the same id. The ids of networks are in a separate namespace.
-
-            Only the operator can create a centre. A program that manages profiles, people or networks needs a key from the
-            operator.
             """
         );
 

@@ -4,64 +4,6 @@ namespace NetworkBackend.Api.Networks;
 
 internal static class NetworkApiRules
 {
-    public static ApiRule ReportContents =>
-        new(
-            [NetworkOperations.GetNetworkReport],
-            """
-            The report lists the organisations that have belonged to the network, and in which periods. A period without
-            `until` is still running, or ended with the network.
-            """
-        );
-
-    public static ApiRule MembershipSyncResults =>
-        new(
-            [NetworkOperations.SyncMemberships],
-            """
-            The table shows the `result` of an entry, which depends on the membership's current state and on who sends the
-            list.
-
-            | current state | leader of an organisation that coordinates the network | operator, who imports existing agreements |
-            |---|---|---|
-            | none, `left` | `invited` | `added`: active immediately, from `since` or today |
-            | `invited` | `invited` if the list has another role, otherwise `unchanged` | `added` |
-            | `applied` | `accepted`: active from today | `added` |
-            | `active` | `role-changed` if the list has another role, otherwise `unchanged` | as for a leader; `since` changes nothing |
-
-            An organisation gets the role that its entry names, even if it applied for another one. The whole list is
-            refused if it has an unknown or repeated organisation, or a `since` in the future. Unless you are an operator,
-            it is also refused if it has `since`, or if the network's [last day](/docs/networks#putNetwork)
-            has passed. Otherwise each entry has its own `result`, and a refused entry has an error `code`.
-            """
-        );
-
-    public static ApiRule ApplicationAndInvitationVisibility =>
-        new(
-            [NetworkOperations.ListMemberships, NetworkOperations.GetMembership],
-            """
-            Only the organisation itself, the network's coordinators and operators see an application or invitation. One
-            that ended without a membership has the state `left`. Everybody else sees a former member as `left`, with its
-            last role, until it is accepted again.
-            """
-        );
-
-    public static ApiRule LastCoordinatorMayLeave =>
-        new(
-            [NetworkOperations.LeaveNetwork],
-            """
-            Unlike the desk, this operation lets the last coordinator leave. Only an operator can then appoint a new one.
-            """
-        );
-
-    public static ApiRule AcceptanceRecordedByCoordinator =>
-        new(
-            [NetworkOperations.RecordYes, NetworkOperations.LeaveNetwork],
-            """
-            A coordinator can record the yes of an invited organisation that has no editor or leader. The organisation
-            stays `invited` and gets no rights, but the network's public page and report name it. Its leader or an operator
-            says no with `…/leave`, also after the network's last day. No yes can be recorded after that.
-            """
-        );
-
     public static ApiRule WhoMayCreateOrChange =>
         new(
             [NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork],
@@ -74,29 +16,18 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule RemovingUpdatesAndActivities =>
+    public static ApiRule WhoMayPublishInNetwork =>
         new(
-            [NetworkOperations.RemoveUpdate, NetworkOperations.RemoveActivity],
+            [NetworkOperations.PutNetwork],
             """
-            The item can never name the network again. A member's update, or one for members only, is withdrawn if it has no
-            other network. An activity keeps its page and its participants, and its announcement leaves with it.
-            Removing only the announcement leaves the activity in the network.
+            If a network has `membersPublish: true`, its member organisations (those that are not centres) can publish
+            their own updates and activities in it. If you switch `membersPublish` off, or a member leaves, existing
+            updates and activities stay in the network.
 
-            The owner gets a task, and reads the reason in the item's `removedFrom`. It erases the reason of an update with
-            `DELETE /v1/updates/{id}/consents/{owner}/comment`, and that of an activity with its earlier texts.
-            Acknowledging the task at the desk erases it, too.
-            """
-        );
-
-    public static ApiRule RemovingOfferingsAndConsultations =>
-        new(
-            [NetworkOperations.RemoveOffering, NetworkOperations.RemoveConsultation],
-            """
-            The item keeps its page, but can never name the network again in `shownIn` or `network`. The announcement of a
-            joint text leaves the network, too.
-
-            The owner, or the lead of a joint text, gets a task with the reason in `removedFrom`. The reason is erased when
-            staff acknowledge that task at the desk.
+            You can add an update, activity, offering or consultation to a network only if its owner belongs to the
+            network, and the network has not closed. Operators are exempt from that rule. To remove an update from the
+            network permanently, a coordinator sends a `reason` to `POST /v1/networks/{id}/updates/{update}/remove`.
+            Activities, offerings and consultations have the same operation.
             """
         );
 
@@ -126,27 +57,94 @@ internal static class NetworkApiRules
         new(
             [NetworkOperations.SyncMemberships],
             """
-            `PUT /v1/networks/{id}/members:sync` adds or changes many memberships in one request. Send a list of 1 to 1,000
-            organisations, without duplicates. The memberships of organisations that are not in the list stay as they are.
+            Adds or changes many memberships in one request. The memberships of organisations that are not in the list
+            stay as they are.
             """
         );
 
-    public static ApiRule WhoMayPublishInNetwork =>
+    public static ApiRule MembershipSyncResults =>
         new(
-            [NetworkOperations.PutNetwork],
+            [NetworkOperations.SyncMemberships],
             """
-            If a network has `membersPublish: true`, its member organisations (those that are not centres) can publish their own
-            updates and activities in it. If you switch `membersPublish` off, or a member leaves, existing updates and
-            activities stay in the network.
+            The table shows the `result` of an entry, which depends on the membership's current state and on who sends the
+            list.
 
-            A coordinator records the yes of an [organisation that never signs
-            in](/docs/manual/networks#include-organisations-that-never-sign-in) with
-            `POST /v1/networks/{id}/members/{member}/record-yes`. The network's report lists it in `accordingToCoordinator`.
+            | current state | leader of an organisation that coordinates the network | operator, who imports existing agreements |
+            |---|---|---|
+            | none, `left` | `invited` | `added`: active immediately, from `since` or today |
+            | `invited` | `invited` if the list has another role, otherwise `unchanged` | `added` |
+            | `applied` | `accepted`: active from today | `added` |
+            | `active` | `role-changed` if the list has another role, otherwise `unchanged` | as for a leader; `since` changes nothing |
 
-            You can add an update, activity, offering or consultation to a network only if its owner belongs to the network, and
-            the network has not closed. Operators are exempt from that rule. To remove an update from the network permanently, a
-            coordinator sends a `reason` to `POST /v1/networks/{id}/updates/{update}/remove`. Activities, offerings and
-            consultations have the same operation.
+            An organisation gets the role that its entry names, even if it applied for another one. The whole list is
+            refused if it has an unknown or repeated organisation, or a `since` in the future. Unless you are an operator,
+            it is also refused if it has `since`, or if the network's [last day](/docs/networks#putNetwork)
+            has passed. Otherwise each entry has its own `result`, and a refused entry has an error `code`.
+            """
+        );
+
+    public static ApiRule ReportContents =>
+        new(
+            [NetworkOperations.GetNetworkReport],
+            """
+            The report lists the organisations that have belonged to the network, and in which periods. A period without
+            `until` is still running, or ended with the network.
+            """
+        );
+
+    public static ApiRule ApplicationAndInvitationVisibility =>
+        new(
+            [NetworkOperations.ListMemberships, NetworkOperations.GetMembership],
+            """
+            Only the organisation itself, the network's coordinators and operators see an application or invitation. One
+            that ended without a membership has the state `left`. Everybody else sees a former member as `left`, with its
+            last role, until it is accepted again.
+            """
+        );
+
+    public static ApiRule LastCoordinatorMayLeave =>
+        new(
+            [NetworkOperations.LeaveNetwork],
+            """
+            Unlike the desk, this operation lets the last coordinator leave. Only an operator can then appoint a new one.
+            """
+        );
+
+    public static ApiRule AcceptanceRecordedByCoordinator =>
+        new(
+            [NetworkOperations.RecordYes, NetworkOperations.LeaveNetwork],
+            """
+            A coordinator can record that an invited [organisation without an editor or
+            leader](/docs/manual/networks#include-organisations-that-never-sign-in) has agreed. The organisation stays
+            `invited` and gets no rights, but the network's public page names it, and so does `accordingToCoordinator`
+            in its report. Its leader or an operator declines with `…/leave`, also after the network's last day. No
+            agreement can be recorded after that.
+            """
+        );
+
+    public static ApiRule RemovingUpdatesAndActivities =>
+        new(
+            [NetworkOperations.RemoveUpdate, NetworkOperations.RemoveActivity],
+            """
+            The item can never name the network again. A member's update, or one for members only, is withdrawn if it has no
+            other network. An activity keeps its page and its participants, and its announcement leaves with it.
+            Removing only the announcement leaves the activity in the network.
+
+            The owner gets a task, and reads the reason in the item's `removedFrom`. It erases the reason of an update with
+            `DELETE /v1/updates/{id}/consents/{owner}/comment`, and that of an activity with its earlier texts.
+            Acknowledging the task at the desk erases it, too.
+            """
+        );
+
+    public static ApiRule RemovingOfferingsAndConsultations =>
+        new(
+            [NetworkOperations.RemoveOffering, NetworkOperations.RemoveConsultation],
+            """
+            The item keeps its page, but can never name the network again in `shownIn` or `network`. The announcement of a
+            joint text leaves the network, too.
+
+            The owner, or the lead of a joint text, gets a task with the reason in `removedFrom`. The reason is erased when
+            staff acknowledge that task at the desk.
             """
         );
 }

@@ -5,13 +5,28 @@ namespace NetworkBackend.Api.OpenDoors;
 
 internal static class OpenDoorsApiRules
 {
-    public static ApiRule KeepingTelephoneAndAddress =>
+    public static ApiRule OpeningStateValues =>
         new(
-            [OpenDoorsOperations.PutHours, OpenDoorsOperations.PatchHours],
+            [OpenDoorsOperations.ListDoors],
             """
-            `telephone` and `address` keep their values if you omit them, send `null` or send them unchanged. To remove a
-            value, remove it from the profile's `contact`, or send an empty string in `PATCH …/hours`. The number can have a
-            remark, such as `62 50 97 55 (dagtid)`.
+            Lists each centre's current opening status, address and telephone number, beginning with the centres that
+            are open now. `?place=Elverum` sorts the centres by their distance from the town of Elverum.
+
+            `state` has these values:
+
+            - `open` `opens-later` `has-closed` `closed-today`: staff have confirmed the hours within the last 60 days.
+              `opens-later` and `has-closed` refer to today. If an exception closes the centre today, it is shown as
+              closed even if the hours have not been confirmed.
+            - `ring-first`: visitors should telephone before they come. The centre has entered no hours, has not
+              confirmed them for 60 days, or has asked visitors to call first; or today is outside the period in which
+              its hours apply (`from` to `until`).
+            - `no-visits`: the centre cannot be visited.
+
+            For a centre without a telephone number, the field `instead` names the nearest centre that is open now and
+            has a number. If there is no such centre, show your visitors the number of the Norwegian mental health
+            helpline, 116 123.
+
+            `place` takes places as people type them: `gjovik`, `2406`, `Oslo S`, a whole address.
             """
         );
 
@@ -43,41 +58,22 @@ internal static class OpenDoorsApiRules
             """
         );
 
-    public static ApiRule TimesPastMidnight =>
-        new(
-            [
-                OpenDoorsOperations.PutHours,
-                OpenDoorsOperations.PatchHours,
-                OfferingOperations.CreateOffering,
-                OfferingOperations.ChangeOffering,
-            ],
-            """
-            | `starts`, `ends` | meaning |
-            |---|---|
-            | `18:00`, `24:00` or `00:00` | until midnight; responses say `00:00` |
-            | `00:00`, `24:00` or `00:00` | around the clock |
-            | `20:00`, `02:00` | overnight. This is accepted if it ends by 06:00 and lasts at most 16 hours, or ends by 09:00 and lasts at most 12 |
-            | `15:00`, `09:00` | refused as a likely typing error (`weekly.ends`), unless the time has `overnight: true` |
-
-            When the clocks change, an overnight period is an hour shorter or longer.
-            """
-        );
-
     public static ApiRule ReadingAndReplacingHours =>
         new(
             [OpenDoorsOperations.PutHours],
             """
-            `GET /v1/centres/{id}/hours` returns the opening hours. The centre's editors replace them with `PUT`. Send
-            `If-None-Match: *` the first time, and afterwards the `ETag` in `If-Match`.
+            Replaces a centre's opening hours. Send `If-None-Match: *` the first time, and afterwards the `ETag` in
+            `If-Match`.
 
-            `checked` is the day on which staff last confirmed that the hours are right. `POST …/hours/check` sets it to today.
+            `checked` is the day on which staff last confirmed that the hours are right. `POST …/hours/check` sets it to
+            today.
 
             `stepFree` says whether the entrance is step-free: `yes`, `no` or `not-stated`. The centre's [weekly
-            offerings](/docs/manual/api/activities#weekly-offerings) do not inherit this value, because a group may meet upstairs. Each offering
-            describes its accessibility in its own field `facilities`.
+            offerings](/docs/manual/api/activities#weekly-offerings) do not inherit this value, because a group may meet
+            upstairs. Each offering describes its accessibility in its own field `facilities`.
 
-            A centre has one `telephone` and one `address`. They appear both in its opening hours and in the field `contact` of
-            `/v1/centres/{id}`. Changing them in either resource updates both resources and both `ETag`s.
+            A centre has one `telephone` and one `address`. They appear both in its opening hours and in the field
+            `contact` of `/v1/centres/{id}`. Changing them in either resource updates both resources and both `ETag`s.
             """
         );
 
@@ -109,27 +105,33 @@ internal static class OpenDoorsApiRules
             """
         );
 
-    public static ApiRule OpeningStateValues =>
+    public static ApiRule TimesPastMidnight =>
         new(
-            [OpenDoorsOperations.ListDoors],
+            [
+                OpenDoorsOperations.PutHours,
+                OpenDoorsOperations.PatchHours,
+                OfferingOperations.CreateOffering,
+                OfferingOperations.ChangeOffering,
+            ],
             """
-            `GET /v1/doors` lists each centre's current opening status, address and telephone number, beginning with the centres
-            that are open now. `?place=Elverum` sorts the centres by their distance from the town of Elverum.
+            | `starts`, `ends` | meaning |
+            |---|---|
+            | `18:00`, `24:00` or `00:00` | until midnight; responses say `00:00` |
+            | `00:00`, `24:00` or `00:00` | around the clock |
+            | `20:00`, `02:00` | overnight. This is accepted if it ends by 06:00 and lasts at most 16 hours, or ends by 09:00 and lasts at most 12 |
+            | `15:00`, `09:00` | refused as a likely typing error (`weekly.ends`), unless the time has `overnight: true` |
 
-            `state` has these values:
+            When the clocks change, an overnight period is an hour shorter or longer.
+            """
+        );
 
-            - `open` `opens-later` `has-closed` `closed-today`: staff have confirmed the hours within the last 60 days.
-              `opens-later` and `has-closed` refer to today. If an exception closes the centre today, it is shown as closed even
-              if the hours have not been confirmed.
-            - `ring-first`: visitors should telephone before they come. The centre has entered no hours, has not confirmed them
-              for 60 days, or has asked visitors to call first; or today is outside the period in which its hours apply (`from`
-              to `until`).
-            - `no-visits`: the centre cannot be visited.
-
-            For a centre without a telephone number, the field `instead` names the nearest centre that is open now and has a
-            number. If there is no such centre, show your visitors the number of the Norwegian mental health helpline, 116 123.
-
-            `place` takes places as people type them: `gjovik`, `2406`, `Oslo S`, a whole address.
+    public static ApiRule KeepingTelephoneAndAddress =>
+        new(
+            [OpenDoorsOperations.PutHours, OpenDoorsOperations.PatchHours],
+            """
+            `telephone` and `address` keep their values if you omit them, send `null` or send them unchanged. To remove a
+            value, remove it from the profile's `contact`, or send an empty string in `PATCH …/hours`. The number can have a
+            remark, such as `62 50 97 55 (dagtid)`.
             """
         );
 
@@ -137,9 +139,8 @@ internal static class OpenDoorsApiRules
         new(
             [OpenDoorsOperations.PutHelpWords],
             """
-            When a visitor searches for certain terms, such as `crisis`, the site shows where to get help. `GET /v1/help-words`
-            lists these terms, each with the advice that is shown. An editor of any centre can replace the list with
-            `PUT /v1/help-words`.
+            When a visitor searches for certain terms, such as `crisis`, the site shows where to get help. This request
+            replaces the list of these terms, each with its advice.
             """
         );
 }

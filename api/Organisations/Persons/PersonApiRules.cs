@@ -5,14 +5,20 @@ namespace NetworkBackend.Api.Persons;
 
 internal static class PersonApiRules
 {
-    public static ApiRule IdentityForSeveralOrganisations =>
+    public static ApiRule RegisteringColleagues =>
         new(
-            [PersonOperations.LinkIdentity],
+            [PersonOperations.RegisterPerson],
             """
-            If a person acts for several organisations, an operator sends this request with the person's token, and the
-            identity is then valid for all of them. The operator should get the token from the person, because a leader
-            could pass on their own token and then sign in as the person. A person who has left the old organisation needs
-            no operator: they send the request with a key from the new one.
+            Registers a colleague. Give them a role afterwards with `PUT /v1/centres/{id}/staff/{person}`. Member
+            organisations also use the paths under `/v1/centres/{id}` for their staff and tasks, with their own id.
+
+            If your new colleague also has a role in another organisation on this server, register them as a new person
+            in your organisation. Sign-ins, keys and tasks are separate for each organisation.
+
+            **People themselves** can read, correct, export and erase their personal data, and link an identity, using
+            their own API key or session. The exception is a person who has roles in several organisations, or has an
+            operator key: an operator must do these things for them. Without this rule, a leader could issue a key in
+            the person's name, and use it to reach the person's data at other organisations.
             """
         );
 
@@ -37,21 +43,12 @@ internal static class PersonApiRules
             """
         );
 
-    public static ApiRule RegisteringColleagues =>
+    public static ApiRule KeepingTheLastLeader =>
         new(
-            [PersonOperations.RegisterPerson],
+            [CentreOperations.PutStaff, CentreOperations.DeleteStaff],
             """
-            A leader registers a colleague with `POST /v1/persons`, and gives them a role with
-            `PUT /v1/centres/{id}/staff/{person}`. Member organisations also use the paths under `/v1/centres/{id}` for their
-            staff and tasks, with their own id.
-
-            If your new colleague also has a role in another organisation on this server, register them as a new person in your
-            organisation. Sign-ins, keys and tasks are separate for each organisation.
-
-            **People themselves** can read, correct, export and erase their personal data, and link an identity, using their own
-            API key or session. The exception is a person who has roles in several organisations, or has an operator key: an
-            operator must do these things for them. Without this rule, a leader could issue a key in the person's name, and use
-            it to reach the person's data at other organisations.
+            **The last leader.** With `?keepLeader=true`, `PUT` and `DELETE /v1/centres/{id}/staff/{person}` refuse to leave
+            the centre without a leader (`409 staff.last_leader`). The desk always refuses this.
             """
         );
 
@@ -60,9 +57,9 @@ internal static class PersonApiRules
             [PersonOperations.LinkIdentity],
             """
             **An identity** is a person's account at an [identity
-            provider](/docs/manual/api/authentication#tokens-of-an-identity-provider). The person links the identity using an
-            API key from one organisation, and can then sign in with the identity only for that organisation. When the person
-            gets a role in another organisation, link the identity again with `POST /v1/persons/{id}/identities`.
+            provider](/docs/manual/api/authentication#tokens-of-an-identity-provider). The person links the identity
+            using an API key from one organisation, and can then sign in with the identity only for that organisation.
+            When the person gets a role in another organisation, link the identity again.
             """
         );
 
@@ -75,6 +72,17 @@ internal static class PersonApiRules
 
             **Assurance levels.** `acr` in the issuer's configuration lists the accepted assurance levels of a sign-in. A token
             with another level gets `401` with `acr_values` in `WWW-Authenticate` (RFC 9470).
+            """
+        );
+
+    public static ApiRule IdentityForSeveralOrganisations =>
+        new(
+            [PersonOperations.LinkIdentity],
+            """
+            If a person acts for several organisations, an operator sends this request with the person's token, and the
+            identity is then valid for all of them. The operator should get the token from the person, because a leader
+            could pass on their own token and then sign in as the person. A person who has left the old organisation needs
+            no operator: they send the request with a key from the new one.
             """
         );
 }

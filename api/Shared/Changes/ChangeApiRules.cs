@@ -8,11 +8,6 @@ internal static class ChangeApiRules
         new(
             [ChangeOperations.ListChanges],
             """
-            `deleted` is true when the resource is gone, as for `update.withdrawn`, `update.merged`, `page.removed`,
-            `picture.removed`, `file.removed`, `offering.ended`, and the last `activity.changed` of an activity that is [no
-            longer listed](/docs/activities#proposeActivity). For `update.redacted`, `deleted` means only that one revision
-            was erased: read the update again instead of deleting it.
-
             Each item has the `url` of its resource. `related` has other paths whose content can appear, change or disappear
             with the resource.
 
@@ -27,6 +22,11 @@ internal static class ChangeApiRules
             | `membership` | `/v1/networks/{network}/members/{member}`; the `id` is `{network}/{member}` | |
             | `recommendations` | `/v1/updates/{id}/recommendations` | |
             | the others | `/v1/offerings/{id}` and so on | |
+
+            `deleted` is true when the resource is gone, as for `update.withdrawn`, `update.merged`, `page.removed`,
+            `picture.removed`, `file.removed`, `offering.ended`, and the last `activity.changed` of an activity that is [no
+            longer listed](/docs/activities#proposeActivity). For `update.redacted`, `deleted` means only that one revision
+            was erased: read the update again instead of deleting it.
             """
         );
 
@@ -47,9 +47,9 @@ internal static class ChangeApiRules
         new(
             [ChangeOperations.ListChangesOfMembers],
             """
-            **Members only.** `/v1/changes/networks/{id}/members` lists, in the same format, changes to content that only the
-            network's centres and member organisations may see. An update that no longer belongs to the network appears as
-            `update.revised` with `deleted: true`. Keep one cursor for each network.
+            Lists, in the format of `/v1/changes`, the changes to content that only the network's centres and member
+            organisations may see. An update that no longer belongs to the network appears as `update.revised` with
+            `deleted: true`. Keep one cursor for each network.
             """
         );
 }

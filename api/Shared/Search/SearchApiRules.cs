@@ -7,37 +7,13 @@ namespace NetworkBackend.Api.Search;
 
 internal static class SearchApiRules
 {
-    public static ApiRule LanguageFilterOmitsItems =>
-        new(
-            [SearchOperations.Search],
-            """
-            Unlike in feeds, `lang` omits items without a text in that language.
-            """
-        );
-
-    public static ApiRule UnknownFilterValues =>
-        new(
-            [
-                SearchOperations.Search,
-                UpdateOperations.ListUpdates,
-                ActivityOperations.ListActivities,
-                OfferingOperations.ListOfferings,
-            ],
-            """
-            `/v1/updates`, `/v1/activities`, `/v1/offerings` and `/v1/search` answer an unknown centre or network with an
-            empty list. `/v1/updates` and `/v1/search` also return an empty list if `topic` has just one value, and it is
-            unknown.
-            """
-        );
-
     public static ApiRule QuerySyntaxAndRanking =>
         new(
             [SearchOperations.Search],
             """
-            `GET /v1/search?q=` searches updates, centres, networks, activities, offerings, consultations and pages.
+            Searches updates, centres, networks, activities, offerings, consultations and pages.
 
-            All words of `q` (at most 200 characters) must occur in a result. Inflections, compounds and other spellings
-            also match:
+            All words of `q` must occur in a result. Inflections, compounds and other spellings also match:
 
             | query | also finds |
             |---|---|
@@ -66,6 +42,29 @@ internal static class SearchApiRules
             Without a key, you find only public data. With a key, you also find the members-only items that the key may
             read. Withdrawn updates and erased texts disappear from the results immediately. So do imported updates that
             are merged as duplicates.
+            """
+        );
+
+    public static ApiRule LanguageFilterOmitsItems =>
+        new(
+            [SearchOperations.Search],
+            """
+            Unlike in feeds, `lang` omits items without a text in that language.
+            """
+        );
+
+    public static ApiRule UnknownFilterValues =>
+        new(
+            [
+                SearchOperations.Search,
+                UpdateOperations.ListUpdates,
+                ActivityOperations.ListActivities,
+                OfferingOperations.ListOfferings,
+            ],
+            """
+            `/v1/updates`, `/v1/activities`, `/v1/offerings` and `/v1/search` answer an unknown centre or network with an
+            empty list. `/v1/updates` and `/v1/search` also return an empty list if `topic` has just one value, and it is
+            unknown.
             """
         );
 }
