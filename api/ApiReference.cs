@@ -1,4 +1,5 @@
 using NetworkBackend.Api.Http.Documents;
+using NetworkBackend.Api.Keys;
 
 namespace NetworkBackend.Api;
 
@@ -22,6 +23,7 @@ internal static class ApiReference
         {
             Description = Description,
             Jobs = MainJobs.All,
+            KeyPurposesFor = DeskKeyPurposes.LabelsFor,
             Tags = ApiConcepts.Chapters().ToDictionary(it => it.Name, it => it.Description, StringComparer.Ordinal),
             Parameters = new Dictionary<string, string>(StringComparer.Ordinal)
             {

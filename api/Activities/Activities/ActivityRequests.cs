@@ -451,13 +451,17 @@ internal sealed record ShapeRequest
     [MaxLength(200)]
     public ImmutableArray<DayMoveRecord> Days { get; init; } = [];
 
-    /// <summary>A reason alone is refused, so that a cancellation that forgets <c>to</c> does not seem to work.</summary>
+    /// <summary>
+    /// A reason alone is refused, so that a cancellation that forgets <c>to</c> does not seem to work.
+    /// </summary>
     public Problem? Validate()
     {
         var keepsTimeAndPlace = this is { Starts: null, Ends: null, Days.IsEmpty: true, Place: null, Location: null };
         var keepsSeats = Physical is null && Digital is null;
         return To is null && keepsTimeAndPlace && keepsSeats
-            ? GatewayProblems.Shape.WithErrors([new("$.to", ["is required unless you change the time, place or seats"])])
+            ? GatewayProblems.Shape.WithErrors([
+                new("$.to", ["is required unless you change the time, place or seats"]),
+            ])
             : null;
     }
 

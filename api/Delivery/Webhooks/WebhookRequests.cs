@@ -57,7 +57,10 @@ internal sealed record SeatEvent(
     SeatData Data
 );
 
-/// <summary>Somebody got seats, was offered seats, or lost them.</summary>
+/// <summary>
+/// Somebody was offered seats, got them from the waiting list, or lost them. An ordinary sign-up and a participant's
+/// own cancellation are not reported.
+/// </summary>
 /// <param name="Seq">The position in the event log. The event is not in the list of changes.</param>
 /// <param name="Type">The type of the event.</param>
 /// <param name="Resource">Always <c>registration</c>.</param>

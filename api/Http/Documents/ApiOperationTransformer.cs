@@ -38,7 +38,7 @@ internal static class ApiOperationTransformer
         var texts = context.ApplicationServices.GetRequiredService<ReferenceTexts>();
         var access = string.Join(
             ' ',
-            new[] { DescriptionWithRequiredRole(described), RequestCosts.DescribeCost(described) }.OfType<string>()
+            new[] { DescribeAccess(described, texts), RequestCosts.DescribeCost(described) }.OfType<string>()
         );
         var rules = texts.Rules.Where(rule => rule.Operations.Any(it => it.Name == described.Name));
         operation.Description = string.Join("\n\n", rules.Select(it => it.Text).Prepend(access));
@@ -86,18 +86,20 @@ internal static class ApiOperationTransformer
                 : null;
         }
 
+        var examples = context.ApplicationServices.GetRequiredService<Examples>();
+        var isMainJob = texts.FindMainJobStep(described.Name) is not null;
         foreach (var content in operation.RequestBody?.Content?.Values ?? [])
         {
-            content.Example = context
-                .ApplicationServices.GetRequiredService<Examples>()
-                .RequestExampleFor(described.Name);
+            content.Example = isMainJob
+                ? examples.RecordedCallFor(described.Name)?.Body
+                : examples.RequestExampleFor(described.Name);
         }
 
         ResponseDocumentation.DescribeResponses(operation, context, described);
     }
 
-    /// <summary>The description with the required role, from the same table that is tested.</summary>
-    private static string DescriptionWithRequiredRole(Operation described)
+    /// <summary>The required role and permission, from the same table that is tested.</summary>
+    private static string DescribeAccess(Operation described, ReferenceTexts texts)
     {
         var who = described.Access switch
         {
@@ -108,11 +110,13 @@ internal static class ApiOperationTransformer
             var access => $"For the role `{access.Own.ToString().ToLowerInvariant()}` and above in "
                 + $"{access.Whose}{(access.Oneself ? ", and for the person concerned" : "")}.",
         };
+        var purposes = string.Join(" or ", texts.KeyPurposesFor(described).Select(it => $"“{it}”"));
+        var howToGet = purposes is "" ? "The operator must make the key." : $"Key purpose at the desk: {purposes}.";
         return described switch
         {
-            { Permission: { } permission } => $"{who} Permission: `{permission}`.",
+            { Permission: { } permission } => $"{who} Permission: `{permission}`. {howToGet}",
             { PermissionForMore: { } permission } =>
-                $"{who} A key with scopes needs `{permission}` to see more than the public.",
+                $"{who} A key with scopes needs `{permission}` to see more than the public. {howToGet}",
             _ => who,
         };
     }

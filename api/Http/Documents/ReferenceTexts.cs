@@ -1,3 +1,5 @@
+using NetworkBackend.Api.Http.Auth;
+
 namespace NetworkBackend.Api.Http.Documents;
 
 /// <summary>Texts of the OpenAPI document that belong to no single operation.</summary>
@@ -12,6 +14,9 @@ internal sealed record ReferenceTexts
     /// <summary>The jobs whose operations are listed before all chapters.</summary>
     public IReadOnlyList<MainJob> Jobs { get; init; } = [];
 
+    /// <summary>The purposes at the desk that give a key an operation's permission; empty for none.</summary>
+    public required Func<Operation, IReadOnlyList<string>> KeyPurposesFor { get; init; }
+
     /// <summary>The chapters in their order.</summary>
     public IReadOnlyList<TagGroup> Groups { get; init; } = [];
 
@@ -23,4 +28,8 @@ internal sealed record ReferenceTexts
 
     /// <summary>Values of parameters as JSON, by name, if the format alone does not explain them.</summary>
     public required IReadOnlyDictionary<string, string> ParameterExamples { get; init; }
+
+    /// <summary>The step of a main job that calls an operation; null for all other operations.</summary>
+    public MainJobStep? FindMainJobStep(string operation) =>
+        Jobs.SelectMany(it => it.Steps).FirstOrDefault(it => it.Operation.Name == operation);
 }

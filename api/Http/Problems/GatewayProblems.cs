@@ -61,7 +61,7 @@ internal static class GatewayProblems
         401, "auth.invalid", "The credential is invalid. Send `Authorization: Bearer` with a valid API key.") { Challenge = AuthenticationChallenges.Rejected };
     public static Problem OutOfScope { get; } = new(
         403, "auth.out_of_scope",
-        "The key's scopes do not include the permission in this response. Use a key with that scope, or one without scopes.") { NamesPermission = true };
+        "The key lacks the permission in this response. Ask for a key that has it: `/docs` says who can make one for each operation.") { NamesPermission = true };
     public static Problem Unavailable { get; } = new(
         503, "service.unavailable", "The service is temporarily unavailable. Try again.") { RetryAfterSeconds = 2 };
     public static Problem Overloaded => new(

@@ -50,9 +50,8 @@ internal sealed partial record Update
                 AtSource: true,
                 from
             ),
-            _ when from.Said == Imported.Said
-                    || !Hashes.Texts.SequenceEqual([Imported.Said])
-                    || wasErased => Decision.AlreadySo,
+            _ when from.Said == Imported.Said || !Hashes.Texts.SequenceEqual([Imported.Said]) || wasErased =>
+                Decision.AlreadySo,
             UpdateState.Published => new UpdateRevised(Revision + 1, revised, now, AtSource: true, newOrigin),
             _ => new UpdateEdited(revised, AtSource: true, newOrigin),
         };

@@ -3,6 +3,8 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using NetworkBackend.Api.Http.Documents.Pages;
 using NetworkBackend.Tests.Start;
+using NetworkBackend.Web.Desk.Programs;
+using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -54,9 +56,10 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task the_operations_of_the_main_jobs_come_first()
+    public async Task the_operations_of_the_main_jobs_come_first_and_the_complete_list_is_folded()
     {
-        var lists = (await Pages())["/docs"].QuerySelectorAll("ul.operations").Take(3);
+        var front = (await Pages())["/docs"];
+        var lists = front.QuerySelectorAll("ol.steps");
 
         Assert.Equal(
             [
@@ -66,7 +69,28 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
             ],
             lists.Select(it => it.QuerySelector("a")!.GetAttribute("href"))
         );
-        Assert.Equal(Api.MainJobs.All.Select(it => it.Operations.Count), lists.Select(it => it.ChildElementCount));
+        Assert.Equal(Api.MainJobs.All.Select(it => it.Steps.Count), lists.Select(it => it.ChildElementCount));
+        Assert.All(front.QuerySelectorAll("ul.operations"), it => Assert.NotNull(it.Closest("details:not([open])")));
+    }
+
+    [Theory]
+    [InlineData("activities", "proposeActivity", "aktiviteter")]
+    [InlineData("activities", "register", "pamelding deltakere")]
+    [InlineData("updates", "listUpdates", "nettsted aktiviteter")]
+    [InlineData("consultations", "putVerdict", "")]
+    [InlineData("centres", "putCentre", "")]
+    public async Task a_permission_names_its_key_purposes_or_the_operator(
+        string page,
+        string operation,
+        string expected
+    )
+    {
+        var text = (await Pages())[$"/docs/{page}"].QuerySelector($"#{operation} p")!.TextContent;
+
+        var english = DeskWords.ForLanguage("en");
+        var named = ProgramPurpose.All.Where(it => text.Contains($"“{it.Label(english)}”", StringComparison.Ordinal));
+        Assert.Equal(expected, string.Join(' ', named.Select(it => it.FormValue)));
+        Assert.Equal(expected is "", text.Contains("The operator must make the key.", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Api.Http.Documents.Pages;
 using NetworkBackend.Api.Start.Options;
@@ -112,6 +113,17 @@ public partial class DocumentationFiles
         var page = manual["docs/api/updates.md"];
         Assert.Equal(("/docs/manual/api/updates", "Updates"), (page.Address, page.Title));
         Assert.Contains("/docs/manual/api/files", page.Html, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("[packages](../deploy/README.md#faults)", "packages (<code>deploy/README.md</code>)")]
+    [InlineData("[the *licence*](../LICENSE).", "the <em>licence</em> (<code>LICENSE</code>).")]
+    [InlineData("[`tests/README.md`](../tests/README.md)", "<code>tests/README.md</code>")]
+    public void a_link_that_leaves_the_served_manual_names_its_file_once(string markdown, string html)
+    {
+        var manual = Manual.RenderPages(["docs/concepts.md"], _ => new MemoryStream(Encoding.UTF8.GetBytes(markdown)));
+
+        Assert.Equal($"<p>{html}</p>\n", manual["docs/concepts.md"].Html);
     }
 
     /// <summary>A released migration never changes, so its comments name pages by their old paths.</summary>

@@ -28,6 +28,8 @@ public partial class TheTypesDocument
             |---|---|---|
             {string.Join('\n', Changes())}
 
+            The `registration` types report only that a seat was offered, that somebody on the waiting list got a seat, or that staff or a deadline cancelled a registration. They omit an ordinary sign-up and a participant's own cancellation, so you must [poll a list of participants](../api/changes.md#registrations).
+
             ## Tasks
 
             These tasks can wait for a centre's staff. The reference of `GET /v1/centres/{"{id}"}/waiting` says in which further cases a program cannot clear one.

@@ -6,7 +6,7 @@ using System.Text.Json.Nodes;
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>Shows one call of an operation, and the response to that call.</summary>
-internal sealed class CallExample(FieldTable fields, Examples examples)
+internal sealed class CallExample(FieldTable fields, Examples examples, ReferenceTexts texts)
 {
     public string Render(Entry operation)
     {
@@ -15,7 +15,7 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
             return $"<h3>Example delivery</h3>\n{RenderCodeBlock("delivery", CurlCommand.FormatBody(ExampleBodyOf(operation.Bodies)!))}";
         }
 
-        var call = examples.RecordedCallFor(operation.Name) ?? BuildCallFromSchema(operation);
+        var call = CallOf(operation);
         var content = Entry.MediaTypesOf(operation.Described.GetProperty("responses").GetProperty($"{call.Status}"));
         var response = (call.Response ?? ExampleBodyOf(content), content) switch
         {
@@ -24,8 +24,17 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
             _ =>
                 $"<p>The response is a file: {DocsLayout.RenderInlineCode(string.Join(", ", content.Select(it => $"`{it.Name}`")))}.</p>\n",
         };
-        return $"<h3>Example request</h3>\n{RenderCodeBlock("request", CurlCommand.Build(operation, call))}<h3>Response {call.Status}</h3>\n{response}";
+        return $"<h3>Example request</h3>\n{RenderRequest(operation)}<h3>Response {call.Status}</h3>\n{response}";
     }
+
+    public string RenderRequest(Entry operation)
+    {
+        var command = CurlCommand.Build(operation, CallOf(operation), texts.FindMainJobStep(operation.Name));
+        return RenderCodeBlock("request", command);
+    }
+
+    private RecordedCall CallOf(Entry operation) =>
+        examples.RecordedCallFor(operation.Name) ?? BuildCallFromSchema(operation);
 
     /// <summary>A call for what cannot be recorded, such as a stream, which never ends.</summary>
     private RecordedCall BuildCallFromSchema(Entry operation)

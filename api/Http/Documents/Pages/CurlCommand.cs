@@ -13,15 +13,17 @@ internal static class CurlCommand
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static string Build(Entry operation, RecordedCall call)
+    /// <param name="step">Its step in a main job, whose calls need no read in between; null for other calls.</param>
+    public static string Build(Entry operation, RecordedCall call, MainJobStep? step)
     {
         var method = operation.Method == "GET" ? "" : $"-X {operation.Method} ";
         var escapedPath = new Uri($"http://localhost{call.Path}").PathAndQuery;
         string[] parts =
         [
             $"curl {method}\"$api{escapedPath}\"",
-            .. HeaderArguments(operation, call),
+            .. HeaderArguments(operation, call, step),
             .. BodyArguments(operation, call),
+            .. step?.OutputFile is { } file ? [$"--output {file}"] : Array.Empty<string>(),
         ];
         return string.Join(" \\\n  ", parts);
     }
@@ -29,11 +31,12 @@ internal static class CurlCommand
     /// <summary>JSON with line breaks. An example in another format is a string, and stays as it is.</summary>
     public static string FormatBody(JsonNode body) => body is JsonValue ? body.ToString() : body.ToJsonString(indented);
 
-    private static IEnumerable<string> HeaderArguments(Entry operation, RecordedCall call)
+    private static IEnumerable<string> HeaderArguments(Entry operation, RecordedCall call, MainJobStep? step)
     {
         if (RequiresCredential(operation) || call.WithKey)
         {
-            yield return "-H \"Authorization: Bearer $key\"";
+            var variable = step is { IsByInvitedCentre: true } ? "$other_key" : "$key";
+            yield return $"-H \"Authorization: Bearer {variable}\"";
         }
 
         var canCreate = operation.Method == "PUT" && operation.Parameters.Any(it => IsNamed(it, "If-None-Match"));
@@ -43,7 +46,7 @@ internal static class CurlCommand
         }
         else if (canCreate || operation.Parameters.Any(it => IsNamed(it, "If-Match") && FieldTable.IsRequired(it)))
         {
-            yield return "-H \"If-Match: $etag\"";
+            yield return step is null ? "-H \"If-Match: $etag\"" : "-H 'If-Match: *'";
         }
     }
 

@@ -21,39 +21,44 @@ internal static class DocsFrontPage
         Client generators read the <a href="/openapi/v1.json">OpenAPI document</a>.</p>
         """;
 
+    /// <summary>The page with the main jobs, and the folded list of all operations.</summary>
+    /// <param name="mainJobs">The HTML of the main jobs.</param>
+    public static string Render(IReadOnlyList<Chapter> chapters, string mainJobs)
+    {
+        var list = DocsLayout.RenderCollapsible("Show all operations", RenderGroups(chapters));
+        return Introduction + mainJobs + RenderFilterForm($"All {CountOperations(chapters)}", filter: "") + list;
+    }
+
     /// <summary>The page with those operations that have every word of the filter.</summary>
-    public static string Render(IReadOnlyList<Chapter> chapters, IReadOnlyList<MainJob> jobs, string filter)
+    public static string RenderFiltered(IReadOnlyList<Chapter> chapters, string filter)
     {
         var words = filter
             .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Distinct()
             .ToArray();
         var found = chapters.Select(it => it.FilterByWords(words)).Where(it => it.Entries.Count > 0).ToArray();
-        var total = chapters.Sum(it => it.Entries.Count);
-        var count = words.Length == 0 ? $"All {total}" : $"{found.Sum(it => it.Entries.Count)} of {total}";
-        StringBuilder page = new(Introduction);
-        if (words.Length == 0)
-        {
-            AppendJobs(page, jobs, chapters);
-        }
+        return Introduction
+            + RenderFilterForm($"{CountOperations(found)} of {CountOperations(chapters)}", filter)
+            + "<p><a href=\"/docs#operations\">Clear the filter</a></p>\n"
+            + RenderGroups(found);
+    }
 
-        page.Append(
-            CultureInfo.InvariantCulture,
-            $"""
+    private static int CountOperations(IEnumerable<Chapter> chapters) => chapters.Sum(it => it.Entries.Count);
+
+    private static string RenderFilterForm(string count, string filter) =>
+        $"""
             <h2 id="operations">{count} operations</h2>
             <form action="/docs#operations" role="search">
             <label for="q">Filter by method, path or words</label>
             <input type="search" id="q" name="q" value="{WebUtility.HtmlEncode(filter)}">
             <button>Filter</button>
             </form>
-            """
-        );
-        if (words.Length > 0)
-        {
-            page.Append("<p><a href=\"/docs#operations\">Show all operations</a></p>\n");
-        }
+            """;
 
-        foreach (var group in found.GroupBy(it => it.Group))
+    private static string RenderGroups(IEnumerable<Chapter> chapters)
+    {
+        StringBuilder page = new();
+        foreach (var group in chapters.GroupBy(it => it.Group))
         {
             page.Append(CultureInfo.InvariantCulture, $"<h3 class=\"group\">{WebUtility.HtmlEncode(group.Key)}</h3>\n");
             foreach (var chapter in group)
@@ -63,27 +68,6 @@ internal static class DocsFrontPage
         }
 
         return page.ToString();
-    }
-
-    private static void AppendJobs(StringBuilder page, IReadOnlyList<MainJob> jobs, IReadOnlyList<Chapter> chapters)
-    {
-        page.Append("<h2 id=\"main-jobs\">The main jobs</h2>\n");
-        foreach (var job in jobs)
-        {
-            var items =
-                from operation in job.Operations
-                from chapter in chapters
-                from entry in chapter.Entries
-                where entry.Name == operation.Name
-                select RenderListItem(chapter, entry);
-            page.Append(
-                CultureInfo.InvariantCulture,
-                $"""
-                <h3>{WebUtility.HtmlEncode(job.Name)} (<a href="{job.WalkThrough}">walk-through</a>)</h3>
-                <ul class="operations">{string.Concat(items)}</ul>
-                """
-            );
-        }
     }
 
     private static string RenderListItem(Chapter chapter, Entry entry) =>

@@ -36,7 +36,7 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
     {
         var rendered = await rendering.GetOrCompute(RenderAllPages, cancellation);
         return address == FrontPage && filter.Length > 0
-            ? RenderFrontPage(rendered.Chapters, filter)
+            ? RenderFrontPage(rendered.Chapters, DocsFrontPage.RenderFiltered(rendered.Chapters, filter))
             : rendered.Pages.GetValueOrDefault(address);
     }
 
@@ -44,9 +44,13 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
     {
         var document = await description.GetParsedDocument(CancellationToken.None);
         var chapters = Chapter.ReadAll(document);
+        ReferenceObjects objects = new(document, chapters);
+        FieldTable fields = new(document, objects);
+        CallExample calls = new(fields, examples, texts);
+        var mainJobs = new MainJobsSection(chapters, calls, texts).Render();
         Dictionary<string, Representation> pages = new(StringComparer.Ordinal)
         {
-            [FrontPage] = RenderFrontPage(chapters, filter: ""),
+            [FrontPage] = RenderFrontPage(chapters, DocsFrontPage.Render(chapters, mainJobs)),
             ["/docs/style.css"] = ToRepresentation(ReadEmbeddedResource("style.css"), "text/css; charset=utf-8"),
         };
         OperationLinks links = new(chapters);
@@ -66,8 +70,6 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
             );
         }
 
-        ReferenceObjects objects = new(document, chapters);
-        FieldTable fields = new(document, objects);
         SharedHeadersAndErrorsPage common = new(chapters, fields);
         pages[SharedHeadersAndErrorsPage.Address] = RenderPage(
             SharedHeadersAndErrorsPage.Address,
@@ -76,7 +78,7 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
             MenuOf(chapters)
         );
 
-        ReferencePage reference = new(fields, objects, common, examples);
+        ReferencePage reference = new(fields, objects, common, calls);
         foreach (var chapter in chapters)
         {
             pages[chapter.Address] = RenderPage(
@@ -90,13 +92,8 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
         return new(chapters, pages.ToFrozenDictionary(StringComparer.Ordinal));
     }
 
-    private Representation RenderFrontPage(IReadOnlyList<Chapter> chapters, string filter) =>
-        RenderPage(
-            FrontPage,
-            "Recovery network API",
-            DocsFrontPage.Render(chapters, texts.Jobs, filter),
-            MenuOf(chapters)
-        );
+    private static Representation RenderFrontPage(IReadOnlyList<Chapter> chapters, string main) =>
+        RenderPage(FrontPage, "Recovery network API", main, MenuOf(chapters));
 
     private static MenuGroup[] MenuOf(IReadOnlyList<Chapter> chapters) =>
         [.. chapters.GroupBy(it => it.Group, it => (it.Address, it.Name)).Select(it => (it.Key, it.ToArray()))];

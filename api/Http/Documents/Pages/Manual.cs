@@ -14,7 +14,7 @@ internal sealed record ManualPage(string Address, string Title, string Html);
 
 /// <summary>
 /// Renders the files in the folder <c>docs</c>. Their links lead to each other's pages; a link to any other file
-/// becomes plain text.
+/// becomes plain text that names the file.
 /// </summary>
 internal static partial class Manual
 {
@@ -82,14 +82,22 @@ internal static partial class Manual
     private static void RewriteLink(LinkInline link, string from, HashSet<string> files)
     {
         Uri to = new(new Uri($"file:///{from}"), link.Url);
-        if (files.Contains(to.AbsolutePath[1..]))
+        var file = to.AbsolutePath[1..];
+        if (files.Contains(file))
         {
-            link.Url = PagePathOf(to.AbsolutePath[1..]) + to.Fragment;
+            link.Url = PagePathOf(file) + to.Fragment;
+            return;
         }
-        else
+
+        var namesFile = link.Descendants<CodeInline>().Any(it => it.Content == file);
+        if (!namesFile && !link.IsImage)
         {
-            link.ReplaceBy(new ContainerInline());
+            link.AppendChild(new LiteralInline(" ("));
+            link.AppendChild(new CodeInline(file));
+            link.AppendChild(new LiteralInline(")"));
         }
+
+        link.ReplaceBy(new ContainerInline());
     }
 
     /// <summary>A README has the address of its folder.</summary>

@@ -11,12 +11,12 @@ internal sealed class ReferencePage(
     FieldTable members,
     ReferenceObjects objects,
     SharedHeadersAndErrorsPage common,
-    Examples examples
+    CallExample examples
 )
 {
     private const string AboutExamples = """
-        <p>In the examples, <code>$api</code> is the server's address, <code>$key</code> your API key, and <code>$etag</code> the
-        <code>ETag</code> of your last read. Replace the ids with your own. Long lists in responses are shortened.</p>
+        <p>In the examples, <code>$api</code> is the server's address, <code>$key</code> your API key, <code>$other_key</code> the
+        key of an invited centre, and <code>$etag</code> the <code>ETag</code> of your last read. Replace the ids with your own. Long lists in responses are shortened.</p>
         """;
 
     private static readonly MarkdownPipeline markdown = new MarkdownPipelineBuilder()
@@ -71,9 +71,7 @@ internal sealed class ReferencePage(
         }
 
         WriteRequestBodyAndParameters(page, operation);
-        page.Append("</div>\n<div class=\"example\">\n")
-            .Append(new CallExample(members, examples).Render(operation))
-            .Append("</div>\n<div>\n");
+        page.Append("</div>\n<div class=\"example\">\n").Append(examples.Render(operation)).Append("</div>\n<div>\n");
         if (description is [_, var rules])
         {
             page.Append("<h3>Rules</h3>\n<div class=\"rules\">")

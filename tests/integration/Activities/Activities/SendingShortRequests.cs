@@ -49,7 +49,10 @@ public class SendingShortRequests(RunningGateway gateway)
         var second = await program.Post("/v1/activities", Body(centre), ("Idempotency-Key", "tur")).IsStatus(201);
 
         Assert.Equal((first.Text("id"), "open"), (second.Text("id"), second.Text("state")));
-        await gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(first.Text("id"))).Tell(CancellationToken.None);
+        await gateway
+            .Services.GetRequiredService<IGrainFactory>()
+            .Activity(new(first.Text("id")))
+            .Tell(CancellationToken.None);
         Assert.Equal(announcements, (await gateway.Public.Get($"/v1/feeds/centres/{centre}")).Items.Count());
     }
 
@@ -58,7 +61,9 @@ public class SendingShortRequests(RunningGateway gateway)
     {
         var activity = await PathOfPublished(format);
 
-        var registration = await gateway.Operator.Post($"{activity}/registrations", new { name = "Kari" }).IsStatus(201);
+        var registration = await gateway
+            .Operator.Post($"{activity}/registrations", new { name = "Kari" })
+            .IsStatus(201);
         await gateway.Operator.Post($"{activity}/shape", move, IfMatch.Any).IsStatus(200);
 
         Assert.Equal((format, "registered"), (registration.Text("mode"), registration.Text("state")));
@@ -99,7 +104,10 @@ public class SendingShortRequests(RunningGateway gateway)
         var editor = await gateway.PersonFor(centre, "editor");
         var activity = (await Publish(centre, "{}")).Header("Location");
 
-        var results = await editor.Post($"{activity}/registrations/list", new { registrations = new[] { new { }, kari } });
+        var results = await editor.Post(
+            $"{activity}/registrations/list",
+            new { registrations = new[] { new { }, kari } }
+        );
 
         Assert.Equal([400, 201], results.Items.Select(it => it.GetProperty("status").GetInt32()));
     }

@@ -15,6 +15,9 @@ internal sealed class Corpus
 {
     private const int Remembered = 8;
 
+    /// <summary>Has the fullest body of each operation. OpenAPI shows shorter ones for the main jobs.</summary>
+    private static readonly Api.Http.Documents.Examples recorded = new([]);
+
     // What is described elsewhere, because other standards rule it, or people read it.
     private static readonly (string Name, string Method, string Target, string Type, string Body)[] beside =
     [
@@ -189,7 +192,7 @@ internal sealed class Corpus
             ],
             < 5 when description.Done.TryGetValue(operation.Name, out var done) && done.Body is { Length: > 0 } body =>
                 body,
-            5 => JsonSerializer.SerializeToUtf8Bytes(media.GetProperty("example")),
+            5 => JsonSerializer.SerializeToUtf8Bytes(ExampleOf(operation)),
             _ => JsonSerializer.SerializeToUtf8Bytes(Sample(media.GetProperty("schema"), random, 0)),
         };
 
@@ -293,11 +296,7 @@ internal sealed class Corpus
                 : "topics"
         );
 
-    private static JsonNode? ExampleOf(DescribedOperation operation) =>
-        operation.Operation.TryGetProperty("requestBody", out var described)
-        && described.GetProperty("content").EnumerateObject().First().Value.TryGetProperty("example", out var example)
-            ? JsonNode.Parse(example.GetRawText())
-            : null;
+    private static JsonNode? ExampleOf(DescribedOperation operation) => recorded.RequestExampleFor(operation.Name);
 
     private static IEnumerable<string> Leaves(JsonNode? node) =>
         node switch

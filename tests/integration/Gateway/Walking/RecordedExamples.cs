@@ -87,6 +87,26 @@ internal sealed partial class RecordedExamples(Description description)
     /// <summary>Keeps a request together with its response: an operation's first write, or its fullest read.</summary>
     public void KeepCall(string operation, string path, object? body, Reply reply, bool withKey)
     {
+        var call = WithFixedValues(FormatCall(path, body, reply, withKey));
+        var isRead = description.Operations.Single(it => it.Name == operation).Method == "GET";
+        if (!calls.TryGetValue(operation, out var before) || (isRead && call.Length > before.Length))
+        {
+            calls[operation] = call;
+        }
+    }
+
+    /// <summary>Replaces the story's call of an operation.</summary>
+    /// <param name="replacements">What stands instead of certain values, so that several calls agree.</param>
+    public void ReplaceCall(
+        string operation,
+        string path,
+        object? body,
+        Reply reply,
+        IReadOnlyDictionary<string, string> replacements
+    ) => calls[operation] = WithFixedValues(FormatCall(path, body, reply, withKey: false), replacements);
+
+    private static string FormatCall(string path, object? body, Reply reply, bool withKey)
+    {
         var response =
             reply.Header("Content-Type") == "application/json" && reply.Body.Length > 0
                 ? JsonNode.Parse(reply.Body)
@@ -95,19 +115,12 @@ internal sealed partial class RecordedExamples(Description description)
         var sent = JsonSerializer.Serialize(body is not byte[] and not null ? body : null, readable);
         var keyField = withKey ? " \"withKey\": true," : "";
         var pathJson = JsonSerializer.Serialize(path, readable);
-        var call = WithFixedValues(
-            $$"""
+        return $$"""
             {
                   "path": {{pathJson}}, "status": {{reply.Status}},{{keyField}} "body": {{sent}},
                   "response": {{JsonSerializer.Serialize(response, readable)}}
                 }
-            """
-        );
-        var isRead = description.Operations.Single(it => it.Name == operation).Method == "GET";
-        if (!calls.TryGetValue(operation, out var before) || (isRead && call.Length > before.Length))
-        {
-            calls[operation] = call;
-        }
+            """;
     }
 
     /// <summary>One line for each body.</summary>
@@ -137,9 +150,9 @@ internal sealed partial class RecordedExamples(Description description)
         examples[name] = examples.TryGetValue(name, out var before) && Weight(before) >= Weight(text) ? before : text;
     }
 
-    private static string WithFixedValues(string text)
+    private static string WithFixedValues(string text, IEnumerable<KeyValuePair<string, string>>? replacements = null)
     {
-        Dictionary<string, string> given = new(StringComparer.Ordinal);
+        Dictionary<string, string> given = new(replacements ?? [], StringComparer.Ordinal);
         return Changing()
             .Replace(text, it =>
                 given.TryGetValue(it.Value, out var known) ? known : given[it.Value] = Instead(it, given)

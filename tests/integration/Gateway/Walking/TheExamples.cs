@@ -38,6 +38,7 @@ public class TheExamples
                 new Walker(gateway, new(Role.Leader, true), "", examples),
                 await Common.In(gateway)
             ).Walk();
+            await MainJobExamples.Record(gateway, examples);
 
             // What the story has not: health, the day of a membership, which only operators say, and what another hub
             // sends.

@@ -53,7 +53,10 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
 
         await ShowsOnce("Kafé på torsdag", "Tur");
         var items = (await Gateway.Public.Get($"/feeds/centres/{Centre}.json")).Items;
-        Assert.Contains("<p>Turen er gratis for alle […]</p>\n", items.Select(it => $"{it.GetProperty("content_html")}"));
+        Assert.Contains(
+            "<p>Turen er gratis for alle […]</p>\n",
+            items.Select(it => $"{it.GetProperty("content_html")}")
+        );
     }
 
     [Fact]

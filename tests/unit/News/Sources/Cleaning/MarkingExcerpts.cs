@@ -48,7 +48,8 @@ public class MarkingExcerpts
     [Fact]
     public void a_whole_text_beside_an_excerpt_gets_no_mark()
     {
-        const string Whole = "<content:encoded xmlns:content='http://purl.org/rss/1.0/modules/content/'>Vi åpner på mandag.</content:encoded>";
+        const string Whole =
+            "<content:encoded xmlns:content='http://purl.org/rss/1.0/modules/content/'>Vi åpner på mandag.</content:encoded>";
 
         var feed = GivenFeeds.Clean(GivenFeeds.Rss(GivenFeeds.Item("Kafé", "Vi åpner på […]", Whole)));
 

@@ -1,0 +1,126 @@
+using System.Diagnostics;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using AngleSharp.Html.Parser;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Web.Desk.Programs;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Tests.Gateway;
+
+/// <summary>
+/// A newcomer gets the keys that the reference's front page names, and pastes its commands into a shell with other ids.
+/// </summary>
+[Collection("desk")]
+[Trait("Size", "rest")]
+public sealed partial class PastingTheMainJobs(RunningGateway gateway) : IDisposable
+{
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory();
+
+    [Fact]
+    public async Task the_news_examples_publish_and_correct_a_joint_update()
+    {
+        var (id, invited) = await PasteJob(0);
+
+        var entry = Assert.Single((await gateway.Public.Get($"/v1/feeds/centres/{invited}")).Items);
+        Assert.Equal((id, 2), (entry.GetProperty("update").GetString(), entry.GetProperty("revision").GetInt32()));
+    }
+
+    [Fact]
+    public async Task the_consultation_examples_submit_and_download_a_letter_that_leaders_signed_at_the_desk()
+    {
+        var (id, _) = await PasteJob(1);
+
+        var submission = await gateway.Public.Get($"/v1/consultations/{id}/submission").IsStatus(200);
+        Assert.Equal(2, submission.Json.GetProperty("supporters").GetArrayLength());
+        var letter = await gateway.Public.Get($"/v1/consultations/{id}/submission/file");
+        Assert.Equal(letter.Body, await File.ReadAllBytesAsync(Assert.Single(folder.GetFiles()).FullName));
+    }
+
+    [Fact]
+    public async Task the_activity_examples_open_and_move_a_joint_activity_with_a_participant()
+    {
+        var (id, invited) = await PasteJob(2);
+
+        var activity = Assert.Single((await gateway.Public.Get($"/v1/activities?centre={invited}")).Items);
+        Assert.Equal("open", activity.GetProperty("state").GetString());
+        Assert.Contains("2099-09-22T", activity.GetRawText(), StringComparison.Ordinal);
+        Assert.Single((await gateway.Operator.Get($"/v1/activities/{id}/registrations")).Items);
+    }
+
+    public void Dispose() => folder.Delete(recursive: true);
+
+    private async Task<(string? Id, string Invited)> PasteJob(int number)
+    {
+        var html = await gateway.Public.Http.GetStringAsync("/docs");
+        var steps = new HtmlParser().ParseDocument(html).QuerySelectorAll("ol.steps")[number];
+        var purposes = steps.PreviousElementSibling!.TextContent.Split("The invited centre's key");
+        var owner = await gateway.Centre();
+        var invited = await gateway.Centre();
+        var key = await MakeKeyAtDesk(owner, purposes[0]);
+        var otherKey = purposes is [_, var others] ? await MakeKeyAtDesk(invited, others) : "";
+
+        string? id = null;
+        foreach (var step in steps.Children)
+        {
+            if (step.TextContent.Contains("signed at the desk", StringComparison.Ordinal))
+            {
+                await SignAtDesk(owner, id!);
+                await SignAtDesk(invited, id!);
+            }
+
+            var command = ExampleId()
+                .Replace(step.QuerySelector(".request")!.TextContent, found => found.Value switch
+                    {
+                        "sagatun" => owner,
+                        "kbt" => invited,
+                        _ => id!,
+                    });
+            var response = await RunInShell(command, key, otherKey);
+            id ??= JsonElement.Parse(response).GetProperty("id").GetString();
+        }
+
+        return (id, invited);
+    }
+
+    /// <summary>Ticks the purposes that a sentence names.</summary>
+    private async Task<string> MakeKeyAtDesk(string centre, string sentence)
+    {
+        var english = DeskWords.ForLanguage("en");
+        var named = ProgramPurpose.All.Where(it => sentence.Contains(it.Label(english), StringComparison.Ordinal));
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Open($"/desk/{centre}/programmer");
+        await leader.Press("Lag nøkkel", ("navn", "Prøve"), ("formal", named.Select(it => it.FormValue).ToArray()));
+        return leader.Page.QuerySelector("input[data-copy]")!.GetAttribute("value")!;
+    }
+
+    private async Task SignAtDesk(string centre, string consultation)
+    {
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Open($"/desk/{centre}/svar/{consultation}/signer");
+        await leader.Press("Gi svar", ("svar", "Sign"));
+    }
+
+    private async Task<string> RunInShell(string command, string key, string otherKey)
+    {
+        ProcessStartInfo start = new("bash", ["-c", $"{command} --silent --fail-with-body --noproxy '*'"])
+        {
+            WorkingDirectory = folder.FullName,
+            RedirectStandardOutput = true,
+            Environment =
+            {
+                ["api"] = gateway.Public.Http.BaseAddress!.GetLeftPart(UriPartial.Authority),
+                ["key"] = key,
+                ["other_key"] = otherKey,
+            },
+        };
+        using var shell = Process.Start(start)!;
+        var output = await shell.StandardOutput.ReadToEndAsync();
+        await shell.WaitForExitAsync();
+        Assert.True(shell.ExitCode == 0, $"{command}\n{output}");
+        return output;
+    }
+
+    [GeneratedRegex(@"\b(?:sagatun|kbt|[a-z]{3}-k3v9x2m7q4w8)\b")]
+    private static partial Regex ExampleId();
+}
