@@ -12,6 +12,8 @@ bash deploy/run.sh [--port 8080] [--data ./data] [--database "Host=…"] [--empt
   --data      the folder of the SQLite file and the secrets (default: ./data)
   --database  a PostgreSQL connection string, to use PostgreSQL instead of SQLite; NETWORK_DATABASE keeps it secret
   --empty     do not load the demo network
+  --demo-language nb
+              load the demo in Norwegian instead of English
   --sandbox   a place to try beside the real server: port 8081, the folder ./sandbox, and no calls to other machines
 
 All other options: docs/reference/configuration.md

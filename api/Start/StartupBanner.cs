@@ -83,6 +83,10 @@ internal sealed partial class StartupBanner(
 
         var loading = started.HasLoadedDemo ? "loaded" : "not loaded: the database is not new";
         var demo = options.Empty ? "left out (--empty)" : loading;
+        var isEnglishFirst = options is { Empty: false, DemoLanguage: "en" };
+        var site = isEnglishFirst
+            ? $"{BrowserUrl()}/en  (in Norwegian: {BrowserUrl()}/)"
+            : $"{BrowserUrl()}/  (in English: {BrowserUrl()}/en)";
         Console.WriteLine(
             $"""
             Answers on        {string.Join(", ", server.Features.Get<IServerAddressesFeature>()!.Addresses)}
@@ -90,19 +94,21 @@ internal sealed partial class StartupBanner(
             Operator's key    {OperatorKeyLocation(started.OperatorKeyFile)}
             Demo network      {demo}
 
-            Site              {BrowserUrl()}/  (in English: {BrowserUrl()}/en)
+            Site              {site}
             Joint feed        {BrowserUrl()}/feeds/joint.rss
             API reference     {BrowserUrl()}/docs
             """
         );
         if (started.DemoLinkSecret is { } codes)
         {
+            var english = $"In English        {BrowserUrl()}{DemoSignInPages.SignInPathFor(codes, "en")}";
+            var norwegian = $"In Norwegian      {BrowserUrl()}{DemoSignInPages.SignInPathFor(codes, "nb")}";
             Console.WriteLine(
                 $"""
 
                 Try the desk as the leader of the example centres. Choose one link: it works once, within a day.
-                In English        {BrowserUrl()}{DemoSignInPages.SignInPathFor(codes, "en")}
-                In Norwegian      {BrowserUrl()}{DemoSignInPages.SignInPathFor(codes, "nb")}
+                {(isEnglishFirst ? english : norwegian)}
+                {(isEnglishFirst ? norwegian : english)}
 
                 Or manage the installation as its operator.
                 """

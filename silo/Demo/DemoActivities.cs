@@ -11,18 +11,18 @@ namespace NetworkBackend.Silo.Demo;
 
 /// <summary>
 /// Creates the demo network's activities: past ones with their history, and examples to come. Only examples have
-/// participants; the summary of the others has their number.
+/// participants; the others have a head count.
 /// </summary>
 internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
 {
     public Task CreatePastActivities(DemoFile demo, CancellationToken cancellation) =>
         Task.WhenAll(
             ActivitiesWithOrganisers(demo)
-                .Where(it => it.Period is not null)
+                .Where(it => it.Period is not null || it.DaysAgo is not null)
                 .Select(async activity =>
                 {
                     await Propose(demo, activity, cancellation);
-                    await ConfirmAndApplyChange(activity, cancellation);
+                    await ConfirmAndApplyChange(demo, activity, cancellation);
                 })
         );
 
@@ -38,7 +38,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         Task.WhenAll(
             ActivitiesWithOrganisers(demo)
                 .Where(it => it is { DaysAhead: not null, State: not ActivityState.Proposed })
-                .Select(it => ConfirmAndApplyChange(it, cancellation))
+                .Select(it => ConfirmAndApplyChange(demo, it, cancellation))
         );
 
     private static IEnumerable<DemoFile.Activity> ActivitiesWithOrganisers(DemoFile demo) =>
@@ -62,7 +62,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             ProfileOf(demo, activity),
             format,
             TimeOf(activity),
-            [],
+            ProgrammeOf(activity),
             [.. organisers[1..], .. DemoSteps.ToOrganisationIds(activity.Invited)],
             pools,
             SeatRules.Usual
@@ -77,7 +77,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         Array.ForEach(await Task.WhenAll(acceptances), DemoSteps.ThrowIfRefused);
     }
 
-    private async Task ConfirmAndApplyChange(DemoFile.Activity activity, CancellationToken cancellation)
+    private async Task ConfirmAndApplyChange(DemoFile demo, DemoFile.Activity activity, CancellationToken cancellation)
     {
         var grain = grains.Activity(IdOf(activity));
         DemoSteps.ThrowIfRefused(await grain.Confirm(DemoSteps.CommandFor("confirm", activity.Id), null, cancellation));
@@ -103,16 +103,12 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             );
         }
 
-        await AdvanceToFinalState(grain, IdOf(activity), activity, cancellation);
+        await AdvanceToFinalState(demo, activity, cancellation);
     }
 
-    private async Task AdvanceToFinalState(
-        IActivityGrain grain,
-        ActivityId id,
-        DemoFile.Activity activity,
-        CancellationToken cancellation
-    )
+    private async Task AdvanceToFinalState(DemoFile demo, DemoFile.Activity activity, CancellationToken cancellation)
     {
+        var grain = grains.Activity(IdOf(activity));
         if (activity.State == ActivityState.Open)
         {
             DemoSteps.ThrowIfRefused(
@@ -123,25 +119,10 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         }
         else if (activity.State is ActivityState.Held or ActivityState.Reported)
         {
-            DemoSteps.ThrowIfRefused(await grain.Hold(DemoSteps.CommandFor("hold", activity.Id), null, cancellation));
+            await Hold(grain, activity, cancellation);
         }
 
-        foreach (var (i, question) in (activity.GroupWork ?? []).Index())
-        {
-            PartText text = new(question.Asked, $"{question.Answers} svar.");
-            DemoSteps.ThrowIfRefused(
-                await grains
-                    .Proceedings(id)
-                    .Write(
-                        DemoSteps.CommandFor("ask", $"{activity.Id}/{i}"),
-                        PartId.OfQuestion(i + 1),
-                        0,
-                        text,
-                        cancellation
-                    )
-            );
-        }
-
+        await WriteProceedings(demo, activity, cancellation);
         if (activity.State == ActivityState.Reported)
         {
             DemoSteps.ThrowIfRefused(
@@ -150,8 +131,46 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         }
     }
 
+    private static async Task Hold(IActivityGrain grain, DemoFile.Activity activity, CancellationToken cancellation)
+    {
+        var command = DemoSteps.CommandFor("hold", activity.Id);
+        if (activity.Participants is not { } people)
+        {
+            DemoSteps.ThrowIfRefused(await grain.Hold(command, null, cancellation));
+            return;
+        }
+
+        HeadCount counted =
+            activity.Format == ActivityFormat.Digital ? new(Physical: null, people) : new(people, Digital: null);
+        DemoSteps.ThrowIfRefused(await grain.HoldCounted(command, null, counted, cancellation));
+    }
+
+    private async Task WriteProceedings(DemoFile demo, DemoFile.Activity activity, CancellationToken cancellation)
+    {
+        var grain = grains.Proceedings(IdOf(activity));
+        var language = activity.Title.Language;
+        foreach (var (i, question) in (activity.GroupWork ?? []).Index())
+        {
+            var count =
+                language == "en"
+                    ? $"The groups gave {question.Answers} answers."
+                    : $"Gruppene ga {question.Answers} svar.";
+            PartText text = new(question.Asked, question.Notes ?? count);
+            var command = DemoSteps.CommandFor("ask", $"{activity.Id}/{i}");
+            DemoSteps.ThrowIfRefused(await grain.Write(command, PartId.OfQuestion(i + 1), 0, text, cancellation));
+        }
+
+        if (activity.Minutes is { } minutes)
+        {
+            var owner = OrganisersOf(demo, activity)[0].Value;
+            PartText text = new(minutes.Title, demo.MarkIfExample(owner, minutes.Text, language));
+            var command = DemoSteps.CommandFor("minutes", activity.Id);
+            DemoSteps.ThrowIfRefused(await grain.Write(command, PartId.Minutes, 0, text, cancellation));
+        }
+    }
+
     /// <summary>
-    /// Nobody has an e-mail address, so nothing is sent, and a seat that becomes free is a task: somebody has to ring.
+    /// Nobody has an e-mail address, so nothing is sent, and a seat that becomes free is a task: somebody has to call.
     /// </summary>
     private static async Task SignUpParticipants(
         IActivityGrain grain,
@@ -163,7 +182,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         foreach (var number in Enumerable.Range(1, activity.SignUps))
         {
             RegistrantDetails label = new(
-                $"Eksempeldeltaker {number}",
+                activity.Title.Language == "en" ? $"Example participant {number}" : $"Eksempeldeltaker {number}",
                 Email: null,
                 Phone: $"00 00 00 {number:00}",
                 Note: null,
@@ -209,21 +228,12 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
 
     private static ActivityProfile ProfileOf(DemoFile demo, DemoFile.Activity activity)
     {
-        string?[] sentences =
-        [
-            activity.Summary,
-            activity.Interested is { } interested ? $"{interested} meldte interesse." : null,
-            activity.Participants is { } participants ? $"{participants} deltok." : null,
-            activity.ParticipatingCentres is { } centres
-                ? $"Disse sentrene deltok: {string.Join(", ", demo.Centres.Where(centre => centres.Contains(centre.Id)).Select(centre => centre.Name))}."
-                : null,
-        ];
-        var summary = string.Join(" ", sentences.OfType<string>());
+        var owner = OrganisersOf(demo, activity)[0].Value;
         return new(
             Kind: activity.Kind,
-            Title: demo.MarkTitleIfExample(OrganisersOf(demo, activity)[0].Value, activity.Title),
-            Language: "nb",
-            Summary: summary.Length == 0 ? null : summary,
+            Title: activity.Title.Value,
+            Language: activity.Title.Language,
+            Summary: demo.MarkIfExample(owner, activity.Summary, activity.Title.Language),
             Series: activity.Series,
             Network: activity.Network is { } network ? new NetworkId(network) : null,
             Place: activity.Place,
@@ -242,19 +252,37 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         );
     }
 
-    /// <summary>From 9:00 to 16:00 on a future working day, or the known period of a past activity.</summary>
+    /// <summary>As long as its programme or else from 9:00 to 16:00, or the known period of a past activity.</summary>
     private ActivityTime TimeOf(DemoFile.Activity activity)
     {
-        if (activity.DaysAhead is not { } days)
+        if (activity is { DaysAhead: null, DaysAgo: null })
         {
             return new(Starts: null, Ends: null, activity.Period);
         }
 
-        var day = DemoDates.WorkingDayAhead(clock.GetUtcNow(), days);
-        return new(
-            new Moment(null, day.ToDateTime(new TimeOnly(9, 0))),
-            new Moment(null, day.ToDateTime(new TimeOnly(16, 0))),
-            null
-        );
+        var starts = activity.Programme?.Min(it => it.Starts) ?? new TimeOnly(9, 0);
+        var ends = activity.Programme?.Max(it => it.Ends) ?? new TimeOnly(16, 0);
+        return new(MomentOf(activity, starts), MomentOf(activity, ends), Period: null);
+    }
+
+    private ImmutableArray<ProgrammeSession> ProgrammeOf(DemoFile.Activity activity) =>
+        [
+            .. (activity.Programme ?? []).Select(it => new ProgrammeSession(
+                MomentOf(activity, it.Starts),
+                MomentOf(activity, it.Ends),
+                it.Title,
+                Track: null,
+                Room: null,
+                Speakers: []
+            )),
+        ];
+
+    private Moment MomentOf(DemoFile.Activity activity, TimeOnly time)
+    {
+        var now = clock.GetUtcNow();
+        var day = activity.DaysAgo is { } ago
+            ? DemoDates.WorkingDayAgo(now, ago)
+            : DemoDates.WorkingDayAhead(now, activity.DaysAhead ?? 0);
+        return new(null, day.ToDateTime(time));
     }
 }

@@ -1,18 +1,32 @@
 using NetworkBackend.Calendars;
+using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Silo.Demo;
 
 /// <summary>
-/// Creates the demo network's consultations: those with a deadline are submitted, the others are open.
+/// Creates the demo network's consultations: some are submitted, and the others are open.
 /// </summary>
 internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock)
 {
     /// <summary>Does everything that makes no entry in a feed.</summary>
     public Task PrepareWithoutPublishing(DemoFile demo, CancellationToken cancellation) =>
         Task.WhenAll((demo.Consultations ?? []).Select(it => PrepareWithoutPublishing(demo, it, cancellation)));
+
+    /// <summary>When the response was signed and sent; null for one that is open.</summary>
+    public DateTimeOffset? SubmissionTimeOf(DemoFile.Consultation hearing)
+    {
+        if (hearing.DaysAgo is not { } days)
+        {
+            return hearing.Deadline;
+        }
+
+        var day = DemoDates.WorkingDayAgo(clock.GetUtcNow(), days);
+        return Oslo.InstantOfLocalTime(day.ToDateTime(new TimeOnly(14, 0)));
+    }
 
     public async Task Submit(DemoFile.Consultation hearing, CancellationToken cancellation)
     {
@@ -26,7 +40,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
                     Receipt: null,
                     Reference: null,
                     PublishedUrl: null,
-                    hearing.Deadline
+                    SubmissionTimeOf(hearing)
                 ),
                 cancellation
             )
@@ -50,7 +64,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         var lead = new OrganisationId(hearing.Lead);
         var centres = DemoSteps.ToOrganisationIds(hearing.Centres);
         ConsultationProfile profile = new(
-            demo.MarkTitleIfExample(hearing.Lead, hearing.Title),
+            hearing.Title.Value,
             hearing.Issuer,
             null,
             [.. (hearing.Documents ?? []).Select(it => new ConsultationDocument(it.Title, it.Url))],
@@ -67,21 +81,49 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         NewResponse response = new(
             lead,
             centres,
-            "nb",
-            new Quorum(hearing.Deadline is null ? 2 : centres.Length, [lead], IfMissed.SubmitForSigners),
+            hearing.Title.Language,
+            new Quorum(
+                hearing.IsSubmitted ? centres.Length : 1,
+                hearing.IsSubmitted ? [lead] : [],
+                IfMissed.SubmitForSigners
+            ),
             false,
-            [.. hearing.Sections.Select(it => new SectionText(it.Title, it.Text, null))]
+            SectionsOf(demo, hearing)
         )
         {
-            LeadFinishes = hearing.Deadline is null,
+            LeadFinishes = !hearing.IsSubmitted,
             Asks = hearing.Signing,
         };
         DemoSteps.ThrowIfRefused(
             await grain.BeginResponse(DemoSteps.CommandFor("respond", hearing.Id), response, cancellation)
         );
-        if (hearing.Deadline is not null)
+        await (
+            hearing.IsSubmitted ? CollectSignatures(hearing, centres, cancellation) : Suggest(hearing, cancellation)
+        );
+    }
+
+    /// <summary>The lead writes a text that is out for signing, and the others suggest changes.</summary>
+    private static ImmutableArray<SectionText> SectionsOf(DemoFile demo, DemoFile.Consultation hearing)
+    {
+        var lastWritten = hearing.Sections.LastOrDefault(it => it.Text.Length > 0);
+        ImmutableArray<OrganisationId>? contributors = hearing.Signing ? [new(hearing.Lead)] : null;
+        return [.. hearing.Sections.Select(it => new SectionText(it.Title, TextOf(it), contributors))];
+
+        string TextOf(DemoFile.Section section) =>
+            section == lastWritten
+                ? demo.MarkIfExample(hearing.Lead, section.Text, hearing.Title.Language)
+                : section.Text;
+    }
+
+    private async Task Suggest(DemoFile.Consultation hearing, CancellationToken cancellation)
+    {
+        foreach (var (i, suggestion) in (hearing.Suggestions ?? []).Index())
         {
-            await CollectSignatures(hearing, centres, cancellation);
+            var start = hearing.Sections[0].Text.IndexOf(suggestion.Replace, StringComparison.Ordinal);
+            ProposedAmendment amendment = new(BasedOn: 1, start, start + suggestion.Replace.Length, suggestion.With);
+            Caller author = new(Person: null, new(suggestion.Centre), Role.Editor, Scopes: [], Key: null);
+            var command = DemoSteps.CommandFor("suggest", $"{hearing.Id}/{i}") with { By = author };
+            DemoSteps.ThrowIfRefused(await GrainOf(hearing).Propose(command, section: 1, amendment, cancellation));
         }
     }
 
@@ -95,22 +137,30 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         DemoSteps.ThrowIfRefused(await grain.Freeze(DemoSteps.CommandFor("freeze", hearing.Id), cancellation));
         var signing = await grain.BeginSigning(DemoSteps.CommandFor("signing", hearing.Id), cancellation);
         DemoSteps.ThrowIfRefused(signing);
-        GivenVerdict verdict = new(
+        GivenVerdict signature = new(
             Verdict.Sign,
             Except: [],
             Text: null,
             [.. signing.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))],
-            hearing.Deadline
+            SubmissionTimeOf(hearing)
         );
         foreach (var centre in signers)
         {
+            var reservation = hearing.Reservations?.FirstOrDefault(it => it.Centre == centre.Value);
+            var verdict = reservation is null
+                ? signature
+                : signature with
+                {
+                    Verdict = Verdict.SignExcept,
+                    Text = reservation.Text,
+                };
             DemoSteps.ThrowIfRefused(
                 await grain.Judge(DemoSteps.CommandFor("sign", $"{hearing.Id}/{centre}"), centre, verdict, cancellation)
             );
         }
     }
 
-    /// <summary>The given deadline, or the last minute of a future working day.</summary>
+    /// <summary>The given deadline, or the last minute of a working day.</summary>
     private Moment DeadlineOf(DemoFile.Consultation consultation)
     {
         if (consultation.Deadline is { } deadline)
@@ -118,7 +168,10 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             return new(deadline, null);
         }
 
-        var day = DemoDates.WorkingDayAhead(clock.GetUtcNow(), consultation.DaysLeft ?? 0);
+        var now = clock.GetUtcNow();
+        var day = consultation.DaysAgo is { } ago
+            ? DemoDates.WorkingDayAgo(now, ago)
+            : DemoDates.WorkingDayAhead(now, consultation.DaysLeft ?? 0);
         return new(null, day.ToDateTime(new TimeOnly(23, 59)));
     }
 }

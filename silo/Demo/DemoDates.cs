@@ -8,30 +8,21 @@ namespace NetworkBackend.Silo.Demo;
 /// <summary>Dates the examples from the moment at which the demo is loaded. Pure.</summary>
 internal static class DemoDates
 {
-    /// <summary>So many days ago, but within this month.</summary>
-    public static DateTimeOffset DaysAgoWithinMonth(DateTimeOffset now, int daysAgo)
+    /// <summary>The morning of the day so many days ago; midnight if that morning is still to come.</summary>
+    public static DateTimeOffset MorningDaysAgo(DateTimeOffset now, int daysAgo)
     {
-        var today = Oslo.DayOf(now);
-        var day = today.AddDays(-Math.Min(daysAgo, today.Day - 1));
+        var day = Oslo.DayOf(now).AddDays(-daysAgo);
         var morning = Oslo.InstantOfLocalTime(day.ToDateTime(new TimeOnly(9, 0)));
         return morning <= now ? morning : Oslo.InstantOfLocalTime(day.ToDateTime(TimeOnly.MinValue));
     }
 
     /// <summary>The first working day that is at least so many days ahead.</summary>
-    public static DateOnly WorkingDayAhead(DateTimeOffset now, int daysAhead)
-    {
-        var day = Oslo.DayOf(now).AddDays(daysAhead);
-        while (
-            day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday
-            || PublicHolidays.On(day) is not null
-            || PublicHolidays.EveOn(day) is not null
-        )
-        {
-            day = day.AddDays(1);
-        }
+    public static DateOnly WorkingDayAhead(DateTimeOffset now, int daysAhead) =>
+        NearestWorkingDay(Oslo.DayOf(now).AddDays(daysAhead), step: 1);
 
-        return day;
-    }
+    /// <summary>The last working day that is at least so many days ago.</summary>
+    public static DateOnly WorkingDayAgo(DateTimeOffset now, int daysAgo) =>
+        NearestWorkingDay(Oslo.DayOf(now).AddDays(-daysAgo), step: -1);
 
     /// <summary>
     /// Answers "as usual" for each season that the desk asks about while the hours count as checked. Otherwise no
@@ -46,4 +37,18 @@ internal static class DemoDates
                 .Distinct()
                 .Select(season => new WeeklyException(season.From, season.Until, [], AsUsual: true)),
         ];
+
+    private static DateOnly NearestWorkingDay(DateOnly day, int step)
+    {
+        while (
+            day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday
+            || PublicHolidays.On(day) is not null
+            || PublicHolidays.EveOn(day) is not null
+        )
+        {
+            day = day.AddDays(step);
+        }
+
+        return day;
+    }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -18,19 +19,14 @@ namespace NetworkBackend.Silo.Demo;
 /// only this.</para>
 /// <para><c>deploy/demo/today.json</c>: extends <c>network.json</c> with news, tasks, participants and the leader; the
 /// default of <c>--demo</c>.</para>
-/// <para>A centre with <c>"example": true</c> has its items marked as examples, and gets "Eksempelleder" as its leader.
-/// Begin the centre's name with "Eksempel", because pages warn that a centre is fictional only if its name begins that
+/// <para>A centre with <c>"example": true</c> has its texts marked as examples, and is led by the file's leader. Begin
+/// the centre's name with "Eksempel", because the site warns of fictional centres only if a name begins that
 /// way.</para>
+/// <para>News and offerings are stored with their translation, <c>english</c>. Other items have one language, so any
+/// string may be written as <c>{ "nb": "…", "en": "…" }</c>, and <c>--demo-language</c> chooses.</para>
 /// </remarks>
 internal sealed record DemoFile
 {
-    private static readonly JsonSerializerOptions json = new(JsonSerializerDefaults.Web)
-    {
-        RespectRequiredConstructorParameters = true,
-        RespectNullableAnnotations = true,
-        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
-    };
-
     /// <summary>The name of a file in the same folder, to whose lists this one adds.</summary>
     public string? Extends { get; init; }
 
@@ -45,6 +41,10 @@ internal sealed record DemoFile
     public IReadOnlyList<Activity>? Activities { get; init; }
     public IReadOnlyList<Offering>? Offerings { get; init; }
 
+    /// <summary>The language that was chosen for the texts that have translations in the file.</summary>
+    [JsonIgnore]
+    public string Language { get; private init; } = "nb";
+
     /// <summary>The ids of the centres and organisations that do not exist.</summary>
     public IEnumerable<string> Examples =>
         Centres
@@ -54,15 +54,16 @@ internal sealed record DemoFile
 
     /// <summary>Reads a file, together with the one that it extends.</summary>
     /// <exception cref="SiloRefusedException">One of them cannot be read.</exception>
-    public static async Task<DemoFile> Read(string file, CancellationToken cancellation)
+    public static async Task<DemoFile> Read(string file, string language, CancellationToken cancellation)
     {
-        var demo = await ReadSingleFile(file, cancellation);
+        var demo = await ReadSingleFile(file, language, cancellation);
         if (demo.Extends is null)
         {
             return demo;
         }
 
-        var basis = await ReadSingleFile(Path.Combine(Path.GetDirectoryName(file)!, demo.Extends), cancellation);
+        var extended = Path.Combine(Path.GetDirectoryName(file)!, demo.Extends);
+        var basis = await ReadSingleFile(extended, language, cancellation);
         return basis.Extends is null
             ? basis.MergeWith(demo)
             : throw new SiloRefusedException(
@@ -71,26 +72,41 @@ internal sealed record DemoFile
     }
 
     /// <summary>
-    /// Marks a title if it belongs to an example centre. Pages, feeds, calendars, e-mails and files all have the title,
-    /// so none of them has to know about examples.
+    /// Ends an example organisation's text with a sentence that says that it is an example. Feeds, calendars and
+    /// letters all carry the text, so none of them has to know about examples.
     /// </summary>
-    public string MarkTitleIfExample(string centre, string title, string language = "nb")
+    /// <param name="owner">The organisation whose text it is.</param>
+    /// <param name="text">The text; null for none.</param>
+    /// <param name="language">The language of the text.</param>
+    /// <param name="separator">What stands before the sentence: a blank line, or a space in a text of one line.</param>
+    [return: NotNullIfNotNull(nameof(text))]
+    public string? MarkIfExample(string owner, string? text, string language, string separator = "\n\n")
     {
-        var mark = language == "en" ? "Example: " : "Eksempel: ";
-        var isExample = Examples.Contains(centre);
-        return isExample && !title.StartsWith(mark, StringComparison.Ordinal) ? mark + title : title;
+        if (!Examples.Contains(owner))
+        {
+            return text;
+        }
+
+        var sentence = language switch
+        {
+            "en" => "This is a made-up example.",
+            "nn" => "Dette er eit oppdikta døme.",
+            _ => "Dette er et oppdiktet eksempel.",
+        };
+        return string.IsNullOrWhiteSpace(text) ? sentence : text.TrimEnd() + separator + sentence;
     }
 
-    /// <summary>A centre's text and its translation, both <see cref="MarkTitleIfExample"/>.</summary>
+    /// <summary>A centre's text and its translation, both after <see cref="MarkIfExample"/>.</summary>
     public ImmutableArray<UpdateText> MarkedTextsOf(string centre, UpdateText text, Translation? english)
     {
         UpdateText[] texts = english is null ? [text] : [text, new("en", english.Title, english.Text)];
-        return [.. texts.Select(it => it with { Title = MarkTitleIfExample(centre, it.Title, it.Language) })];
+        return [.. texts.Select(it => it with { Body = MarkIfExample(centre, it.Body, it.Language) })];
     }
 
     private DemoFile MergeWith(DemoFile more) =>
         new()
         {
+            Language = Language,
             Leader = more.Leader ?? Leader,
             Centres = [.. Centres, .. more.Centres],
             Organisations = [.. Organisations, .. more.Organisations],
@@ -101,15 +117,29 @@ internal sealed record DemoFile
             Offerings = [.. Offerings ?? [], .. more.Offerings ?? []],
         };
 
-    private static async Task<DemoFile> ReadSingleFile(string file, CancellationToken cancellation)
+    private static async Task<DemoFile> ReadSingleFile(string file, string language, CancellationToken cancellation)
     {
+        JsonSerializerOptions json = new(JsonSerializerDefaults.Web)
+        {
+            RespectRequiredConstructorParameters = true,
+            RespectNullableAnnotations = true,
+            Converters =
+            {
+                new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower),
+                new DemoText.Converter(language),
+                new DemoText.StringConverter(language),
+            },
+        };
         try
         {
             await using var stream = File.OpenRead(file);
             var demo = await JsonSerializer.DeserializeAsync<DemoFile>(stream, json, cancellation);
             return demo is null or { Extends: null, Centres: [], Organisations: [], Networks: [] }
                 ? throw new JsonException("it has no centres, organisations or networks. Use --empty for none.")
-                : demo;
+                : demo with
+                {
+                    Language = language,
+                };
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {
@@ -232,13 +262,14 @@ internal sealed record DemoFile
     internal sealed record Picture(string Name, string Alt, int FocusX = 50, int FocusY = 50);
 
     /// <summary>
-    /// A past activity with its date, period, month or year, or one that begins in <c>DaysAhead</c> days. Without
-    /// <c>Organisers</c>, it has those of the previous activity in its series. If there are none either, it is skipped.
+    /// A past activity with its date, period, month, year or <c>DaysAgo</c>, or one that begins in <c>DaysAhead</c>
+    /// days. Without <c>Organisers</c>, it has those of the previous activity in its series. If there are none either,
+    /// it is skipped. All its texts have the language of its title.
     /// </summary>
     internal sealed record Activity(
         string Id,
         ActivityKind Kind,
-        string Title,
+        DemoText Title,
         ActivityState State,
         ActivityFormat Format = ActivityFormat.Physical,
         ActivityFormat? PlannedFormat = null,
@@ -259,30 +290,40 @@ internal sealed record DemoFile
         int? DaysAhead = null,
         int? Seats = null,
         int? Participants = null,
-        int? Interested = null,
-        IReadOnlyList<string>? ParticipatingCentres = null,
+        int? DaysAgo = null,
+        IReadOnlyList<Session>? Programme = null,
+        Section? Minutes = null,
         IReadOnlyList<Question>? GroupWork = null,
         IReadOnlyList<string>? Invited = null,
         int SignUps = 0,
         int Cancellations = 0
     )
     {
-        /// <summary>The known period of a past activity; null for a future one.</summary>
+        /// <summary>The known period of a past activity; null if its day is counted from today.</summary>
         public string? Period =>
             Date ?? Month ?? Year?.ToString(CultureInfo.InvariantCulture) ?? (From is null ? null : $"{From}/{To}");
     }
 
-    /// <summary>A question of the group work, and the number of answers.</summary>
-    internal sealed record Question([property: JsonPropertyName("question")] string Asked, int Answers);
+    internal sealed record Session(TimeOnly Starts, TimeOnly Ends, string Title);
+
+    /// <summary>
+    /// A question of the group work, with what the groups said or, failing that, how many answers they gave.
+    /// </summary>
+    internal sealed record Question(
+        [property: JsonPropertyName("question")] string Asked,
+        int Answers = 0,
+        string? Notes = null
+    );
 
     internal sealed record Partner(string Id, PartnerRole Role);
 
     /// <summary>
-    /// Submitted by its deadline, or open for <c>DaysLeft</c> more days: being written, or <c>Signing</c>.
+    /// Submitted at its <c>Deadline</c> or <c>DaysAgo</c>, or else open for <c>DaysLeft</c> more days: being written,
+    /// or <c>Signing</c>. The response has the language of the title.
     /// </summary>
     internal sealed record Consultation(
         string Id,
-        string Title,
+        DemoText Title,
         string Issuer,
         string Lead,
         IReadOnlyList<string> Centres,
@@ -292,8 +333,19 @@ internal sealed record DemoFile
         bool Signing = false,
         string? Channel = null,
         IReadOnlyList<Document>? Documents = null,
-        IReadOnlyList<string>? Questions = null
-    );
+        IReadOnlyList<string>? Questions = null,
+        int? DaysAgo = null,
+        IReadOnlyList<Reservation>? Reservations = null,
+        IReadOnlyList<Suggestion>? Suggestions = null
+    )
+    {
+        public bool IsSubmitted => Deadline is not null || DaysAgo is not null;
+    }
+
+    internal sealed record Reservation(string Centre, string Text);
+
+    /// <summary>A centre's open suggestion to replace some words of the first section.</summary>
+    internal sealed record Suggestion(string Centre, string Replace, string With);
 
     internal sealed record Document(string Title, string Url);
 

@@ -16,7 +16,7 @@ namespace NetworkBackend.Silo.Demo;
 /// the event log. Naming another centre "Eksempel" (example) does not give the link access to it.</para>
 /// <para>Rejected alternative: One key for several organisations. A leader of one organisation could rotate the key,
 /// receive its new secret, and so gain access to the other organisations.</para>
-/// <para>Each start with <c>--sign-in-link</c> prints a new link, for the example centres that "Eksempelleder" still
+/// <para>Each start with <c>--sign-in-link</c> prints a new link, for the example centres that the person still
 /// leads. If the database does not have that person, no such link is printed.</para>
 /// </remarks>
 internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, TimeProvider clock)

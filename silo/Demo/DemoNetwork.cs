@@ -4,6 +4,7 @@ using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Silo.Demo;
@@ -13,21 +14,17 @@ namespace NetworkBackend.Silo.Demo;
 /// interrupted load is completed by the next one.
 /// </summary>
 /// <remarks>
-/// <para>The demo is also run on public servers, where nobody must mistake an example for a real service. The stored
-/// title and place of each example therefore say that it is an example, as in a title that begins with "Eksempel:".
-/// Every page, feed and calendar then shows that warning. Texts that users later write at an example centre get no such
-/// prefix, so only the centre's name shows that they are not real.</para>
+/// <para>The demo is also run on public servers, where nobody must mistake an example for a real service. The site has
+/// a banner, and the stored text of each example ends with a sentence that says that it is one. Feeds, calendars and
+/// letters then carry that sentence. Some calendars hide titles and texts for privacy, so the names of the examples'
+/// places begin with "Eksempel" too. Search engines are asked to skip the examples' pages, and their sign-up forms warn
+/// people not to enter real details.</para>
 /// <para>Rejected alternative: A flag <c>example</c> on every item. Every page and feed would need code to show the
 /// flag, and other people's feed readers and calendars would not.</para>
-/// <para>The news is dated in the month in which the server first started. Activities and deadlines are on working days
-/// after that start.</para>
+/// <para>The examples' dates are counted from the first start. Activities and deadlines are on working days.</para>
 /// <para>An example centre can invite another organisation to co-publish an update only if that organisation has staff,
 /// so that somebody can sign in and answer.</para>
 /// <para>Eksempelsenteret Midt is open around the clock, also on holidays.</para>
-/// <para>The titles of examples begin with "Eksempel:" or "Example:", also in feeds, calendars and the API. Some
-/// calendars hide the titles of events for privacy; in those, the location field says that an event is an example.
-/// Search engines are asked to skip the examples' pages, and their sign-up forms warn people not to enter real
-/// details.</para>
 /// </remarks>
 internal sealed class DemoNetwork(
     IGrainFactory grains,
@@ -37,16 +34,17 @@ internal sealed class DemoNetwork(
     DemoConsultations consultations,
     DemoActivities activities,
     DemoOfferings offerings,
+    SiloSettings settings,
     TimeProvider clock
 )
 {
     public async Task Load(string file, CancellationToken cancellation)
     {
-        var demo = await DemoFile.Read(file, cancellation);
+        var demo = await DemoFile.Read(file, settings.DemoLanguage, cancellation);
         var folder = Path.GetDirectoryName(file)!;
         await Task.WhenAll([
-            .. demo.Centres.Select(it => Load(it, Path.Combine(folder, "pictures"), cancellation)),
-            .. demo.Organisations.Select(it => Load(it, cancellation)),
+            .. demo.Centres.Select(it => Load(demo, it, Path.Combine(folder, "pictures"), cancellation)),
+            .. demo.Organisations.Select(it => Load(demo, it, cancellation)),
         ]);
         await Task.WhenAll(demo.Networks.Select(it => Load(it, cancellation)));
 
@@ -76,9 +74,13 @@ internal sealed class DemoNetwork(
             );
         }
 
-        foreach (var consultation in (demo.Consultations ?? []).Where(it => it.Deadline is not null))
+        foreach (var consultation in (demo.Consultations ?? []).Where(it => it.IsSubmitted))
         {
-            steps.Add((consultation.Deadline!.Value, () => consultations.Submit(consultation, cancellation)));
+            steps.Add(
+                (consultations.SubmissionTimeOf(consultation)!.Value, () =>
+                    consultations.Submit(consultation, cancellation)
+                )
+            );
         }
 
         foreach (var (_, publish) in steps.OrderBy(it => it.At))
@@ -89,12 +91,12 @@ internal sealed class DemoNetwork(
         await activities.AnnounceUpcoming(demo, cancellation);
     }
 
-    private async Task Load(DemoFile.Centre centre, string folder, CancellationToken cancellation)
+    private async Task Load(DemoFile demo, DemoFile.Centre centre, string folder, CancellationToken cancellation)
     {
         CentreProfile profile = new(
             Kind: centre.Kind,
             Name: centre.Name,
-            Summary: centre.Summary,
+            Summary: demo.MarkIfExample(centre.Id, centre.Summary, demo.Language, separator: " "),
             Place: centre.Place,
             Region: centre.Region,
             Site: centre.Site,
@@ -147,7 +149,7 @@ internal sealed class DemoNetwork(
         }
     }
 
-    private async Task Load(DemoFile.Organisation organisation, CancellationToken cancellation) =>
+    private async Task Load(DemoFile demo, DemoFile.Organisation organisation, CancellationToken cancellation) =>
         DemoSteps.ThrowIfRefused(
             await grains
                 .Member(new OrganisationId(organisation.Id))
@@ -158,7 +160,12 @@ internal sealed class DemoNetwork(
                         organisation.Name,
                         OrganisationNumber: null,
                         Municipality: null,
-                        Summary: organisation.Summary,
+                        Summary: demo.MarkIfExample(
+                            organisation.Id,
+                            organisation.Summary,
+                            demo.Language,
+                            separator: " "
+                        ),
                         RecoveryContacts: organisation.RecoveryContacts
                     ),
                     cancellation

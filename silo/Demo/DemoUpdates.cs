@@ -11,7 +11,7 @@ namespace NetworkBackend.Silo.Demo;
 internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, DemoFiles files, TimeProvider clock)
 {
     public DateTimeOffset PublicationTimeOf(DemoFile.Update update) =>
-        update.Published ?? DemoDates.DaysAgoWithinMonth(clock.GetUtcNow(), update.DaysAgo);
+        update.Published ?? DemoDates.MorningDaysAgo(clock.GetUtcNow(), update.DaysAgo);
 
     /// <summary>
     /// Drafts all updates. Those of one centre take turns, because they can share a picture or a file.

@@ -32,6 +32,9 @@ public sealed record SiloSettings
     /// <summary>The file with the demo network, loaded into an empty database; null for none.</summary>
     public string? DemoFile { get; init; }
 
+    /// <summary>The language of the demo's texts that cannot have translations: <c>nb</c> or <c>en</c>.</summary>
+    public string DemoLanguage { get; init; } = "nb";
+
     /// <summary>True to issue another operator key, because the first one was lost.</summary>
     public bool NewOperatorKey { get; init; }
 

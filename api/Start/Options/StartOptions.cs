@@ -60,6 +60,13 @@ internal sealed record StartOptions
     public string? Demo { get; init; }
 
     /// <summary>
+    /// The language in which the demo's activities, responses and profiles are loaded: en or nb. Its news and offerings
+    /// have both.
+    /// </summary>
+    [AllowedValues("en", "nb")]
+    public string DemoLanguage { get; init; } = "en";
+
+    /// <summary>
     /// A WordPress export (WXR) to import while the server runs, or a folder with all its parts: posts, pages and
     /// redirects from old URLs. Importing it again adds what is new.
     /// </summary>
@@ -299,6 +306,7 @@ internal sealed record StartOptions
             ConsultationListUrls = [.. ConsultationSourceUrls.OfType<Uri>()],
             Cluster = Advertise is null ? null : new(IPAddress.Parse(Advertise), SiloPort, GatewayPort),
             DemoFile = Empty ? null : Demo ?? Path.Combine(AppContext.BaseDirectory, "demo", "today.json"),
+            DemoLanguage = DemoLanguage,
         };
 
     /// <summary>The settings for telemetry.</summary>

@@ -79,13 +79,41 @@ def hall():
 <rect y="600" width="1600" height="60" fill="#8a5a37"/>{person(560, 480, 1.2, COATS[2], SKINS[2])}{person(1010, 480, 1.2, COATS[0], SKINS[0])}{person(1120, 480, 1.2, COATS[3], SKINS[1])}{rows}'''
 
 
+def house():
+    rng = random.Random(7)
+    stars = "".join(f'<circle cx="{rng.randrange(1600)}" cy="{rng.randrange(480)}" r="{rng.choice((2, 3, 4))}" fill="#d3e5e2"/>' for _ in range(70))
+    trees = "".join(
+        f'<path transform="translate({x} 830) scale({size})" d="M0 -260 L55 -160 H30 L80 -70 H45 L100 10 H-100 L-45 -70 H-80 L-30 -160 H-55Z" fill="#12383a"/>'
+        for x, size in ((150, 1.3), (320, 0.9), (1290, 1), (1460, 1.4)))
+    windows = "".join(
+        f'<g transform="translate({x} 600)"><rect width="130" height="130" fill="#ffcb52" stroke="#fbf8f2" stroke-width="12"/><path d="M65 0V130M0 65H130" stroke="#fbf8f2" stroke-width="8"/></g>'
+        for x in (555, 915))
+    return f'''<rect width="1600" height="1067" fill="#14323f"/>{stars}<circle cx="1300" cy="200" r="60" fill="#fff0c4"/>
+{hills(640, 220, "#24505c", 6)}{hills(800, 70, "#c5d8de", 9)}{trees}<path d="M740 840 H860 L1060 1067 H540Z" fill="#ffcb52" opacity=".45"/>
+<rect x="930" y="330" width="64" height="140" fill="#5b3a26"/><path d="M500 840 V540 L800 320 L1100 540 V840Z" fill="#b5402e"/>
+<path d="M460 560 L800 305 L1140 560" fill="none" stroke="#fbf8f2" stroke-width="40" stroke-linecap="round" stroke-linejoin="round"/>
+{windows}<circle cx="800" cy="470" r="38" fill="#ffcb52" stroke="#fbf8f2" stroke-width="10"/><rect x="740" y="620" width="120" height="220" fill="#ffe3a0" stroke="#fbf8f2" stroke-width="12"/>
+{person(800, 730, 0.8, COATS[1], SKINS[1])}{person(690, 880, 1.2, COATS[4], SKINS[0], True)}'''
+
+
+def workshop():
+    boxes = "".join(
+        f'<g transform="translate({x} {y})"><path d="M-45 0 V-90 L0 -130 L45 -90 V0Z" fill="{COATS[colour]}"/><path d="M-60 -82 L0 -138 L60 -82" fill="none" stroke="#5b3a26" stroke-width="14" stroke-linecap="round"/><circle cy="-66" r="15" fill="#3b2f2a"/></g>'
+        for x, y, colour in ((200, 300, 0), (350, 300, 1), (500, 300, 2), (610, 740, 4), (1010, 740, 0)))
+    return f'''<rect width="1600" height="1067" fill="#efe3cd"/><path d="M0 0H1600V1067H0Z" fill="url(#boards)"/><rect y="930" width="1600" height="137" fill="#c9b08a"/>
+<rect x="1100" y="110" width="360" height="270" fill="#cfe3e0" stroke="#fbf8f2" stroke-width="20"/><path d="M1280 110V380M1100 245H1460" stroke="#fbf8f2" stroke-width="12"/>
+<rect x="110" y="300" width="480" height="20" fill="#8a5a37"/><path d="M800 0V150" stroke="#3b2f2a" stroke-width="8"/><circle cx="800" cy="222" r="26" fill="#ffcb52"/><path d="M720 220 C720 120 880 120 880 220Z" fill="#1d5c55"/>
+{person(420, 530, 1.8, COATS[1], SKINS[2])}{person(810, 520, 1.8, COATS[2], SKINS[0])}{person(1200, 530, 1.8, COATS[3], SKINS[1])}
+<rect x="220" y="740" width="1160" height="60" rx="8" fill="#d9a871"/><path d="M300 800V990M1300 800V990M300 900H1300" stroke="#8a5a37" stroke-width="40"/>{boxes}'''
+
+
 DEFINITIONS = '''<defs><linearGradient id="dusk" x2="0" y2="1"><stop offset="0" stop-color="#4d5b86"/><stop offset=".45" stop-color="#d98f74"/><stop offset=".6" stop-color="#f3c48d"/></linearGradient>
 <pattern id="boards" width="1600" height="120" patternUnits="userSpaceOnUse"><path d="M0 119H1600" stroke="#d8c6a4" stroke-width="4"/></pattern></defs>'''
 
 
 def main():
     with tempfile.TemporaryDirectory() as folder:
-        for name, scene in (("bal", fire), ("bord", table), ("stand", stand), ("sal", hall)):
+        for name, scene in (("bal", fire), ("bord", table), ("stand", stand), ("sal", hall), ("hus", house), ("verksted", workshop)):
             page, drawn = pathlib.Path(folder, f"{name}.html"), pathlib.Path(folder, f"{name}.png")
             page.write_text(f'<!doctype html><body style="margin:0"><svg xmlns="http://www.w3.org/2000/svg" width="1600" height="1067" viewBox="0 0 1600 1067">{DEFINITIONS}{scene()}</svg>', "utf-8")
             subprocess.run(["chromium", "--headless", "--no-sandbox", "--hide-scrollbars", "--window-size=1600,1067", f"--screenshot={drawn}", page.as_uri()], check=True, capture_output=True)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -16,7 +17,7 @@ namespace NetworkBackend.Tests.Demo;
 
 /// <summary>The first five minutes of somebody who has started the server.</summary>
 [Trait("Size", "rest")]
-public sealed class TryingTheDemo : IAsyncLifetime
+public sealed partial class TryingTheDemo : IAsyncLifetime
 {
     private static readonly string[] examples = ["eksempel-mjosa", "eksempel-midt", "eksempel-lagen", "eksempel-fjell"];
     private static readonly CancellationToken none = CancellationToken.None;
@@ -64,7 +65,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
         {
             var news = await Grains.FeedQueries.Page(FeedId.OfCentre(new(centre)), long.MaxValue, 100, none);
             var newest = news.First(it => it.Texts.Any(text => text.Language == "en"));
-            Assert.InRange(Oslo.DayOf(newest.Published), new(today.Year, today.Month, 1), today);
+            Assert.InRange(Oslo.DayOf(newest.Published), today.AddDays(-1), today);
 
             var tasks = (await Grains.WaitingQueries.List(Caller.System, new(centre), null, 100, none)).Value;
             Assert.Equal(
@@ -75,10 +76,10 @@ public sealed class TryingTheDemo : IAsyncLifetime
                     WaitingTypes.Signature,
                     WaitingTypes.Consent,
                 ],
-                tasks.Select(it => it.Type).Order(StringComparer.Ordinal)
+                tasks.Select(it => it.Type).Where(it => it != WaitingTypes.Discussion).Order(StringComparer.Ordinal)
             );
+            Assert.Equal(centre == "eksempel-mjosa", tasks.Any(it => it.Type == WaitingTypes.Discussion));
             Assert.DoesNotContain(tasks, it => it.Deadline <= gateway.Loaded);
-            Assert.All(tasks, it => Assert.StartsWith("Eksempel: ", it.Title, StringComparison.Ordinal));
             var course = tasks.Single(it => it.Type == WaitingTypes.Call).Activity!.Value;
             Assert.Equal(1, (await Grains.Activity(course).Get(Caller.System, none)).Value!.Pools.Single().Waiting);
         }
@@ -88,14 +89,17 @@ public sealed class TryingTheDemo : IAsyncLifetime
     {
         foreach (var centre in examples)
         {
-            AreMarked(await TitlesInFeed(centre));
-            AreMarked(await InCalendar($"centres/{centre}", "SUMMARY"));
+            Assert.All(await ItemsInFeed(centre), it => Assert.Matches(ExampleSentence(), it));
+            AreMarked(await InCalendar($"centres/{centre}", "DESCRIPTION"), "oppdiktet eksempel");
+            Assert.DoesNotContain(await TitlesInFeed(centre), it =>
+                it.StartsWith("Eksempel", StringComparison.Ordinal)
+            );
 
             // Discreet calendars leave the title out.
             AreMarked(await InCalendar($"centres/{centre}/offerings", "LOCATION"));
         }
 
-        Assert.DoesNotContain(await TitlesInFeed("sagatun"), it => it.Contains("Eksempel", StringComparison.Ordinal));
+        Assert.DoesNotContain(await ItemsInFeed("sagatun"), it => it.Contains("oppdikt", StringComparison.Ordinal));
         var open = (await gateway.Public.Get("/v1/activities?state=open")).Items.First().GetProperty("id");
         AreMarked(await InCalendar($"appointments/{open}", "LOCATION"));
         Assert.Contains(
@@ -104,10 +108,10 @@ public sealed class TryingTheDemo : IAsyncLifetime
             StringComparison.Ordinal
         );
 
-        static void AreMarked(string[] titles)
+        static void AreMarked(string[] texts, string mark = "eksempel")
         {
-            Assert.NotEmpty(titles);
-            Assert.All(titles, it => Assert.Contains("eksempel", it, StringComparison.OrdinalIgnoreCase));
+            Assert.NotEmpty(texts);
+            Assert.All(texts, it => Assert.Contains(mark, it, StringComparison.OrdinalIgnoreCase));
         }
     }
 
@@ -221,9 +225,16 @@ public sealed class TryingTheDemo : IAsyncLifetime
         return [.. feed.Descendants("item").Select(it => it.Element("title")!.Value)];
     }
 
+    private async Task<string[]> ItemsInFeed(string centre)
+    {
+        var feed = XDocument.Parse(await gateway.Public.Http.GetStringAsync($"/feeds/centres/{centre}.rss"));
+        return [.. feed.Descendants("item").Select(it => it.Value)];
+    }
+
     private async Task<string[]> InCalendar(string calendar, string property)
     {
-        var lines = (await gateway.Public.Http.GetStringAsync($"/calendars/{calendar}.ics")).Split('\n');
+        var folded = await gateway.Public.Http.GetStringAsync($"/calendars/{calendar}.ics");
+        var lines = folded.Replace("\r\n ", "", StringComparison.Ordinal).Split('\n');
         return [.. lines.Where(it => it.StartsWith(property, StringComparison.Ordinal))];
     }
 
@@ -237,13 +248,18 @@ public sealed class TryingTheDemo : IAsyncLifetime
         foreach (var address in links.Select(it => it.GetAttribute("href")!))
         {
             await visitor.Open(address);
-            var isExample = visitor.Page.Title!.StartsWith("Eksempel: ", StringComparison.Ordinal);
+            var isExample = ExampleSentence().IsMatch(visitor.Page.QuerySelector("main")!.TextContent);
+            Assert.Single(visitor.Page.QuerySelectorAll(".demo"));
             Assert.Equal(
                 (address, isExample),
                 (address, visitor.Page.QuerySelector("meta[name=robots][content*=noindex]") is not null)
             );
         }
     }
+
+    /// <summary>A response's announcement and an open consultation say it only by their issuer.</summary>
+    [GeneratedRegex("oppdiktet eksempel|oppdikta døme|Eksempeldepartementet|Eksempeldirektoratet")]
+    private static partial Regex ExampleSentence();
 
     private sealed class DemoGateway : RunningGateway
     {

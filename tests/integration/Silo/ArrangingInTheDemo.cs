@@ -45,17 +45,15 @@ public sealed class ArrangingInTheDemo
             (await silo.Grains.ActivityQueries.List(Caller.Public, ofSeries, null, 10, none)).Select(it => it.Id)
         );
         var (real, before) = (series[0], series[1]);
-        Assert.Equal(
-            (ActivityFormat.Digital, 1, "550 meldte interesse."),
-            (real.Format, real.Sequence, real.Profile.Summary)
-        );
+        var counted = (await silo.Grains.Activity(before.Id).Get(Caller.System, none)).Value!.Counted;
+        Assert.Equal((ActivityFormat.Digital, 1, null), (real.Format, real.Sequence, real.Profile.Summary));
         Assert.Equal(
             "Finansieringen kom ikke på plass, så konferansen ble skalert ned til et digitalt arrangement.",
             real.Reason
         );
         Assert.Equal(
-            (ActivityFormat.Physical, "Gardermoen", "250 deltok."),
-            (before.Format, before.Profile.Place, before.Profile.Summary)
+            (ActivityFormat.Physical, "Gardermoen", 250),
+            (before.Format, before.Profile.Place, counted?.Physical)
         );
         Assert.Contains(await List(silo), activity =>
             activity
@@ -81,7 +79,6 @@ public sealed class ArrangingInTheDemo
             )
         );
 
-        // Two of the file have no centre that arranged them.
         Assert.Equal(7, (await List(silo)).Count);
         Assert.All(await List(silo), it =>
             Assert.All(it.Pools, pool => Assert.Equal((0, 0), (pool.Taken, pool.Waiting)))

@@ -42,6 +42,12 @@ public class StartingAndStopping
         await using (var first = await Server.On(database, "--demo-network"))
         {
             Assert.Equal("loaded", first.Line("Demo network"));
+            Assert.EndsWith("/en", first.Line("Site").Split(' ')[0], StringComparison.Ordinal);
+            Assert.Contains(
+                "Recovery conference",
+                await first.Client.GetStringAsync("/v1/activities?state=open"),
+                StringComparison.Ordinal
+            );
             Assert.Equal(0, await first.Stop());
             Assert.DoesNotContain("logg-inn", first.Output, StringComparison.Ordinal);
         }

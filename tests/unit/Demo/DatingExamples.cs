@@ -14,11 +14,11 @@ public class DatingExamples
     ];
 
     [Fact]
-    public void demo_news_is_dated_in_the_current_month_and_in_order() => Assert.All(moments, now =>
+    public void demo_news_is_dated_so_many_days_ago_and_never_in_the_future() => Assert.All(moments, now =>
         {
-            var (older, newer) = (DemoDates.DaysAgoWithinMonth(now, 6), DemoDates.DaysAgoWithinMonth(now, 0));
+            var (older, newer) = (DemoDates.MorningDaysAgo(now, 6), DemoDates.MorningDaysAgo(now, 0));
             Assert.InRange(newer, older, now);
-            Assert.Equal(Oslo.DayOf(now).Month, Oslo.DayOf(older).Month);
+            Assert.Equal(Oslo.DayOf(now).AddDays(-6), Oslo.DayOf(older));
         });
 
     [Theory]
@@ -31,6 +31,10 @@ public class DatingExamples
         var planned = DemoDates.WorkingDayAhead(TestClock.OrdinaryDay, daysAhead);
         Assert.Equal((month, day), (planned.Month, planned.Day));
     }
+
+    [Fact]
+    public void a_past_demo_date_moves_back_from_a_weekend() =>
+        Assert.Equal(new DateOnly(2026, 10, 30), DemoDates.WorkingDayAgo(TestClock.OrdinaryDay, 2));
 
     [Fact]
     public void an_always_open_demo_centre_stays_open_for_58_days_without_a_season_question() =>

@@ -26,7 +26,7 @@ public class TheConferenceOf2023
         centres[0],
         Profile with
         {
-            Title = real.GetProperty("title").GetString()!,
+            Title = real.GetProperty("title").GetProperty("nb").GetString()!,
             Place = before.GetProperty("place").GetString(),
         },
         Planned(),
@@ -39,7 +39,7 @@ public class TheConferenceOf2023
 
     private static readonly ShapeChange overTheNet = To(ActivityShape.Digital) with
     {
-        Reason = real.GetProperty("whyChanged").GetString()!,
+        Reason = real.GetProperty("whyChanged").GetProperty("nb").GetString()!,
     };
     private static readonly Activity waited = Everybody();
     private static readonly Activity held = waited.After(Become(waited));
