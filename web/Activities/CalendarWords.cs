@@ -12,7 +12,7 @@ internal static class CalendarWords
         public string JustComeMeans => words[
             "Står det «Bare kom», er det bare å komme.",
             "Står det «Berre kom», er det berre å kome.",
-            "If it says ‘Just come’, you can simply turn up."];
+            "Anything marked ‘Drop in’ needs no booking."];
         public string SeeWhatIsOpen => words[
             "Se hvilke sentre som har åpent", "Sjå kva senter som har ope", "See which centres are open"];
         public string HereItIs => words["Her er det", "Her er det", "Where it is"];
@@ -39,7 +39,7 @@ internal static class CalendarWords
         public string NoActivities => words[
             "Ingen kurs eller treff her nå.",
             "Ingen kurs eller treff her no.",
-            "There are no courses or gatherings here just now."];
+            "There are no courses or gatherings here at the moment."];
         public string CalendarFeed => words[
             "Aktiviteter i kalenderen din", "Aktivitetar i kalenderen din", "Activities in your calendar"];
         public string Where => words["Hvor", "Kvar", "Where"];
@@ -62,9 +62,9 @@ internal static class CalendarWords
         public string SubscriptionMeans => words[
             "Et abonnement får med endringer, men kan ligge et døgn etter.",
             "Eit abonnement får med endringar, men kan liggje eit døgn etter.",
-            "A subscription picks up changes, but can be a day late."];
+            "A subscription updates itself, but changes can take a day to appear."];
         public string OtherWaysToCalendar => words[
-            "På Android, eller som fil", "På Android, eller som fil", "On Android, or as a file"];
+            "På Android, eller som fil", "På Android, eller som fil", "Android and other options"];
         public string SubscribeOnComputer => words[
             "Bruker du Google Kalender, må du abonnere fra en datamaskin. Legg til denne nettadressen:",
             "Bruker du Google Kalender, må du abonnere frå ei datamaskin. Legg til denne nettadressa:",

@@ -10,9 +10,9 @@ internal static class ParticipationWords
 {
     extension(SiteWords words)
     {
-        public string DropInLabel => words["Bare kom", "Berre kom", "Just come"];
+        public string DropInLabel => words["Bare kom", "Berre kom", "Drop in"];
         public string WhereYouAre => words["Der du er, på nett", "Der du er, på nett", "Online, wherever you are"];
-        public string UnderWayLabel => words["pågår", "i gang", "under way"];
+        public string UnderWayLabel => words["pågår", "i gang", "in progress"];
         public string Until => words["til", "til", "until"];
 
         /// <summary>Where somebody has to go, with the street if it is known; null if nothing is.</summary>
@@ -75,8 +75,8 @@ internal static class ParticipationWords
 
             var left = activity.Pools.Sum(FreeSeatsIn);
             return left == 1
-                ? words["1 plass igjen", "1 plass igjen", "1 seat left"]
-                : $"{left} {words["plasser igjen", "plassar igjen", "seats left"]}";
+                ? words["1 plass igjen", "1 plass igjen", "1 place left"]
+                : $"{left} {words["plasser igjen", "plassar igjen", "places left"]}";
         }
     }
 

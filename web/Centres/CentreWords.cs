@@ -11,29 +11,29 @@ internal static class CentreWords
         public string FindACentre => words["Finn et senter", "Finn eit senter", "Find a centre"];
         public string Nearest => words["Nærmest", "Nærmast", "Nearest to"];
         public string NearestOpen => words[
-            "Nærmeste som er åpent nå", "Nærmaste som er ope no", "The nearest that is open now"];
+            "Nærmeste som er åpent nå", "Nærmaste som er ope no", "Nearest centre open now"];
         public string ToCallOnly => words[
             "Disse kan du ringe, men ikke besøke",
             "Desse kan du ringje, men ikkje besøkje",
-            "You can ring these, but not visit"];
+            "Centres you can call but not visit"];
         public string FirstTime => words["Første gang?", "Første gong?", "First time?"];
         public string FindTheWay => words["Finn fram", "Finn fram", "How to get there"];
-        public string Write => words["Skriv til senteret", "Skriv til senteret", "Write to the centre"];
-        public string OpenMap => words["Åpne i kart", "Opne i kart", "Open the map"];
-        public string Checked => words["Tidene ble sjekket", "Tidene vart sjekka", "The hours were checked on"];
+        public string Write => words["Skriv til senteret", "Skriv til senteret", "E-mail the centre"];
+        public string OpenMap => words["Åpne i kart", "Opne i kart", "View on a map"];
+        public string Checked => words["Tidene ble sjekket", "Tidene vart sjekka", "Opening hours last checked on"];
         public string WhatIsOnHere => words["Dette skjer her", "Dette skjer her", "What’s on here"];
         public string MorePages => words["Flere sider", "Fleire sider", "More pages"];
-        public string NewFromHere => words["Nytt herfra", "Nytt herifrå", "News from here"];
+        public string NewFromHere => words["Nytt herfra", "Nytt herifrå", "Latest news"];
         public string SendingSomebody => words[
-            "Skal du sende noen hit?", "Skal du sende nokon hit?", "Are you sending someone here?"];
+            "Skal du sende noen hit?", "Skal du sende nokon hit?", "Suggesting us to someone?"];
         public string NoReferral => words[
             "Fastleger, kommuner og pårørende: Ingen trenger henvisning.",
             "Fastlegar, kommunar og pårørande: Ingen treng tilvising.",
-            "GPs, municipalities and families: nobody needs a referral."];
+            "For GPs, local services and families: no referral is needed."];
         public string RingTogether => words[
             "Ring oss gjerne mens dere sitter sammen.",
             "Ring oss gjerne medan de sit saman.",
-            "You are welcome to ring us while you are together."];
+            "You are welcome to call us together."];
         public string OneSheet => words[
             "Denne siden kan skrives ut på ett ark.",
             "Denne sida kan skrivast ut på eitt ark.",
@@ -47,14 +47,14 @@ internal static class CentreWords
         public string IsClosedForGood => words[
             "Dette senteret finnes ikke lenger.",
             "Dette senteret finst ikkje lenger.",
-            "This centre has closed for good."];
+            "This centre has closed permanently."];
         public string GoTo => words["Gå til", "Gå til", "Go to"];
-        public string NewsFromThen => words["Nytt fra den gang", "Nytt frå den gongen", "News from that time"];
+        public string NewsFromThen => words["Nytt fra den gang", "Nytt frå den gongen", "Past news"];
         public string SeeAlso => words["Se også", "Sjå òg", "See also"];
         public string Tagline => words[
             "Et sted å gå når livet er vanskelig. Drevet av folk som har vært der selv.",
             "Ein stad å gå når livet er vanskeleg. Driven av folk som har vore der sjølve.",
-            "Somewhere to go when life is hard. Run by people who have been there themselves."];
+            "Somewhere to go when life is hard. Run by people who have been there."];
         public string Centres => words["Sentre", "Senter", "Centres"];
         public string Address => words["Adresse", "Adresse", "Address"];
         public string OpeningHours => words["Åpningstider", "Opningstider", "Opening hours"];
@@ -62,11 +62,11 @@ internal static class CentreWords
         public string Departments => words["Avdelinger", "Avdelingar", "Branches"];
         public string StandsFor => words["Verdiene våre", "Verdiane våre", "Our values"];
         public string JustComeNow => words[
-            "Bare kom. Du trenger ingen avtale.", "Berre kom. Du treng ingen avtale.", "Just come. You do not need an appointment."];
+            "Bare kom. Du trenger ingen avtale.", "Berre kom. Du treng ingen avtale.", "Just drop in. You do not need an appointment."];
         public string NoCallInOpeningHours => words[
             "I åpningstiden trenger du ikke å ringe først.",
             "I opningstida treng du ikkje å ringje først.",
-            "During opening hours, you do not need to ring first."];
+            "You do not need to call first during opening hours."];
         public string AtOtherTimes => words["Til andre tider", "Til andre tider", "At other times"];
         public string FreeWithoutReferral => words[
             "Det er gratis, og du trenger ingen henvisning.",
@@ -78,7 +78,7 @@ internal static class CentreWords
         {
             StepFreeEntrance.Yes => words["Trinnfri", "Trinnfri", "Step-free"],
             StepFreeEntrance.No => words["Har trinn", "Har trinn", "Has steps"],
-            _ => words["Ikke oppgitt om den er trinnfri", "Ikkje oppgitt om han er trinnfri", "Not stated whether it is step-free"],
+            _ => words["Ikke oppgitt om den er trinnfri", "Ikkje oppgitt om han er trinnfri", "No information on step-free access"],
         };
 
         /// <summary>A sentence about the entrance; null if the centre has not answered.</summary>
@@ -97,7 +97,7 @@ internal static class CentreWords
             .. canRing ? [words[
                 "Du kan ringe først og spørre hvordan det er der.",
                 "Du kan ringje først og spørje korleis det er der.",
-                "You can ring first and ask what it is like."]] : Array.Empty<string>(),
+                "You can call first and ask what to expect."]] : Array.Empty<string>(),
             words["Du kan ta med deg noen.", "Du kan ta med deg nokon.", "You can bring someone with you."],
         ];
     }

@@ -115,13 +115,15 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             PageSize,
             cancellation
         );
+        var sent = found.Where(it => it.Response == ResponseState.Submitted);
+        var current = found.Where(it =>
+            it is { Response: ResponseState.Submitted } or { State: not ConsultationState.Closed }
+        );
+
+        // The newest sent response comes first, because open consultations have nothing to read yet.
         return await WithSubmissions(
             grains,
-            [
-                .. found
-                    .Where(it => it is { Response: ResponseState.Submitted } or { State: not ConsultationState.Closed })
-                    .Take(number),
-            ],
+            [.. sent.Take(1).UnionBy(current, it => it.Id).Take(number)],
             cancellation
         );
     }

@@ -16,8 +16,8 @@ public sealed record RegionalNews(CentreView Centre, FeedEntry? NewestUnshownIte
 /// <param name="RegionalCentreNews">The regional centres, whether or not they take visits.</param>
 internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArray<RegionalNews> RegionalCentreNews)
 {
-    private const int MostStories = 6;
-    private const int MostJoint = 4;
+    private const int MostStories = 5;
+    private const int MostJoint = 3;
 
     /// <summary>The network has five. The page links to all centres, and stays small however many there are.</summary>
     private const int MostCentres = 12;

@@ -4,6 +4,7 @@ using NetworkBackend.OpenDoors;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.OpenDoors;
 
 namespace NetworkBackend.Web.Front;
@@ -29,8 +30,12 @@ public sealed record ShownFront(
 /// <summary>Renders the front page.</summary>
 internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
 {
-    private const int ActivitiesShown = 6;
-    private const int ShownOfADay = 3;
+    private const int ActivitiesShown = 3;
+    private const int ShownOfADay = 2;
+
+    /// <summary>Each day is a column, and a wide screen has room for three in a row.</summary>
+    private const int DaysShown = 3;
+
     private const int ConsultationsShown = 2;
 
     public ImmutableArray<string> RootSegments => [];
@@ -61,15 +66,16 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
             LaterActivities = ActivitiesShown,
             MostOfADay = ShownOfADay,
         };
-        var soon = grains.AgendaQueries.Read(glimpse, null, ActivitiesShown + ShownOfADay, cancellation);
+        var soon = grains.AgendaQueries.Read(glimpse, null, DaysShown * ShownOfADay, cancellation);
         var consultations = ConsultationPages.ReadLatest(grains, ConsultationsShown, cancellation);
         var newest = await FrontNews.ReadNewestEntries(grains, at, cancellation);
         var signed = await consultations;
         var news = FrontNews.ChooseStories(newest, at, signed.Select(it => it.Submission?.Update).OfType<UpdateId>());
         var toVisit = OpenCentresOnPages.SplitByVisitOrCall(await doors).ToVisit;
+        var days = (await soon).Items.GroupBy(it => it.ListedUnder(at.Today));
         ShownFront front = new(
             toVisit,
-            (await soon).Items,
+            [.. days.Take(DaysShown).SelectMany(it => it)],
             news.Stories.FirstOrDefault(),
             [.. news.Stories.Skip(1)],
             signed

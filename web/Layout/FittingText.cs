@@ -26,5 +26,5 @@ internal static class FittingText
     public static string Shorten(string text, int letters = 160) =>
         text.Length <= letters
             ? text
-            : $"{text[..(text.LastIndexOf(' ', letters) is > 0 and var end ? end : letters)]} …";
+            : $"{text[..(text.LastIndexOf(' ', letters) is > 0 and var end ? end : letters)]}\u00a0…";
 }

@@ -38,7 +38,7 @@ public static class HelpNumbers
             new(
                 "116 117",
                 words["legevakt", "legevakt", "urgent care"],
-                words["Legevakta der du er", "Legevakta der du er", "The out-of-hours doctor where you are"]
+                words["Legevakta der du er", "Legevakta der du er", "Your local out-of-hours doctor"]
             ),
             new(
                 "116 123",

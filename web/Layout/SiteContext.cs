@@ -79,11 +79,14 @@ public sealed record SiteContext(SiteWords Words, string PublicOrigin, string Pa
     public string PagePathOf(OrganisationId id) => IsMemberOrganisation(id) ? Links.PathOfMember(id) : Links.PathOf(id);
 
     /// <summary>
-    /// True for a centre of the demo network that exists only to show the site. Its name begins with "Eksempel", and
-    /// pages with it say so.
+    /// True for a centre of the demo network that exists only to show the site. Its name begins with "Eksempel".
     /// </summary>
     public bool IsExampleCentre(OrganisationId centre) =>
         NameOf(centre).StartsWith("Eksempel", StringComparison.Ordinal);
+
+    /// <summary>True while an example organisation exists. Every page then says so.</summary>
+    public bool HasExamples =>
+        Centres.Any(it => IsExampleCentre(it.Id)) || MemberOrganisations.Any(it => IsExampleCentre(it.Id));
 
     /// <summary>Returns the name of a network; its id if it is unknown.</summary>
     public string NameOf(NetworkId id) => Networks.FirstOrDefault(it => it.Id == id)?.Profile.Name ?? id.Value;

@@ -19,18 +19,18 @@ internal static class MaterialWords
             "Rapportar, hefte, kort og filmar som sentera har laga. Bruk dei fritt.",
             "Reports, booklets, cards and films made by the centres. Use them freely."];
         public string AllKinds => words["Alt", "Alt", "Everything"];
-        public string WhatKind => words["Slag", "Slag", "Kind"];
-        public string WhomFor => words["For hvem", "For kven", "Who for"];
+        public string WhatKind => words["Slag", "Slag", "Type"];
+        public string WhomFor => words["For hvem", "For kven", "Audience"];
         public string InLanguage => words["Språk", "Språk", "Language"];
         public string AboutWhat => words["Tema", "Tema", "Topic"];
         public string OlderMaterials => words["Flere ressurser", "Fleire ressursar", "More materials"];
         public string NoMaterials => words[
-            "Vi har ikke noe slikt ennå.", "Vi har ikkje noko slikt enno.", "We have nothing like that yet."];
+            "Vi har ikke noe slikt ennå.", "Vi har ikkje noko slikt enno.", "No materials match yet."];
         public string SeeAllMaterials => words["Se alle ressursene", "Sjå alle ressursane", "See all materials"];
         public string Download => words["Last ned", "Last ned", "Download"];
         public string OlderVersions => words["Eldre versjoner", "Eldre versjonar", "Older versions"];
         public string IsReplaced => words[
-            "gammel, erstattet av en ny", "gammal, erstatta av ein ny", "old, replaced by a new one"];
+            "gammel, erstattet av en ny", "gammal, erstatta av ein ny", "replaced by a newer version"];
         public string Watch => words["Se filmen", "Sjå filmen", "Watch the film"];
         public string Listen => words["Lytt", "Lytt", "Listen"];
         public string Captioned => words["med teksting", "med teksting", "with subtitles"];

@@ -10,13 +10,13 @@ internal static class NetworkWords
     extension(SiteWords words)
     {
         public string Networks => words["Nettverk", "Nettverk", "Networks"];
-        public string Follow => words["Følg med", "Følg med", "Follow along"];
+        public string Follow => words["Følg med", "Følg med", "Stay up to date"];
         public string Goals => words["Mål", "Mål", "Goals"];
-        public string Members => words["Hvem er med", "Kven er med", "Who takes part"];
+        public string Members => words["Hvem er med", "Kven er med", "Members"];
         public string ClosedNetwork => words[
             "Nettverket er avsluttet.", "Nettverket er avslutta.", "The network has ended."];
         public string ShowAllOf(int count) => words[$"Vis alle {count}", $"Vis alle {count}", $"Show all {count}"];
-        public string FormerMembers => words["Hvem var med", "Kven var med", "Who took part"];
+        public string FormerMembers => words["Hvem var med", "Kven var med", "Former members"];
         public string AccordingToCoordinator => words[
             "Med ifølge koordinatoren", "Med ifølgje koordinatoren", "Taking part according to the coordinator"];
         public string TotalAndRecorded(int all, int recorded) => words[
@@ -38,7 +38,7 @@ internal static class NetworkWords
             "Trenger du et sted å gå?",
             "Treng du ein stad å gå?",
             "Do you need somewhere to go?"];
-        public string TakesPartIn => words["Med i", "Med i", "Takes part in"];
+        public string TakesPartIn => words["Med i", "Med i", "Member of"];
         public string PartOf => words["Hører til", "Høyrer til", "Part of"];
 
         public string NameOfNetworkKind(NetworkKind kind) => kind switch

@@ -56,7 +56,7 @@ internal static class OccurrenceWords
         public string? LabelOf(WayToJoin way) => way switch
         {
             WayToJoin.WalkIn => words.DropInLabel,
-            WayToJoin.Call => words["Bare ring", "Berre ring", "Just ring"],
+            WayToJoin.Call => words["Bare ring", "Berre ring", "Just call"],
             WayToJoin.ContactFirst => words.RingBefore,
             WayToJoin.SignUp => words.SignUpHere,
             WayToJoin.WaitingList => words.DisplayName(ActivityState.Full),
@@ -101,7 +101,7 @@ internal static class OccurrenceWords
                 "Vi har hatt ein teknisk feil, så tid og stad kan vere endra.",
                 "We have had a technical fault, so the time and place may have changed."],
             OccurrenceCause.HostDeclined =>
-                words["Stedet er ikke avklart.", "Staden er ikkje avklart.", "The place is not settled."],
+                words["Stedet er ikke avklart.", "Staden er ikkje avklart.", "The venue is not confirmed."],
             OccurrenceCause.Unchecked => words.DoubtMeans,
             _ => null,
         };

@@ -17,8 +17,8 @@ internal static class OfferingWords
     {
         public string ThisWeek => words["Denne uka", "Denne veka", "This week"];
         public string NextWeek => words["Neste uke", "Neste veke", "Next week"];
-        public string WeekBefore => words["Uka før", "Veka før", "The week before"];
-        public string MoreThisWeek => words["Vis mer av uka", "Vis meir av veka", "Show more of the week"];
+        public string WeekBefore => words["Uka før", "Veka før", "Previous week"];
+        public string MoreThisWeek => words["Vis mer av uka", "Vis meir av veka", "Show more this week"];
         public string AllThatIsOnHere => words["Alt som skjer her", "Alt som skjer her", "Everything that’s on here"];
         public string AtCentre => words["hos", "hos", "at"];
         public string GroupsInCalendar => words[
@@ -37,26 +37,27 @@ internal static class OfferingWords
         public string EmptyWeek => words[
             "Vi vet ikke om noe som skjer da.",
             "Vi veit ikkje om noko som skjer då.",
-            "We do not know of anything that’s on then."];
+            "Nothing is listed for those days."];
         public string NothingNear => words[
             "Det er langt til nærmeste senter, og vi vet ikke om noe i nærheten disse dagene.",
             "Det er langt til nærmaste senter, og vi veit ikkje om noko i nærleiken desse dagane.",
-            "The nearest centre is far away, and we do not know of anything nearby on these days."];
+            "The nearest centre is a long way off, and nothing is listed nearby on these days."];
         public string OnlineOrByTelephone => words["på nett eller telefon", "på nett eller telefon", "online or by phone"];
         public string FromWhereverYouAre => words["På nett og telefon", "På nett og telefon", "Online and by phone"];
-        public string AnyTime => words["Når det passer for deg", "Når det passar for deg", "When it suits you"];
+        public string AnyTime => words["Når det passer for deg", "Når det passar for deg", "By arrangement"];
         public string WeekLabel(int number) => string.Create(CultureInfo.InvariantCulture, $"{words["Uke", "Veke", "Week"]} {number}");
 
         public string NeutralTitle => words[
             "Der står det ikke hva det heter, så andre kan se kalenderen din.",
             "Der står det ikkje kva det heiter, så andre kan sjå kalenderen din.",
-            "It does not show the name, in case others see your calendar."];
+            "The name is hidden, in case others see your calendar."];
+        public string AlsoOn => words["Også", "Òg", "Also on"];
         public string When => words["Når?", "Når?", "When?"];
-        public string NextDates => words["De neste gangene", "Dei neste gongene", "The next dates"];
+        public string NextDates => words["De neste gangene", "Dei neste gongene", "Upcoming dates"];
         public string AddressOnContact => words[
             "Du får adressen når du tar kontakt.",
             "Du får adressa når du tek kontakt.",
-            "You get the address when you get in touch."];
+            "Get in touch for the address."];
         public string EasyToUse => words["Lett å komme til", "Lett å kome til", "Accessibility"];
         public string ForWhom => words["Hvem er det for?", "Kven er det for?", "Who is it for?"];
         public string ForEverybody => words["For alle", "For alle", "For everyone"];
@@ -73,16 +74,16 @@ internal static class OfferingWords
         public string BreakMeans => words[
             "Ring og spør når det begynner igjen.",
             "Ring og spør når det byrjar igjen.",
-            "Ring and ask when it starts again."];
+            "Call to ask when it starts again."];
         public string MayBeOutdated => words[
             "Noe av det som står her, kan være endret.", "Noko av det som står her, kan vere endra.", "Some of this may have changed."];
         public string DoubtMeans => words[
             "Det er lenge siden noen sjekket om dette fortsatt stemmer.",
             "Det er lenge sidan nokon sjekka om dette framleis stemmer.",
-            "It is a long time since anyone checked that this is still right."];
+            "These details have not been checked for a while."];
         public string WhatIsOnThere => words["Denne uka nær", "Denne veka nær", "This week near"];
 
-        public string RingBefore => words["Ring først", "Ring først", "Ring first"];
+        public string RingBefore => words["Ring først", "Ring først", "Call first"];
 
         /// <summary>Says how people come, e.g. "Ring først".</summary>
         public string HowToCome(OfferingView offering, DateOnly today) => offering switch

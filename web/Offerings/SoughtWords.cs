@@ -21,7 +21,7 @@ internal static class SoughtWords
         public string AllOfIt => words["Alt", "Alt", "Everything"];
         public string LabelOf(Sought sought) => sought switch
         {
-            Sought.JustCome => words["Bare kom", "Berre kom", "Just come"],
+            Sought.JustCome => words["Bare kom", "Berre kom", "Drop in"],
             Sought.Groups => words["Grupper", "Grupper", "Groups"],
             _ => words["Pårørende", "Pårørande", "Family and friends"],
         };

@@ -26,23 +26,21 @@ internal static class CentreStatusWords
             "Finn nærmeste senter", "Finn nærmaste senter", "Find your nearest centre"];
         public string AllCentres => words[
             "Alle sentre og åpningstider", "Alle senter og opningstider", "All centres and opening hours"];
-        public string Call => words["Ring", "Ring", "Ring"];
-        public string RingFirst => words["Ring før du kommer", "Ring før du kjem", "Ring before you come"];
+        public string Call => words["Ring", "Ring", "Call"];
+        public string RingFirst => words["Ring før du kommer", "Ring før du kjem", "Call before you come"];
         public string AskFirst => words[
-            "Spør senteret før du kommer", "Spør senteret før du kjem", "Ask the centre before you come"];
-        public string NoVisits => words["Tar ikke imot besøk", "Tek ikkje imot besøk", "Does not take visitors"];
-        public string Examples => words[
-            "Eksempelsentrene finnes ikke. De viser bare hvordan nettstedet ser ut.",
-            "Eksempelsentera finst ikkje. Dei viser berre korleis nettstaden ser ut.",
-            "The example centres (‘Eksempel’) do not exist. They only show what the site looks like."];
-        public string AnswersNow => words["svarer nå:", "svarer no:", "is answering now:"];
+            "Spør senteret før du kommer", "Spør senteret før du kjem", "Contact the centre before you come"];
+        public string HoursUnknown => words[
+            "Vi vet ikke når det er åpent", "Vi veit ikkje når det er ope", "Opening hours not known"];
+        public string NoVisits => words["Tar ikke imot besøk", "Tek ikkje imot besøk", "Not open to visitors"];
+        public string AnswersNow => words["svarer nå:", "svarer no:", "is taking calls now:"];
         public string Closed => words["Stengt", "Stengt", "Closed"];
         public string ClosedToday => words["Stengt i dag", "Stengt i dag", "Closed today"];
-        public string AroundTheClock => words["Åpent hele døgnet", "Ope heile døgnet", "Open day and night"];
-        public string SeeOpeningHours => words["Se når det er åpent", "Sjå når det er ope", "See when it is open"];
+        public string AroundTheClock => words["Åpent hele døgnet", "Ope heile døgnet", "Open 24 hours"];
+        public string SeeOpeningHours => words["Se når det er åpent", "Sjå når det er ope", "See opening hours"];
         public string SomebodyToTalkTo => words[
             "Vil du snakke med noen nå?", "Vil du snakke med nokon no?", "Would you like to talk to someone now?"];
-        public string AnswersAllDay => words["svarer hele døgnet.", "svarer heile døgnet.", "answers day and night."];
+        public string AnswersAllDay => words["svarer hele døgnet.", "svarer heile døgnet.", "is open 24 hours."];
         public string DropInToday => words[
             "Vil du innom i dag?", "Vil du innom i dag?", "Would you like to drop in today?"];
         public string ClosedNow => words["Stengt nå", "Stengt no", "Closed now"];
@@ -58,10 +56,11 @@ internal static class CentreStatusWords
             { State: DoorState.ClosedToday } => words.ClosedToday,
             { State: DoorState.NoVisits } => words.NoVisits,
             { Staffed: { } staffed } => $"{words.ContactFirstHint(door)}. {DescribeStaffedHours(staffed, words, now)}",
-            _ => words.ContactFirstHint(door),
+            { Telephone: null } => words.HoursUnknown,
+            _ => words.RingFirst,
         };
 
-        /// <summary>Asks people to ring only where there is a number.</summary>
+        /// <summary>Asks people to call only where there is a number.</summary>
         public string ContactFirstHint(Door door) => door.Telephone is null ? words.AskFirst : words.RingFirst;
 
         /// <summary>

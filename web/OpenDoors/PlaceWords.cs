@@ -9,12 +9,12 @@ internal static class PlaceWords
     {
         public string NotFound => words["Vi fant ikke", "Vi fann ikkje", "We could not find"];
         public string ThisIsNear => words[
-            "Her er det som er nærmest", "Her er det som er nærmast", "Here is what is nearest to"];
+            "Her er det som er nærmest", "Her er det som er nærmast", "Showing results near"];
         public string IsLarge => words["er stort", "er stort", "is a large area"];
         public string FarFromEveryCentre => words[
             "Det er langt til nærmeste senter:",
             "Det er langt til nærmaste senter:",
-            "The nearest centre is far away:"];
+            "The nearest centre is a long way off:"];
         public string ByTelephoneAndVideo => words[
             "Se tilbud på telefon og video",
             "Sjå tilbod på telefon og video",

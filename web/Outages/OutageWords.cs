@@ -10,16 +10,16 @@ internal static class OutageWords
         public string SiteHasAFault => words[
             "Nettstedet har en feil akkurat nå.",
             "Nettstaden har ein feil akkurat no.",
-            "The site has a fault just now."];
+            "The site is having technical problems."];
         public string OnlyDoors => words[
             "Du ser bare adresser, telefon og tider. Grupper og kafeer kan være i gang selv om det står stengt.",
             "Du ser berre adresser, telefon og tider. Grupper og kafear kan vere i gang sjølv om det står stengt.",
-            "You only see addresses, numbers and hours. Groups and cafés may be on even where it says closed."];
-        public string RingFirstNow => words["Ring først.", "Ring først.", "Ring first."];
+            "Only addresses, phone numbers and opening hours are available. Groups and cafés may be running even if a centre is shown as closed."];
+        public string RingFirstNow => words["Ring først.", "Ring først.", "Call first."];
         public string NobodyKnowsWhatIsOpen => words[
             "Nettstedet har en feil, så vi vet ikke sikkert hva som er åpent.",
             "Nettstaden har ein feil, så vi veit ikkje sikkert kva som er ope.",
-            "The site has a fault, so we cannot be sure what is open."];
+            "The site is having technical problems, so we cannot be sure what is open."];
         public string DataIsFrom => words["Opplysningene er fra", "Opplysningane er frå", "This information is from"];
     }
 }

@@ -67,9 +67,9 @@ internal static class FixedPageWords
 
             ## When you sign up for something
 
-            We store your name, your e-mail address or phone number, the language that you signed up in, and what you write to us. The organisers see it, and those who run the site have access. Those who meet people at the door see only your name. If others signed you up, they see what they sent, and whether you have a seat and came. Anyone who gets your link can open your page. It is erased afterwards, usually after 90 days.
+            We store your name, your e-mail address or phone number, the language that you signed up in, and what you write to us. The organisers can see these details, and so can the site’s operator. Helpers at the door see only your name. If someone else signed you up, they see the details they gave, whether you have a place, and whether you attended. Anyone who gets your link can open your page. It is erased afterwards, usually after 90 days.
 
-            That you come to a centre may say something about your health. We store it only because you signed up, and only for as long as you wish. You can cancel, or ask us to erase it, at any time. The law calls this consent (GDPR Article 6(1)(a) and Article 9(2)(a)).
+            Visiting a centre may reveal something about your health. We store it only because you signed up, and only for as long as you wish. You can cancel, or ask us to erase it, at any time. The law calls this consent (GDPR Article 6(1)(a) and Article 9(2)(a)).
 
             ## When you work at a centre
 
@@ -111,9 +111,9 @@ internal static class FixedPageWords
             Dei regionale sentera samarbeider òg med kommunar, helseføretak og utdanningsinstitusjonar om betre tenester, og svarer saman når styresmaktene har saker på høyring.
             """,
             """
-            We are centres run by people with lived experience. Here you can join in activities, meet others and use what you know. You do not need a referral.
+            We are centres run by people with lived experience. You can join activities, meet people and put your experience to use. You do not need a referral.
 
-            Recovery is building a life that is good for you, with or without difficulties. Five things help many people: belonging, knowing who you are, having hope, deciding for yourself and doing something meaningful.
+            Recovery means building a life that works for you, with or without difficulties. Five things help many people: belonging, knowing who you are, having hope, deciding for yourself and doing something meaningful.
 
             The regional centres also work with municipalities, health trusts and colleges for better services, and respond together when the authorities hold consultations.
             """];

@@ -13,27 +13,27 @@ internal static class RecommendationWords
         public string NoAnswerYet => words[
             "Tjenesten har ikke svart ennå.", "Tenesta har ikkje svara enno.", "The service has not answered yet."];
         public string LookingAgain => words[
-            "Begge ser på det igjen", "Begge ser på det att", "Both will look at it again on"];
+            "Begge ser på det igjen", "Begge ser på det att", "To be reviewed on"];
         public string RecordedBy => words[
             "Tjenesten svarte. Svaret er ført inn av",
             "Tenesta svara. Svaret er ført inn av",
             "The service answered. The answer was recorded by"];
-        public string Earlier => words["Det som sto før", "Det som stod før", "What it said before"];
+        public string Earlier => words["Det som sto før", "Det som stod før", "Earlier answers"];
         public string Erased => words["Teksten er slettet.", "Teksten er sletta.", "The text has been erased."];
         public string TheService => words["tjenesten", "tenesta", "the service"];
 
         public string LabelOf(ServiceAnswer answer) => answer switch
         {
-            ServiceAnswer.WillDo => words["Vil gjøre det", "Vil gjere det", "Will do it"],
-            ServiceAnswer.Partly => words["Vil gjøre noe av det", "Vil gjere noko av det", "Will do some of it"],
-            _ => words["Vil ikke gjøre det", "Vil ikkje gjere det", "Will not do it"],
+            ServiceAnswer.WillDo => words["Vil gjøre det", "Vil gjere det", "Accepted"],
+            ServiceAnswer.Partly => words["Vil gjøre noe av det", "Vil gjere noko av det", "Partly accepted"],
+            _ => words["Vil ikke gjøre det", "Vil ikkje gjere det", "Declined"],
         };
 
         public string LabelOf(RecommendationStep step) => step switch
         {
             RecommendationStep.Written => words["Anbefalt", "Tilrådd", "Recommended"],
             RecommendationStep.Answered => words["Svart", "Svara", "Answered"],
-            _ => words["Sett på igjen", "Sett på att", "Looked at again"],
+            _ => words["Sett på igjen", "Sett på att", "Reviewed"],
         };
     }
 }

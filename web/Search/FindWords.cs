@@ -11,16 +11,16 @@ internal static class FindWords
         public string SearchFor => words[
             "Søk etter et sted, en aktivitet eller et ord",
             "Søk etter ein stad, ein aktivitet eller eit ord",
-            "Search for a place, an activity or a word"];
+            "Search for a place, activity or topic"];
         public string OpenNow => words["Åpent nå", "Ope no", "Open now"];
         public string HitsOn => words["treff på", "treff på", "found for"];
         public string MoreThan => words["Flere enn", "Fleire enn", "More than"];
-        public string HitsFor => words["Dette ga treff:", "Dette gav treff:", "These give results:"];
+        public string HitsFor => words["Dette ga treff:", "Dette gav treff:", "Try one of these:"];
         public string NothingFound => words["Ingen treff på", "Ingen treff på", "Nothing found for"];
         public string TryInstead => words[
             "Prøv færre eller andre ord, eller gå til:",
             "Prøv færre eller andre ord, eller gå til:",
-            "Try fewer or other words, or go to:"];
+            "Try different words, or go to:"];
         public string MoreResults => words["Flere treff", "Fleire treff", "More results"];
 
         public string LabelOf(ThingKind kind) => kind switch

@@ -24,7 +24,7 @@ internal static class AccessWords
 
         public string NameOf(WayToJoin way) => way switch
         {
-            WayToJoin.WalkIn => words["Bare kom", "Berre kom", "Just come"],
+            WayToJoin.WalkIn => words["Bare kom", "Berre kom", "Drop in"],
             WayToJoin.Call => words["Bare ring", "Berre ring", "Just call"],
             WayToJoin.ContactFirst => words["Ta kontakt først", "Ta kontakt først", "Get in touch first"],
             WayToJoin.Referral => words["Henvisning", "Tilvising", "Referral"],

@@ -14,7 +14,7 @@ internal static class ListNotices
         var title = at.Words[
             "Ingenting her akkurat nå. Se mer fra sentrene",
             "Ingenting her akkurat no. Sjå meir frå sentera",
-            "Nothing here just now. See more from the centres"
+            "Nothing here at the moment. See more from the centres"
         ];
         return new("placeholder", title, Text: "", at.Links.FrontPagePath)
         {

@@ -17,15 +17,15 @@ internal static class ShareWords
             "Vis på ditt nettsted, eller følg med",
             "Vis på din nettstad, eller følg med",
             "Show on your website, or follow"];
-        public string ChooseWhat => words["1. Velg hva", "1. Vel kva", "1. Choose what"];
-        public string SeeTheResult => words["2. Se resultatet", "2. Sjå resultatet", "2. See the result"];
+        public string ChooseWhat => words["1. Velg hva", "1. Vel kva", "1. Choose the content"];
+        public string SeeTheResult => words["2. Se resultatet", "2. Sjå resultatet", "2. Preview"];
         public string CopyIt => words["3. Kopier", "3. Kopier", "3. Copy"];
         public string JointItems => words["Felles saker", "Felles saker", "Joint updates"];
-        public string AsWritten => words["Slik det er skrevet", "Slik det er skrive", "As it was written"];
+        public string AsWritten => words["Slik det er skrevet", "Slik det er skrive", "Original language"];
         public string AllIsOptional => words[
             "Uten valg får du alt som sentrene står bak. Setter du flere kryss under én overskrift, er det nok at ett av dem passer.",
             "Utan val får du alt som sentera står bak. Set du fleire kryss under éi overskrift, er det nok at eitt av dei passar.",
-            "Choose nothing to get all that the centres stand behind. If you tick several boxes under one heading, one match is enough."];
+            "Leave everything blank to include all that the centres publish. If you tick several boxes under one heading, an item only has to match one."];
         public string FixedStartWarning => words[
             "Lista begynner alltid på datoen du valgte, også når den er passert. Tøm «Fra og med» for å vise det som kommer.",
             "Lista byrjar alltid på datoen du valde, også når han er passert. Tøm «Frå og med» for å vise det som kjem.",
@@ -36,12 +36,12 @@ internal static class ShareWords
             "A place or postcode, or several municipalities with commas between them. Includes everything within 60 km."];
         public string OtherTag => words["Et annet emne", "Eit anna emne", "Another tag"];
         public string MoreToChoose => words["Flere valg", "Fleire val", "More options"];
-        public string MakeTheAddress => words["Lag adressen", "Lag adressa", "Make the address"];
+        public string MakeTheAddress => words["Lag adressen", "Lag adressa", "Create link"];
         public string ChangeTheChoice => words["Endre valgene", "Endre vala", "Change your choices"];
         public string NothingSelected => words[
             "Ingenting passer akkurat nå. Adressen virker likevel, og viser det som kommer.",
             "Ingenting passar akkurat no. Adressa verkar likevel, og viser det som kjem.",
-            "Nothing matches just now. The address works anyway, and will show what comes."];
+            "Nothing matches at the moment. The link still works, and will show new items as they appear."];
         public string EndsBeforeItBegins => words[
             "«Til og med» må være samme dag som «Fra og med», eller senere.",
             "«Til og med» må vere same dag som «Frå og med», eller seinare.",
@@ -85,7 +85,7 @@ internal static class ShareWords
         public string InTeams => words[
             "Åpne «Arbeidsflyter» i kanalen, søk etter «RSS», og lim inn denne adressen. Da får dere beskjed om nytt.",
             "Opne «Arbeidsflyter» i kanalen, søk etter «RSS», og lim inn denne adressa. Då får de melding om nytt.",
-            "Open ‘Workflows’ in the channel, search for ‘RSS’, and paste this address. Then you are told of anything new."];
+            "Open ‘Workflows’ in the channel, search for ‘RSS’, and paste this address. You will be notified of new items."];
         public string InTeamsTab => words[
             "Legg denne lenka i kanalen, som festet innlegg. Siden åpnes i nettleseren, og viser alltid det som kommer.",
             "Legg denne lenkja i kanalen, som festa innlegg. Sida opnar seg i nettlesaren, og viser alltid det som kjem.",
@@ -113,7 +113,7 @@ internal static class ShareWords
         public string CalendarsLag => words[
             "Kalenderen kan vise en avlysning et døgn for sent, eller mer. Den har bare det som har en dato.",
             "Kalenderen kan vise ei avlysing eit døgn for seint, eller meir. Han har berre det som har ein dato.",
-            "The calendar can show a cancellation a day late, or more. It has only what has a date."];
+            "A cancellation can take a day or more to reach your calendar. Only items with a date are included."];
         public string ReadersKeepCopies => words[
             "Programmet lagrer kopier. Det som blir rettet eller trukket tilbake, kan bli liggende der til du sletter det.",
             "Programmet lagrar kopiar. Det som blir retta eller trekt tilbake, kan bli liggjande der til du slettar det.",
@@ -126,8 +126,8 @@ internal static class ShareWords
         public string AskTheCentreFirst => words[
             "Spør senteret som står bak saken først. Bilder og historier handler om ekte mennesker, som kan ombestemme seg. Det som blir trukket tilbake, forsvinner fra en liste på nettstedet ditt, men ikke fra en kopi.",
             "Spør senteret som står bak saka først. Bilete og historier handlar om ekte menneske, som kan ombestemme seg. Det som blir trekt tilbake, forsvinn frå ei liste på nettstaden din, men ikkje frå ein kopi.",
-            "First ask the centre behind the update. Pictures and stories are about real people, who can change their "
-            + "minds. What is withdrawn disappears from a list on your website, but not from a copy."];
+            "Ask the centre that published it first. Photos and stories are about real people, who may change their "
+            + "minds. A withdrawn update disappears from an embedded list, but not from a copy."];
         public string ContactTheCentres => words["Kontakt sentrene", "Kontakt sentera", "Contact the centres"];
         public string MoreOfTheList => words["Vis flere", "Vis fleire", "Show more"];
 
@@ -159,7 +159,7 @@ internal static class ShareWords
             "placeholder" => "WordPress",
             "topic" => words["Temaer i recovery", "Tema i recovery", "Recovery topics"],
             "tag" => words["Emner", "Emne", "Tags"],
-            "kind" => words["Type", "Type", "Kind"],
+            "kind" => words["Type", "Type", "Type"],
             "q" => words["Ord i teksten", "Ord i teksten", "Words in the text"],
             "from" => words["Fra og med", "Frå og med", "First day"],
             "to" => words["Til og med", "Til og med", "Last day"],

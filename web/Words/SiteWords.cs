@@ -33,11 +33,15 @@ public sealed class SiteWords(string language) : InterfaceWords(language)
         _ => language,
     };
 
+    public string Examples => this[
+        "Eksempelsentrene finnes ikke, og alt de tilbyr, er funnet på.",
+        "Eksempelsentera finst ikkje, og alt dei tilbyr, er funne på.",
+        "The centres named ‘Eksempel…’ are made up, and so is all they offer."];
     public string Sandbox => this[
         "Dette er et prøvested, ikke det ekte nettstedet. Det som står her, gjelder ikke, og ingenting sendes ut.",
         "Dette er ein prøvestad, ikkje den ekte nettstaden. Det som står her, gjeld ikkje, og ingenting blir sendt ut.",
-        "This is a practice site, not the real one. Nothing here applies, and nothing is sent out."];
-    public string HelpNow => this["Hjelp nå?", "Hjelp no?", "Help now?"];
+        "This is a practice site. Nothing here is real, and nothing is sent out."];
+    public string HelpNow => this["Hjelp nå?", "Hjelp no?", "Need help now?"];
 
     /// <summary>The path prefix of pages in this language: empty, <c>/nn</c> or <c>/en</c>.</summary>
     public string Prefix => this["", "/nn", "/en"];
@@ -50,7 +54,7 @@ public sealed class SiteWords(string language) : InterfaceWords(language)
     public string ForDevelopers => this["For utviklere", "For utviklarar", "For developers"];
     public string ForStaff => this["Logg inn for ansatte", "Logg inn for tilsette", "Staff sign-in"];
     public string JointNews => this[
-        "Dette sier sentrene sammen", "Dette seier sentera saman", "What the centres say together"];
+        "Dette sier sentrene sammen", "Dette seier sentera saman", "Joint updates"];
     public string Telephone => this["Telefon", "Telefon", "Phone"];
     public string Email => this["E-post", "E-post", "E-mail"];
 

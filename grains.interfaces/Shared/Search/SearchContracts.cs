@@ -69,6 +69,10 @@ public sealed partial record FoundThing(
     /// <summary>The remaining days of an activity, also for its announcement; empty if all are on.</summary>
     [Id(1)]
     public ImmutableArray<Occurrence> Days { get; init; } = [];
+
+    /// <summary>The period of an activity that has no exact times, e.g. <c>2022-09</c>; null for all others.</summary>
+    [Id(2)]
+    public string? Period { get; init; }
 }
 
 /// <summary>Plain text with highlighted matches.</summary>

@@ -34,7 +34,7 @@ internal sealed class AnnouncementWords(string language)
 
     public string HasOtherPlace => _say["Stedet er endret.", "Staden er endra.", "Báiki lea rievdaduvvon.", "The place has changed."];
 
-    public string RingFirst => _say["Ring først", "Ring først", "Riŋge vuos", "Ring first"];
+    public string RingFirst => _say["Ring først", "Ring først", "Riŋge vuos", "Call first"];
 
     public string Price => _say["Pris", "Pris", "Haddi", "Price"];
 

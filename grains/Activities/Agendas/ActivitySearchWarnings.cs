@@ -5,7 +5,10 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>Gives the hit of an activity or its announcement the remaining days, unless all of them are on.</summary>
+/// <summary>
+/// Gives the hit of an activity or its announcement the remaining days, unless all of them are on. An activity without
+/// exact times gets its period.
+/// </summary>
 internal sealed class ActivitySearchWarnings(
     AgendaSourcesCopy agenda,
     AnnouncementSources announcements,
@@ -25,7 +28,43 @@ internal sealed class ActivitySearchWarnings(
         var sources = await agenda.CurrentDirectory(cancellation);
         var updates = hits.Where(it => it.Kind == ThingKind.Update).Select(it => new UpdateId(it.Id));
         var announced = await announcements.PublicSourcesOf(updates, cancellation);
-        return [.. hits.Select(it => it with { Days = RemainingDays(it, sources, announced) })];
+        return
+        [
+            .. hits.Select(it => WithActivityFacts(it, sources) with { Days = RemainingDays(it, sources, announced) }),
+        ];
+    }
+
+    private static FoundThing WithActivityFacts(FoundThing hit, AgendaSources sources)
+    {
+        if (hit.Kind != ThingKind.Activity || sources.FindListedActivity(new(hit.Id)) is not { View: var activity })
+        {
+            return hit;
+        }
+
+        var snippet = activity.Profile.Series is { } series ? WithoutKey(hit.Snippet, series) : hit.Snippet;
+        return hit with { Period = activity.Period, Snippet = snippet };
+    }
+
+    /// <summary>
+    /// The key of a series is searched as one of the activity's texts, but it is not written for readers.
+    /// </summary>
+    private static MarkedText WithoutKey(MarkedText snippet, string key)
+    {
+        const string Separator = " · ";
+        var parts = snippet.Text.Split(Separator);
+        var index = Array.IndexOf(parts, key);
+        if (index < 0)
+        {
+            return snippet;
+        }
+
+        var start = parts[..index].Sum(it => it.Length + Separator.Length);
+        var removed = key.Length + Separator.Length;
+        var before = snippet.Marks.Where(it => it.Start < start);
+        var after = snippet
+            .Marks.Where(it => it.Start >= start + removed)
+            .Select(it => it with { Start = it.Start - removed });
+        return new(string.Join(Separator, parts.Where((_, i) => i != index)), [.. before, .. after]);
     }
 
     private ImmutableArray<Occurrence> RemainingDays(

@@ -60,6 +60,9 @@ public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
         using var editor = await Visitor.For(gateway, owner);
 
         Assert.Equal("1600w", await WidestOn($"/nyheter/{id}"));
+
+        // The newest story is shown large, so another one has to come before this.
+        await gateway.Operator.Post("/v1/updates", ExampleItems.Update(owner, "Nyere", publish: true)).IsStatus(201);
         Assert.Equal("960w", await WidestOn("/nyheter"));
         Assert.Contains(" 32vw", editor.Page.QuerySelector(".teaser img")!.GetAttribute("sizes"));
         Assert.Equal("480w", await WidestOn($"/desk/{owner}/saker/{id}"));

@@ -116,7 +116,7 @@ public class ReadingTheSite(RunningGateway gateway)
     public async Task an_example_centre_is_labelled_as_fictional_and_marked_noindex()
     {
         var centre = await gateway.Centre();
-        Assert.Null((await Page($"/sentre/{await gateway.Centre()}")).QuerySelector("meta[name=robots]"));
+        Assert.Null((await Page($"/sentre/{await gateway.Centre()}")).QuerySelector("meta[name=robots], .demo"));
         await gateway
             .Operator.Put(
                 $"/v1/centres/{centre}",
@@ -127,7 +127,11 @@ public class ReadingTheSite(RunningGateway gateway)
 
         var page = await Page($"/sentre/{centre}");
 
-        Assert.Contains("Eksempelsentrene finnes ikke", Text(page), StringComparison.Ordinal);
+        Assert.Contains(
+            "Eksempelsentrene finnes ikke",
+            page.QuerySelector(".demo")!.TextContent,
+            StringComparison.Ordinal
+        );
         Assert.StartsWith(
             "noindex",
             page.QuerySelector("meta[name=robots]")!.GetAttribute("content"),
@@ -135,7 +139,7 @@ public class ReadingTheSite(RunningGateway gateway)
         );
         Assert.Contains(
             "Eksempelsentrene finnes ikke",
-            Text(await Page("/sentre?sted=Hamar")),
+            Assert.Single((await Page("/sentre?sted=Hamar")).QuerySelectorAll(".demo")).TextContent,
             StringComparison.Ordinal
         );
     }

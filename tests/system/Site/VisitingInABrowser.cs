@@ -155,6 +155,23 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
         Assert.Equal(320, await page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
     }
 
+    [BrowserFact]
+    public async Task on_a_phone_the_front_page_shows_an_open_door_at_once_and_has_at_most_five_screens()
+    {
+        const int Screen = 844;
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = 390, Height = Screen },
+            }
+        );
+        var page = await context.NewPageAsync();
+        await page.GotoAsync(site.Address);
+
+        await Assertions.Expect(page.Locator(".doors .open").First).ToBeInViewportAsync(new() { Ratio = 1 });
+        Assert.InRange(await page.EvaluateAsync<int>("document.documentElement.scrollHeight"), Screen, 5 * Screen);
+    }
+
     [GeneratedRegex("^```html\n(?<html>.*?)^```", RegexOptions.Singleline | RegexOptions.Multiline)]
     private static partial Regex HtmlBlock();
 

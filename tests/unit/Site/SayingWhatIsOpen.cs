@@ -63,7 +63,7 @@ public class SayingWhatIsOpen
     public void ring_first_is_shown_only_for_a_centre_with_a_phone_number()
     {
         Assert.Equal("Ring før du kommer", Say(door));
-        Assert.Equal("Spør senteret før du kommer", Say(door with { Telephone = null }));
+        Assert.Equal("Vi vet ikke når det er åpent", Say(door with { Telephone = null }));
     }
 
     [Theory]

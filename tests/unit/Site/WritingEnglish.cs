@@ -1,14 +1,5 @@
 using System.Globalization;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
@@ -38,7 +29,7 @@ public class WritingEnglish
         Assert.Equal(said, NorwegianDates.FormatPeriod(period, english));
 
     [Theory]
-    [InlineData("2026-12-23T23:00Z", "Open day and night, Christmas Eve")]
+    [InlineData("2026-12-23T23:00Z", "Open 24 hours, Christmas Eve")]
     [InlineData("2026-12-24T17:00Z", "18:00–24:00, Christmas Eve")]
     public void english_opening_hours_name_midnight_and_the_holiday(string opens, string said)
     {

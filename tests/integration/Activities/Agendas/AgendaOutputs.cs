@@ -69,7 +69,7 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
         for (var next = address; next is not null; )
         {
             var page = await Page(next);
-            rows.AddRange(page.QuerySelectorAll(".days li").Select(Row));
+            rows.AddRange(page.QuerySelectorAll(".days li").SelectMany(DatesOf));
             next = page.QuerySelector("a[rel=next]")?.GetAttribute("href");
         }
 
@@ -131,12 +131,13 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     private static DateTimeOffset Instant(CalDateTime time) =>
         time.HasTime ? new(time.AsUtc, TimeSpan.Zero) : NorwegianDates.StartOfDay(time.Date.ToDateTime(default));
 
-    private static string Row(IElement row)
+    /// <summary>The row of a daily offering names its later dates too.</summary>
+    private static IEnumerable<string> DatesOf(IElement row)
     {
-        var starts = row.QuerySelector("time")?.GetAttribute("datetime");
+        var dates = row.QuerySelectorAll("time").Select(it => it.GetAttribute("datetime")).DefaultIfEmpty();
         var address = row.QuerySelector("a")!.GetAttribute("href");
         var state = StateOf(row.QuerySelector("b")?.TextContent);
-        return $"{starts} {address} {state}";
+        return dates.Select(starts => $"{starts} {address} {state}");
     }
 
     /// <summary>No offering of the random network asks people to ring first by itself.</summary>

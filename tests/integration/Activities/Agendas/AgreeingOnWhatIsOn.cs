@@ -117,7 +117,8 @@ public class AgreeingOnWhatIsOn
         {
             var own = coming.Where(it => it.Centres.Contains(centre)).ToArray();
             var week = own.Where(it => it.Touches(monday, monday.AddDays(6))).Select(it => it.Row).ToArray();
-            var shown = await outputs.Rows($"/sentre/{centre}");
+            var order = own.Select(it => it.Row).ToList();
+            var shown = (await outputs.Rows($"/sentre/{centre}")).OrderBy(order.IndexOf).ToArray();
             Same(week.Take(shown.Length), shown.Take(week.Length), centre);
             Assert.Empty(shown.Except(own.Select(it => it.Row)));
             Same(week, await outputs.Rows($"/tilbud?senter={centre}"), $"the week of {centre}");

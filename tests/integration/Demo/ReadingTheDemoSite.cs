@@ -1,0 +1,93 @@
+using AngleSharp.Dom;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using NetworkBackend.Silo.Hosting;
+using NetworkBackend.Tests.Agendas;
+using NetworkBackend.Tests.Silo;
+
+namespace NetworkBackend.Tests.Demo;
+
+/// <summary>The public site of the English demo, on an ordinary Tuesday morning.</summary>
+[Trait("Size", "rest")]
+public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
+    : IClassFixture<ReadingTheDemoSite.EnglishDemo>
+{
+    private readonly AgendaOutputs site = new(gateway);
+
+    [Fact]
+    public async Task the_front_page_omits_centres_without_hours_or_telephone_but_the_list_of_centres_has_them()
+    {
+        const string Bikuben = ".doors a[href$='/bikuben']";
+        var front = await site.Page("/en");
+
+        Assert.Equal(5, front.QuerySelectorAll(".doors li").Length);
+        Assert.Null(front.QuerySelector(Bikuben));
+        Assert.NotNull((await site.Page("/en/sentre")).QuerySelector(Bikuben));
+    }
+
+    [Fact]
+    public async Task the_front_page_has_three_days_and_begins_its_responses_with_the_newest_sent_one()
+    {
+        var front = await site.Page("/en");
+
+        Assert.Equal(3, front.QuerySelectorAll(".days > div").Length);
+        Assert.Equal(
+            "The first week home from hospital",
+            front.QuerySelector("[aria-labelledby=svar] h3")!.TextContent
+        );
+    }
+
+    [Fact]
+    public async Task a_centres_page_names_a_daily_offering_once_and_explains_subscriptions_once()
+    {
+        var page = await site.Page("/en/sentre/eksempel-mjosa");
+
+        var coffee = Assert.Single(page.QuerySelectorAll(".days li"), it =>
+            it.QuerySelector("a")!.TextContent == "Morning coffee"
+        );
+        Assert.EndsWith(
+            "Thursday, Friday and Monday",
+            coffee.QuerySelector(".also")!.TextContent,
+            StringComparison.Ordinal
+        );
+        Assert.Single(page.QuerySelectorAll("details.calendar"));
+        Assert.Equal(2, page.QuerySelectorAll("a[href^='webcal:']").Length);
+    }
+
+    [Fact]
+    public async Task the_news_page_has_a_story_before_its_filters() =>
+        Assert.Equal("article", (await site.Page("/en/nyheter")).QuerySelector("main article, main nav")!.LocalName);
+
+    [Theory, InlineData("nothing+about+us"), InlineData("ingenting")]
+    public async Task search_results_for_a_series_have_their_periods_and_not_its_key(string words)
+    {
+        var results = (await site.Page($"/en/sok?q={words}")).QuerySelectorAll(".found li");
+
+        Assert.Equal(
+            ["2023", "February 2022", "September 2022"],
+            results.Select(it => it.QuerySelector(".small")!.TextContent.Split(", ")[1]).Order(StringComparer.Ordinal)
+        );
+        Assert.DoesNotContain(results, it => it.TextContent.Contains("ingenting-om", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task past_activities_have_each_heading_once_and_a_year_without_a_month_as_such()
+    {
+        var page = await site.Page("/en/aktiviteter?tidligere=ja");
+        string[] headings = [.. page.QuerySelectorAll(".month :is(h2, h3)").Select(it => it.Text().Trim())];
+
+        Assert.Equal(headings.Distinct(), headings);
+        Assert.Contains("2023", headings);
+        Assert.DoesNotContain("January 2023", headings);
+    }
+
+    public sealed class EnglishDemo : RunningGateway
+    {
+        internal override string DemoFile => SiloHost.WholeDemoFile;
+
+        protected override SiloSettings Settings(SiloSettings usual) => usual with { DemoLanguage = "en" };
+
+        protected override void Add(IServiceCollection services) =>
+            services.Replace(ServiceDescriptor.Singleton(ProcessClock.StartingAt(TestClock.OrdinaryDay)));
+    }
+}
