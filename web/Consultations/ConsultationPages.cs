@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
 using NetworkBackend.Html;
@@ -157,15 +156,11 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         }
 
         var submission = await grains.Consultation(id).Submission(Caller.Public, cancellation);
-        var text = submission.Succeeded
-            ? await grains.Consultation(id).Export(Caller.Public, ResponseFormat.Markdown, cancellation)
-            : null;
+        var text = submission.Succeeded ? await grains.Consultation(id).SubmittedText(cancellation) : null;
         var announced = submission.Succeeded
             ? await grains.Update(submission.Value.Update).Get(Caller.Public, cancellation)
             : null;
-        var whole = text?.Value is { } file
-            ? LeadingTitlePattern().Replace(Encoding.UTF8.GetString(file.Content.AsSpan()), "", 1)
-            : null;
+        var whole = text?.Value is { } markdown ? LeadingTitlePattern().Replace(markdown, "", 1) : null;
         return await renderer.RenderSitePage<ResponsePage>(
             at,
             new ShownResponse(

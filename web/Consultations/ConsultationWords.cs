@@ -9,17 +9,25 @@ internal static class ConsultationWords
 {
     extension(SiteWords words)
     {
-        public string AskedAndAnswered(string signers) => words[
-            $"spurte. {signers} svarte", $"spurde. {signers} svarte", $"asked. {signers} responded on"];
+        public string AskedAndAnswered => words[
+            "spurte. Svaret ble sendt", "spurde. Svaret vart sendt", "asked for views. The response was sent on"];
+        public string NoResponseWasPublished => words[
+            "Sentrene har ikke lagt ut noen felles tekst til denne høringen.",
+            "Sentera har ikkje lagt ut nokon felles tekst til denne høyringa.",
+            "The centres did not publish a joint response to this consultation."];
+        public string ResponseWillAppearHere => words[
+            "Her er det ikke noe svar å lese ennå. Sender sentrene et felles svar, legger vi det ut her.",
+            "Her er det ikkje noko svar å lese enno. Sender sentera eit felles svar, legg vi det ut her.",
+            "There is no response to read yet. If the centres send one, it will appear here."];
         public string OfEarlierDraft => words[
-            "gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "concerns an earlier draft"];
+            "gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "answered an earlier draft"];
         public string Asks => words["spør.", "spør.", "is asking for views."];
         public string InShort => words["Kort sagt", "Kort sagt", "In short"];
         public string DownloadAnswer => words["Last ned svaret", "Last ned svaret", "Download the response"];
         public string AskUs => words[
             "Vil du spørre oss om dette?",
             "Vil du spørje oss om dette?",
-            "Would you like to ask us about this?"];
+            "Questions about this?"];
         public string Responses => words["Høringssvar", "Høyringssvar", "Responses"];
         public string NoResponses => words[
             "Det er ingen høringer her ennå.",
@@ -29,7 +37,7 @@ internal static class ConsultationWords
         public string ResponsesLead => words[
             "Når myndighetene spør, svarer sentrene sammen. Her er også kronikkene deres.",
             "Når styresmaktene spør, svarer sentera saman. Her er òg kronikkane deira.",
-            "When the authorities ask, the centres respond together. Their op-eds are here too."];
+            "The centres respond together to public consultations, and write op-eds."];
         public string Deadline => words["Frist", "Frist", "Deadline"];
         public string IsReady => words["Svaret er ferdig", "Svaret er ferdig", "The response is ready"];
         public string AnsweredAt => words["Svart", "Svart", "Sent on"];
@@ -37,15 +45,15 @@ internal static class ConsultationWords
         public string HearingDocuments => words["Høringens dokumenter", "Dokumenta i høyringa", "Consultation documents"];
         public string Questions => words["Spørsmålene i høringen", "Spørsmåla i høyringa", "The consultation’s questions"];
         public string WhatBecameOfIt => words[
-            "Dette skjedde med forslagene", "Dette skjedde med forslaga", "What came of our proposals"];
+            "Dette skjedde med forslagene", "Dette skjedde med forslaga", "What happened to our proposals"];
         public string NotYetAnswered => words[
-            "Vi har ikke lagt ut noe svar ennå", "Vi har ikkje lagt ut noko svar enno", "We have published no response yet"];
+            "Vi har ikke lagt ut noe svar ennå", "Vi har ikkje lagt ut noko svar enno", "No response published yet"];
         public string NotAnswered => words[
-            "Vi har ikke lagt ut noe felles svar", "Vi har ikkje lagt ut noko felles svar", "We have published no joint response"];
+            "Vi har ikke lagt ut noe felles svar", "Vi har ikkje lagt ut noko felles svar", "No joint response was published"];
         public string PublishedByIssuer => words[
             "Svaret på nettsiden til dem som spurte",
             "Svaret på nettsida til dei som spurde",
-            "The response on the website of those who asked"];
+            "Read the response on the authority’s website"];
         public string ExceptSections => words["unntatt del", "unnateke del", "except section"];
 
         public string HaveNotSigned => words["Har ikke skrevet under", "Har ikkje skrive under", "Not signed by"];
@@ -88,7 +96,7 @@ internal static class ConsultationWords
                 "Signert med forbehold", "Signert med atterhald", "Signed with a reservation"],
             Verdict.Sign => words["Signert", "Signert", "Signed"],
             Verdict.SignExcept => words["Signert med unntak", "Signert med unntak", "Signed with exceptions"],
-            Verdict.Dissent => words["Uenig, med egne ord", "Usamd, med eigne ord", "Disagrees, in its own words"],
+            Verdict.Dissent => words["Uenig, med egne ord", "Usamd, med eigne ord", "Objects"],
             Verdict.Abstain when printsAbstentionAsNo => words["Signerer ikke", "Signerer ikkje", "Does not sign"],
             Verdict.Abstain => words["Avstår", "Avstår", "Abstains"],
             Verdict.NoComment => words["Ingen merknader", "Ingen merknader", "No comments"],

@@ -14,9 +14,9 @@ internal static class JointTextWords
         public string PartWasErased => words[
             "En del av dokumentet er slettet i ettertid. Her ser du det som står igjen.",
             "Ein del av dokumentet er sletta i ettertid. Her ser du det som står att.",
-            "A part of the document was erased later. This is what remains."];
+            "Part of this document has been erased since it was published."];
 
-        public string HearingIsCancelled => words["Høringen er avlyst", "Høyringa er avlyst", "The hearing is cancelled"];
+        public string HearingIsCancelled => words["Høringen er avlyst", "Høyringa er avlyst", "The hearing has been cancelled"];
         public string OpenConsultations => words["Åpne høringer", "Opne høyringar", "Open consultations"];
         public string OpEdIn(string newspaper) => $"{words["Kronikk i", "Kronikk i", "Op-ed in"]} {newspaper}.";
         public string Speaking => words["Har ordet", "Har ordet", "Speaking"];
@@ -25,7 +25,7 @@ internal static class JointTextWords
         public string DeadlineToTakePart => words[
             "Frist for å be om å delta",
             "Frist for å be om å delta",
-            "Deadline for asking to take part"];
+            "Registration deadline"];
 
         public string DisplayName(JointTextKind kind) => kind switch
         {
@@ -74,7 +74,7 @@ internal static class JointTextWords
             JointTextKind.OralHearing => words[
                 $"{names} står bak et notat til muntlig høring hos {issuer}.",
                 $"{names} står bak eit notat til munnleg høyring hos {issuer}.",
-                $"{names} agreed on notes for an oral hearing at {issuer}."],
+                $"{names} signed notes for an oral hearing at {issuer}."],
             _ => words.CentresHaveResponded(names, issuer),
         };
 
@@ -92,7 +92,7 @@ internal static class JointTextWords
             {
                 _ when text.Profile.IsCancelled => words.HearingIsCancelled,
                 JointTextKind.OpEd when isSubmitted => kindName,
-                JointTextKind.OpEd => $"{kindName}, {words["helst ferdig", "helst ferdig", "to be ready by"]} {deadline}",
+                JointTextKind.OpEd => $"{kindName}, {words["helst ferdig", "helst ferdig", "target date"]} {deadline}",
                 JointTextKind.OralHearing when text.Deadline == text.Profile.HeldAt => $"{kindAndTime}{notes}",
                 JointTextKind.OralHearing => $"{kindAndTime}. {words.DeadlineToTakePart}: {deadline}{notes}",
                 _ => $"{words.Deadline} {deadline}",

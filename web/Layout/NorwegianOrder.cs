@@ -1,4 +1,4 @@
-using System.Globalization;
+using NetworkBackend.Places;
 
 namespace NetworkBackend.Web.Layout;
 
@@ -8,6 +8,5 @@ namespace NetworkBackend.Web.Layout;
 public static class NorwegianOrder
 {
     /// <summary>The order, without regard to capitals.</summary>
-    public static StringComparer NameComparer { get; } =
-        StringComparer.Create(CultureInfo.GetCultureInfo("nb-NO"), ignoreCase: true);
+    public static StringComparer NameComparer => NorwegianAlphabet.Comparer;
 }

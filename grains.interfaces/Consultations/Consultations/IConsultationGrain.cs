@@ -72,6 +72,10 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     [Alias("add-party")]
     Task<Outcome<ResponseView>> AddParty(Command command, OrganisationId party, CancellationToken cancellation);
 
+    /// <summary>Adds all the parties or none, and notifies only them. For the lead. Idempotent.</summary>
+    [Alias("add-parties")]
+    Task<Outcome<ResponseView>> AddParties(Command command, NewParties parties, CancellationToken cancellation);
+
     /// <summary>
     /// Ends a party's verdict and access. For its own leaders, and for the lead until the party has answered or written
     /// anything. The quorum stays the same.
@@ -241,6 +245,18 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
         CancellationToken cancellation
     );
 
+    /// <summary>
+    /// Proposes one amendment for each paragraph that an edit changes, in one transaction. An amendment that the
+    /// caller's organisation has open already is not proposed again.
+    /// </summary>
+    /// <returns>All amendments that the edit consists of; none if it changes nothing.</returns>
+    [Alias("propose-edit")]
+    Task<Outcome<ImmutableArray<ProposedAmendment>>> ProposeEdit(
+        Command command,
+        ProposedEdit edit,
+        CancellationToken cancellation
+    );
+
     /// <summary>Proposes an amendment to one version of a section.</summary>
     [Alias("propose")]
     Task<Outcome<AmendmentShown>> Propose(
@@ -397,6 +413,12 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     /// </summary>
     [Alias("export")]
     Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation);
+
+    /// <summary>
+    /// The submitted text in Markdown: its title and sections, without letterhead or verdicts. Public.
+    /// </summary>
+    [Alias("submitted-text")]
+    Task<Outcome<string>> SubmittedText(CancellationToken cancellation);
 
     /// <summary>
     /// Submits the response and stores permanently the exact bytes, their hash, the time and the channel. A joint

@@ -112,6 +112,13 @@ public sealed partial record NewResponse(
     /// </summary>
     [Id(4)]
     public bool WaitsForReview { get; init; }
+
+    /// <summary>
+    /// True if the lead is the only contributor of the first section, also after the parties or the lead change. The
+    /// others propose amendments to it.
+    /// </summary>
+    [Id(5)]
+    public bool IsLeadsDraft { get; init; }
 }
 
 /// <summary>The content of a section.</summary>

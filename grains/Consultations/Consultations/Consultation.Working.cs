@@ -77,6 +77,12 @@ internal sealed partial record Consultation
         return Response.Propose(work, amendment).UnlessRefused(ProposedAmendmentFields.All.Check(request));
     }
 
+    /// <param name="amendments">The parts of the edit that are not proposed yet.</param>
+    public Decision<ConsultationEvent> ProposeEdit(ResponseWorkContext work, IEnumerable<OpenAmendment> amendments) =>
+        DecideEach(Response.CheckCanDiscuss(work), amendments, (response, amendment) =>
+            response.Propose(work, amendment)
+        );
+
     /// <param name="stored">The normalised text.</param>
     public Decision<ConsultationEvent> AddComment(
         ResponseWorkContext work,
@@ -103,19 +109,53 @@ internal sealed partial record Consultation
     public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>
         Response.BeginSigning(work).UnlessRefused(Response.CheckTextIsReviewed());
 
-    /// <summary>Adds a party. The successor of a lead that has closed down also takes over the lead.</summary>
-    public Decision<ConsultationEvent> AddParty(
+    /// <summary>Adds parties. The successor of a lead that has closed down also takes over the lead.</summary>
+    public Decision<ConsultationEvent> AddParties(
         ResponseWorkContext work,
-        OrganisationId party,
+        ImmutableArray<OrganisationId> parties,
         NewPartyContext context
-    ) =>
-        Response
-            .AddParty(work, party)
-            .Then(events =>
-                context.ClosedLeadItSucceeds is { } lead
-                    ? With(events).Response.InheritLead(lead, party)
-                    : Decision.AlreadySo
-            )
-            .UnlessRefused(context.OrganisationExists ? null : ConsultationRefusals.NotCentres($"{party}"))
-            .RefuseIfCentreClosed(work.ClosedCentres, _ => [party]);
+    )
+    {
+        var refusal = Response.CheckCanChangeParties(work.By) ?? work.ClosedRefusal;
+        var decision = DecideEach(refusal, parties, (response, party) =>
+            response.AddParty(work, party, context.TellsOnlyAdded)
+        );
+        if (context.SuccessorOfLead is { } successor && parties.Contains(successor))
+        {
+            decision = decision.Then(events => With(events).Response.InheritLead(context.Lead, successor));
+        }
+
+        return decision
+            .UnlessRefused(new ConsultationContext(context.Unknown).CheckAllAreCentres())
+            .RefuseIfCentreClosed(work.ClosedCentres, _ => parties);
+    }
+
+    /// <summary>Takes one decision after another. A refusal of one refuses all.</summary>
+    private Decision<ConsultationEvent> DecideEach<T>(
+        Refusal? refusal,
+        IEnumerable<T> items,
+        Func<JointResponse, T, Decision<ConsultationEvent>> decide
+    )
+    {
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var state = this;
+        ImmutableArray<ConsultationEvent> events = [];
+        foreach (var item in items)
+        {
+            var decision = decide(state.Response, item);
+            if (decision.Refusal is not null)
+            {
+                return decision;
+            }
+
+            events = events.AddRange(decision.Events);
+            state = state.With(decision.Events);
+        }
+
+        return events;
+    }
 }

@@ -29,7 +29,16 @@ internal sealed record ConsultationContext(
     public Refusal? CheckCanPublishInNetwork() => NamesForeignNetwork ? ConsultationRefusals.NotYourNetwork : null;
 }
 
-/// <summary>Facts from other grains about an organisation that is added to a response.</summary>
-/// <param name="OrganisationExists">True for a centre or a member organisation.</param>
-/// <param name="ClosedLeadItSucceeds">The lead, if it has closed down and this organisation is its successor.</param>
-internal sealed record NewPartyContext(bool OrganisationExists, OrganisationId? ClosedLeadItSucceeds);
+/// <summary>Facts from other grains about the organisations that are added to a response.</summary>
+/// <param name="Unknown">Those that are neither centres nor member organisations.</param>
+/// <param name="Lead">The lead when these facts were read.</param>
+/// <param name="SuccessorOfLead">The lead's successor, if it has closed down.</param>
+internal sealed record NewPartyContext(
+    ImmutableArray<OrganisationId> Unknown,
+    OrganisationId Lead,
+    OrganisationId? SuccessorOfLead
+)
+{
+    /// <summary>True to notify only the added organisations.</summary>
+    public bool TellsOnlyAdded { get; init; }
+}

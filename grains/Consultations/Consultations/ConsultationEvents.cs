@@ -108,6 +108,10 @@ internal sealed record ResponseBegun(
     /// <inheritdoc cref="JointResponse.WaitsForReview"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WaitsForReview { get; init; }
+
+    /// <inheritdoc cref="JointResponse.IsLeadsDraft"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsLeadsDraft { get; init; }
 }
 
 /// <summary>A section was created or changed.</summary>

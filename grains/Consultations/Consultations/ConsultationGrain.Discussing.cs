@@ -33,6 +33,42 @@ internal sealed partial class ConsultationGrain
         return await AmendmentViewOf(outcome, it => it.Response.Amendments, cancellation);
     }
 
+    public async Task<Outcome<ImmutableArray<ProposedAmendment>>> ProposeEdit(
+        Command command,
+        ProposedEdit edit,
+        CancellationToken cancellation
+    )
+    {
+        var refusal = CheckCanReadResponse(command.By)
+            ?? CheckSectionExists(edit.Section)
+            ?? ProposedEditFields.All.Check(edit);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var split = await discussion.SplitIntoAmendments(Id, edit, cancellation);
+        if (!split.Succeeded)
+        {
+            return split;
+        }
+
+        var open = await discussion.ListAmendments(Id, AmendmentState.Open, after: 0, int.MaxValue, cancellation);
+        var own = open.Where(it => it.Section == edit.Section && it.Organisation == command.By.Organisation);
+        var added = split.Value.Except(own.Select(it => it.Amendment)).ToArray();
+        var stored = added.Select(it => WrittenText.ToSalted(it.Text)).ToImmutableArray();
+        var amendments = added.Zip(stored, (range, text) =>
+            new OpenAmendment(Id: 0, edit.Section, edit.BasedOn, range.From, range.To, text.Hash)
+        );
+        var outcome = await Record(
+            command,
+            it => it.ProposeEdit(WorkContextFor(it, command), amendments),
+            ExtrasWithTexts(stored),
+            cancellation
+        );
+        return outcome.Select(_ => split.Value);
+    }
+
     public Task<Outcome<AmendmentShown>> AcceptAmendment(Command command, int id, CancellationToken cancellation) =>
         AcceptPreviewedAmendment(command, id, version: null, cancellation);
 

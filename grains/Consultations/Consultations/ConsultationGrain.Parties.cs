@@ -5,33 +5,23 @@ namespace NetworkBackend.Consultations;
 /// <summary>Who takes part, leads and speaks.</summary>
 internal sealed partial class ConsultationGrain
 {
-    public async Task<Outcome<ResponseView>> AddParty(
+    public Task<Outcome<ResponseView>> AddParty(
         Command command,
         OrganisationId party,
         CancellationToken cancellation
-    )
-    {
-        if (CheckCanReadResponse(command.By) is { } hidden)
-        {
-            return hidden;
-        }
+    ) => RecordNewParties(command, [party], tellsOnlyAdded: false, cancellation);
 
-        var missing = await GrainFactory.MemberQueries.Missing([party], cancellation);
-        var closed = await GrainFactory.ClosedAmong([party], command.By, cancellation);
-        var lead = Committed.Response.Lead;
-        var leadCentre = await GrainFactory.Centre(lead).Get(cancellation);
-        var isSuccessor = leadCentre.Value?.Closing?.Successor == party;
-        NewPartyContext context = new(
-            OrganisationExists: missing.IsEmpty,
-            ClosedLeadItSucceeds: isSuccessor ? lead : null
-        );
-        return await RecordAndViewResponse(
+    public Task<Outcome<ResponseView>> AddParties(
+        Command command,
+        NewParties parties,
+        CancellationToken cancellation
+    ) =>
+        RecordNewParties(
             command,
-            it => it.AddParty(WorkContextFor(it, command) with { ClosedCentres = closed }, party, context),
-            AppendExtras.None,
+            [.. parties.Organisations.Except(Committed.Response.Centres)],
+            tellsOnlyAdded: true,
             cancellation
         );
-    }
 
     public async Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation)
     {
@@ -124,4 +114,32 @@ internal sealed partial class ConsultationGrain
             AppendExtras.None,
             cancellation
         );
+
+    private async Task<Outcome<ResponseView>> RecordNewParties(
+        Command command,
+        ImmutableArray<OrganisationId> parties,
+        bool tellsOnlyAdded,
+        CancellationToken cancellation
+    )
+    {
+        if (CheckCanReadResponse(command.By) is { } hidden)
+        {
+            return hidden;
+        }
+
+        var missing = await GrainFactory.MemberQueries.Missing(parties, cancellation);
+        var closed = await GrainFactory.ClosedAmong(parties, command.By, cancellation);
+        var lead = Committed.Response.Lead;
+        var leadCentre = await GrainFactory.Centre(lead).Get(cancellation);
+        NewPartyContext context = new(missing, lead, leadCentre.Value?.Closing?.Successor)
+        {
+            TellsOnlyAdded = tellsOnlyAdded,
+        };
+        return await RecordAndViewResponse(
+            command,
+            it => it.AddParties(WorkContextFor(it, command) with { ClosedCentres = closed }, parties, context),
+            AppendExtras.None,
+            cancellation
+        );
+    }
 }

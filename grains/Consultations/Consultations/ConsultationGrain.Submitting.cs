@@ -102,6 +102,17 @@ internal sealed partial class ConsultationGrain
             : await files.RenderCurrent(consultation, format, cancellation);
     }
 
+    public async Task<Outcome<string>> SubmittedText(CancellationToken cancellation)
+    {
+        var consultation = Committed;
+        if (consultation.Response.Submission is not { } submission)
+        {
+            return ConsultationRefusals.NotSubmitted;
+        }
+
+        return await files.RenderSubmittedText(consultation, submission).WaitAsync(cancellation);
+    }
+
     public async Task<Outcome<SubmissionView>> Submit(
         Command command,
         NewSubmission submission,

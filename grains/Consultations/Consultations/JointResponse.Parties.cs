@@ -22,6 +22,10 @@ internal sealed partial record JointResponse
 
     public ImmutableArray<OrganisationId> ChosenSpeakers { get; init; } = [];
 
+    /// <summary>True if the first section began as a draft that only the lead writes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsLeadsDraft { get; init; }
+
     /// <summary>Who speaks at an oral hearing: the lead, unless it has chosen others.</summary>
     [JsonIgnore]
     public ImmutableArray<OrganisationId> Speakers =>
@@ -43,15 +47,20 @@ internal sealed partial record JointResponse
     /// <summary>Why the caller cannot change who takes part, leads or speaks; null if they can.</summary>
     public Refusal? CheckCanChangeParties(Caller by) => CheckLead(by) ?? FinishedRefusal;
 
-    public Decision<ConsultationEvent> AddParty(ResponseWorkContext work, OrganisationId party)
+    public Decision<ConsultationEvent> AddParty(
+        ResponseWorkContext work,
+        OrganisationId party,
+        bool tellsOnlyParty = false
+    )
     {
         var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && work.Now <= work.Plan.SignOffStop;
+        PartyAdded added = new(party, work.By.Organisation, resumesSignOff) { TellsOnlyParty = tellsOnlyParty };
         return (CheckCanChangeParties(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
             _ when Centres.Contains(party) => Decision.AlreadySo,
             _ when Centres.Length > MostBesideLead => ConsultationRefusals.TooManyParties,
-            _ => AppendReadinessChange([new PartyAdded(party, work.By.Organisation, resumesSignOff)]),
+            _ => AppendReadinessChange([added]),
         };
     }
 
@@ -199,14 +208,21 @@ internal sealed partial record JointResponse
             Sections = [.. Sections.Select(Shared)],
             SignOff = added.ResumesSignOff ? SignOffOutcome.None : SignOff,
         };
-        return after.WithPartiesNotified(new PartyChange(PartyChangeKind.Added, added.Party), added.By);
+        PartyChange joined = new(PartyChangeKind.Added, added.Party);
+        return added.TellsOnlyParty
+            ? after.WithNotified([added.Party], joined)
+            : after.WithPartiesNotified(joined, added.By);
 
         Section Shared(Section section)
         {
-            var isWrittenByAll = Centres.All(section.Contributors.Contains);
+            var isWrittenByAll = Centres.All(section.Contributors.Contains) && !IsWrittenByLeadOnly(section);
             return isWrittenByAll ? section with { Contributors = section.Contributors.Add(added.Party) } : section;
         }
     }
+
+    /// <summary>False once the lead has chosen other contributors.</summary>
+    private bool IsWrittenByLeadOnly(Section section) =>
+        IsLeadsDraft && section.Number == 1 && section.Contributors.SequenceEqual([Lead]);
 
     private JointResponse With(PartyLeft left)
     {
@@ -247,7 +263,15 @@ internal sealed partial record JointResponse
 
     private JointResponse With(LeadChanged changed)
     {
-        var after = this with { Lead = changed.Lead, Centres = [changed.Lead, .. Centres.Remove(changed.Lead)] };
+        var after = this with
+        {
+            Lead = changed.Lead,
+            Centres = [changed.Lead, .. Centres.Remove(changed.Lead)],
+            Sections =
+            [
+                .. Sections.Select(it => IsWrittenByLeadOnly(it) ? it with { Contributors = [changed.Lead] } : it),
+            ],
+        };
         return after.WithPartiesNotified(new PartyChange(PartyChangeKind.Leads, changed.Lead), changed.By);
     }
 
@@ -271,13 +295,12 @@ internal sealed partial record JointResponse
         };
 
     private JointResponse WithPartiesNotified(PartyChange change, OrganisationId? actor) =>
+        WithNotified(Centres.Where(it => it != actor), change);
+
+    private JointResponse WithNotified(IEnumerable<OrganisationId> recipients, PartyChange change) =>
         this with
         {
             PartyChanges = PartyChanges + 1,
-            Unseen =
-            [
-                .. Unseen,
-                .. Centres.Where(it => it != actor).Select(it => new UnseenChange(it, change, PartyChanges + 1)),
-            ],
+            Unseen = [.. Unseen, .. recipients.Select(it => new UnseenChange(it, change, PartyChanges + 1))],
         };
 }

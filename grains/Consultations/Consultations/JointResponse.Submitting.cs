@@ -82,6 +82,10 @@ internal sealed partial record JointResponse
             )
         );
 
+    /// <summary>The verdicts of <see cref="Named"/>, in the order of a letter's names.</summary>
+    public IEnumerable<CentreVerdict> NamedInOrderOf(ImmutableArray<NamedCentre> names) =>
+        names.Join(Named, name => name.Id, verdict => verdict.Centre, (_, verdict) => verdict);
+
     /// <summary>The findings that a caller may see. Findings in a hidden verdict are hidden too.</summary>
     public IEnumerable<PlacedFinding> FindingsShownTo(Caller by)
     {

@@ -139,11 +139,12 @@ internal sealed partial record JointResponse
         {
             LeadFinishes = request.LeadFinishes,
             WaitsForReview = request.WaitsForReview,
+            IsLeadsDraft = request.IsLeadsDraft,
         };
         return ImmutableArray.Create([
             .. TakeOverAndReplan(by, consultation, rule),
             begun,
-            .. FirstVersionEvents(sections, centres),
+            .. FirstVersionEvents(sections, begun),
         ]);
     }
 
@@ -267,6 +268,7 @@ internal sealed partial record JointResponse
                 LeftToOperator = begun.LeftToOperator,
                 LeadFinishes = begun.LeadFinishes,
                 WaitsForReview = begun.WaitsForReview,
+                IsLeadsDraft = begun.IsLeadsDraft,
             },
             SectionWritten written => this with
             {
@@ -388,19 +390,27 @@ internal sealed partial record JointResponse
 
     private static IEnumerable<ConsultationEvent> FirstVersionEvents(
         ImmutableArray<Section> sections,
-        ImmutableArray<OrganisationId> centres
-    ) =>
-        sections.Select(
-            (section, index) =>
-                new SectionWritten(
-                    section with
-                    {
-                        Number = index + 1,
-                        Version = 1,
-                        Contributors = section.Contributors.IsEmpty ? centres : section.Contributors,
-                    }
-                )
-        );
+        ResponseBegun begun
+    )
+    {
+        foreach (var (index, section) in sections.Index())
+        {
+            ImmutableArray<OrganisationId> contributors = section.Contributors switch
+            {
+                _ when begun.IsLeadsDraft && index == 0 => [begun.Lead],
+                [] => begun.Centres,
+                var chosen => chosen,
+            };
+            yield return new SectionWritten(
+                section with
+                {
+                    Number = index + 1,
+                    Version = 1,
+                    Contributors = contributors,
+                }
+            );
+        }
+    }
 
     private Section AsNextSectionVersion(Section? current, Section written) =>
         written with

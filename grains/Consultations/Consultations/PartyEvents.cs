@@ -7,7 +7,12 @@ namespace NetworkBackend.Consultations;
 /// <param name="ResumesSignOff">
 /// True if the lead had ended the sign-off, and there is still time for the new party to sign.
 /// </param>
-internal sealed record PartyAdded(OrganisationId Party, OrganisationId? By, bool ResumesSignOff) : ConsultationEvent;
+internal sealed record PartyAdded(OrganisationId Party, OrganisationId? By, bool ResumesSignOff) : ConsultationEvent
+{
+    /// <summary>True if the other parties get no task and no notice.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool TellsOnlyParty { get; init; }
+}
 
 internal sealed record PartyLeft(OrganisationId Party) : ConsultationEvent
 {

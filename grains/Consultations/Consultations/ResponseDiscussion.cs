@@ -58,6 +58,34 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             : (WrittenText.ToSalted(amendment.Text), null);
     }
 
+    /// <summary>
+    /// One amendment for each paragraph in which an edit differs from the version that it is based on.
+    /// </summary>
+    public async Task<Outcome<ImmutableArray<ProposedAmendment>>> SplitIntoAmendments(
+        ConsultationId id,
+        ProposedEdit edit,
+        CancellationToken cancellation
+    )
+    {
+        var basedOn = await SectionHistory.ReadVersion(readModel, id, edit.Section, edit.BasedOn, cancellation);
+        if (basedOn is null)
+        {
+            return ConsultationRefusals.NoSectionVersion;
+        }
+
+        var (after, invalid) = NormalisedText.Normalise(edit.Text);
+        if (after is null)
+        {
+            return invalid!;
+        }
+
+        var before = await texts.ReadText(basedOn.Stored, cancellation);
+        return ParagraphAmendments
+            .Between(before, after)
+            .Select(it => new ProposedAmendment(edit.BasedOn, it.From, it.To, it.Text))
+            .ToImmutableArray();
+    }
+
     /// <summary>Merges an open amendment with all edits made since.</summary>
     public async Task<RebasedAmendment> RebaseAmendment(
         ConsultationId id,

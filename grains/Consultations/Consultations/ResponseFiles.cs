@@ -1,6 +1,8 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using System.Text;
 using NetworkBackend.Centres;
+using NetworkBackend.Places;
 using NetworkBackend.Shared.Exports;
 using NetworkBackend.Shared.Texts;
 
@@ -85,6 +87,22 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         return new(submission.Format, content, submission.Hash) { Title = TitleOf(consultation) };
     }
 
+    /// <summary>The title and the sections of a submitted text, in Markdown.</summary>
+    public async Task<string> RenderSubmittedText(Consultation consultation, Submission submission)
+    {
+        ResponseDay day = new(true, submission.At);
+        var response = await ReadContent(consultation, day, submission.Names, ResponseSender.Unknown);
+
+        // On the thread pool, like the letter.
+        var content = await Task.Run(() =>
+            ExportFile.Render(
+                ResponseDocumentModel.OfTextOnly(response, consultation.Profile.Kind),
+                ExportFormat.Markdown
+            )
+        );
+        return Encoding.UTF8.GetString(content);
+    }
+
     /// <summary>The file as it would be submitted at the given time.</summary>
     public async Task<(ResponseFile File, ImmutableArray<NamedCentre> Names, StoredText Sender)> RenderFinal(
         Consultation consultation,
@@ -156,6 +174,10 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         return new(centre?.Address ?? "", contact?.Name ?? "", telephone, email);
     }
 
+    /// <summary>
+    /// The names in the letter's order: the lead if it has signed, then the others alphabetically. A finished letter
+    /// stores them, and so keeps its order.
+    /// </summary>
     private async Task<ImmutableArray<NamedCentre>> ReadOrganisationNames(
         JointResponse response,
         CancellationToken cancellation
@@ -166,7 +188,14 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             .. response.Named.Select(it => it.Centre).Prepend(response.Lead).Union(response.Speakers),
         ];
         var names = await grains.NamesOfAny(centres, cancellation);
-        return [.. centres.Select(id => new NamedCentre(id, names[id]))];
+        var hasLeadSigned = response.ValidSignatures.Any(it => it.Centre == response.Lead);
+        return
+        [
+            .. centres
+                .Select(id => new NamedCentre(id, names[id]))
+                .OrderByDescending(it => hasLeadSigned && it.Id == response.Lead)
+                .ThenBy(it => it.Name, NorwegianAlphabet.Comparer),
+        ];
     }
 
     /// <summary>
@@ -200,8 +229,32 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         ResponseSender sender
     )
     {
+        var response = await ReadContent(consultation, day, names, sender);
+        var name = names.ToDictionary(one => one.Id, one => one.Name);
+
+        // On the thread pool, because a long response takes a while and the grain serves others meanwhile.
+        var content = await Task.Run(() =>
+            ExportFile.Render(DocumentOf(consultation, response, name), ToExportValue(format))
+        );
+        return new(
+            format,
+            ImmutableCollectionsMarshal.AsImmutableArray(content),
+            new FileHash(Convert.ToHexStringLower(SHA256.HashData(content)))
+        )
+        {
+            Title = TitleOf(consultation),
+        };
+    }
+
+    private async Task<ExportedResponse> ReadContent(
+        Consultation consultation,
+        ResponseDay day,
+        ImmutableArray<NamedCentre> names,
+        ResponseSender sender
+    )
+    {
         var jointResponse = consultation.Response;
-        var shown = jointResponse.ShowsVerdictsToAllParties ? jointResponse.Named.ToArray() : [];
+        var shown = jointResponse.ShowsVerdictsToAllParties ? jointResponse.NamedInOrderOf(names).ToArray() : [];
 
         // Empty sections are not in the letter, and the others are numbered in its order.
         var parts = jointResponse.CurrentSections.Where(section => section.Bytes > 0).ToArray();
@@ -216,7 +269,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             CancellationToken.None
         );
         var name = names.ToDictionary(one => one.Id, one => one.Name);
-        ExportedResponse response = new(
+        return new(
             jointResponse.Language,
             TitleOf(consultation),
             consultation.Profile.Issuer,
@@ -247,19 +300,6 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         {
             Sender = sender,
             AreSignersSenders = jointResponse.Rules.SignersReplaceSender && !jointResponse.IsLeadSender,
-        };
-
-        // On the thread pool, because a long response takes a while and the grain serves others meanwhile.
-        var content = await Task.Run(() =>
-            ExportFile.Render(DocumentOf(consultation, response, name), ToExportValue(format))
-        );
-        return new(
-            format,
-            ImmutableCollectionsMarshal.AsImmutableArray(content),
-            new FileHash(Convert.ToHexStringLower(SHA256.HashData(content)))
-        )
-        {
-            Title = TitleOf(consultation),
         };
     }
 

@@ -14,6 +14,7 @@ internal static class ResponseNotices
                 centres
             ),
             ResponseBegun => Notify("response.begun", centres),
+            PartyAdded { TellsOnlyParty: true } added => Notify("response.party_added", [added.Party]),
             PartyAdded => Notify("response.party_added", centres),
             PartyLeft =>
             [

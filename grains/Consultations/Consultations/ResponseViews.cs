@@ -126,7 +126,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Reference: facts.Reference is { } reference ? words[reference] : null,
             PublishedUrl: facts.PublishedUrl,
             Sections: [.. consultation.Response.CurrentSections.Select(section => section.Summary)],
-            Signatories: [.. consultation.Response.Named.Select(SignatoryOf)],
+            Signatories: [.. consultation.Response.NamedInOrderOf(submission.Names).Select(SignatoryOf)],
             Update: SubmissionAnnouncement.IdFor(id),
             Outcome:
             [

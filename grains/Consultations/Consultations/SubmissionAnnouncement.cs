@@ -14,7 +14,7 @@ internal static class SubmissionAnnouncement
     public static UpdateText Compose(Consultation consultation, Submission submission)
     {
         var names = submission.Names.ToDictionary(it => it.Id, it => MarkdownEscapes.Escape(it.Name));
-        var signatures = consultation.Response.Named.Where(it => it.IsSignature).ToArray();
+        var signatures = consultation.Response.NamedInOrderOf(submission.Names).Where(it => it.IsSignature).ToArray();
         Wording wording = new(consultation.Response.Language);
         var signed = wording.JoinNames([
             .. signatures.Select(it =>

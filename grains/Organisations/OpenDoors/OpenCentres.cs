@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Globalization;
 using NetworkBackend.Centres;
 using NetworkBackend.Places;
 using NetworkBackend.Shared.Calendars;
@@ -55,11 +54,6 @@ internal sealed class OpenCentres
         DoorState.NoVisits,
     ];
 
-    private static readonly StringComparer byName = StringComparer.Create(
-        CultureInfo.GetCultureInfo("nb-NO"),
-        ignoreCase: true
-    );
-
     private readonly ImmutableArray<(Door Door, Place? Place)> byState;
     private readonly FrozenDictionary<OrganisationId, int> positions;
     private readonly CentreWithHours[] answering;
@@ -96,7 +90,7 @@ internal sealed class OpenCentres
                 .ThenBy(it => it.Door is { State: not (DoorState.Open or DoorState.OpensLater), WalkIn: null })
                 .ThenBy(it => it.Door is { State: DoorState.RingFirst, Telephone: null })
                 .ThenBy(it => order.IndexOf(it.Door.State))
-                .ThenBy(it => it.House.Profile.Name, byName)
+                .ThenBy(it => it.House.Profile.Name, NorwegianAlphabet.Comparer)
                 .Select(it => it.Door),
         ];
         positions = InDisplayOrder.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);

@@ -30,9 +30,7 @@ internal static class OpEdDocumentModel
                 isPrinted ? "" : CountCharacters(text.Sections).ToString(CultureInfo.InvariantCulture)
             ),
         ];
-        var blocks = text
-            .Sections.SelectMany(SectionBlocks)
-            .Concat(new VerdictSections(wording).ReservationsSection(text.Verdicts));
+        var blocks = TextBlocks(text).Concat(new VerdictSections(wording).ReservationsSection(text.Verdicts));
         var document = DocumentModel.Of(
             wording,
             text.Title,
@@ -43,6 +41,8 @@ internal static class OpEdDocumentModel
         );
         return document with { ContentsHeadings = [] };
     }
+
+    public static IEnumerable<Block> TextBlocks(ExportedResponse text) => text.Sections.SelectMany(SectionBlocks);
 
     /// <summary>
     /// Counts as newspapers do: with spaces and subheadings, and without headline, byline and line breaks.

@@ -64,6 +64,22 @@ internal static class ResponseDocumentModel
         };
     }
 
+    /// <summary>The title and the sections as the letter has them, for a page that shows the verdicts itself.</summary>
+    public static DocumentModel OfTextOnly(ExportedResponse response, JointTextKind kind)
+    {
+        var blocks =
+            kind == JointTextKind.OpEd ? OpEdDocumentModel.TextBlocks(response) : JointTextBlocks(response, kind);
+        var document = DocumentModel.Of(
+            new Wording(response.Language),
+            response.Title,
+            response.LeadCentreName,
+            response.DocumentDate.At,
+            [],
+            [.. blocks.SkipWhile(it => it is HorizontalRule)]
+        );
+        return document with { ContentsHeadings = [] };
+    }
+
     private static IEnumerable<(string Name, string Value)> HeaderFacts(ExportedResponse response, Wording wording) =>
         [
             (

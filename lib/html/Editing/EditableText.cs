@@ -36,6 +36,9 @@ public sealed partial class EditableText
     /// <param name="written">The text as it is stored, with line feeds.</param>
     public static EditableText Of(string written) => new(written);
 
+    /// <summary>The index of the part that has this offset, or else of the last part before it.</summary>
+    internal int IndexOfPartAt(int offset) => Math.Max(0, parts.Count(it => it.Place.Start.Value <= offset) - 1);
+
     /// <summary>The text after it was edited. Only changed parts are written anew.</summary>
     /// <param name="edited">
     /// The parts in their new order: the number of an unchanged one, or the HTML of a changed or new one.

@@ -65,8 +65,8 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
         await reader.Press("Yes, we stand behind it");
         await reader.Follow("Lågen");
         await reader.Follow("Sign a joint response.");
-        await reader.Press("Give our answer", ("svar", "Sign"));
-        reader.Shows("Your answer is recorded.");
+        await reader.Press("Submit answer", ("svar", "Sign"));
+        reader.Shows("Answer submitted.");
 
         await Tests.Waiting.Until(async () =>
         {

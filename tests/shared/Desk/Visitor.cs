@@ -27,6 +27,9 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     /// <summary>Path and query of the page, after all that led to it.</summary>
     public string Address { get; private set; } = "";
 
+    /// <summary>The place on the page to which a redirect led, with its "#"; empty for the top.</summary>
+    public string Fragment { get; private set; } = "";
+
     /// <summary>The address without its query.</summary>
     public string Path => Address.Split('?')[0];
 
@@ -174,6 +177,7 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
                 response.RequestMessage!.RequestUri!.PathAndQuery,
                 response.Headers
             );
+            Fragment = response.RequestMessage.RequestUri.Fragment;
             Page = new HtmlParser().ParseDocument(await response.Content.ReadAsStringAsync());
             return (Status, Address);
         }

@@ -43,7 +43,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
 
         Assert.Equal(14, tapsToAsk + lead.Taps);
         await lead.Page.GotoAsync($"{server.Public.Http.BaseAddress}horingssvar/{text.Split('/')[^1]}");
-        Assert.Matches("(?s)60 organisasjoner.*fire uker.*senter-60", await lead.Text());
+        Assert.Matches("(?s)fire uker.*60 sentre har skrevet under.*senter-60", await lead.Text());
         Assert.Contains("response.sent", await TasksOf("senter-64"));
         Assert.DoesNotContain("response.sent", await TasksOf("senter-65"));
     }
@@ -68,6 +68,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
     private static async Task TakeOneOff(Phone lead)
     {
         await lead.Shows("1 av 65 har signert");
+        await lead.Tap(lead.Page.GetByText("Flere valg"));
         await lead.Tap(lead.Page.GetByText("Spurte dere noen ved en feil?"));
         await lead.Page.SelectOptionAsync("[name=feil-part]", "senter-65");
         await lead.Examine();

@@ -72,13 +72,15 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await lead.Press("Vi har sendt svaret");
         await silent.Page.GotoAsync($"{server.Public.Http.BaseAddress}horingssvar/{id}");
         await silent.Examine();
-        Assert.All([letter, await silent.Text()], IsTrueForEach);
+        var page = await silent.Text();
+        Assert.All([letter, page], HasTextAndObjections);
+        Assert.Matches(@"(?s)Fyret\s*Signerer\s*\d.*Brygga\s*Signerer\s*\d.*Varden\s*Signerer med forbehold", letter);
+        Assert.Matches(@"Fyret\s*Signert\s*Brygga\s*Signert\s*Varden\s*Signert med forbehold", page);
     }
 
-    private static void IsTrueForEach(string text)
+    private static void HasTextAndObjections(string text)
     {
         Assert.Matches(@"(?s)fire måneder.*Det haster mye.*2027\s*120.*Tema 6", text);
-        Assert.Matches(@"(?s)Fyret\s*Signerer\s*\d.*Brygga\s*Signerer\s*\d.*Varden\s*Signerer med forbehold", text);
         Assert.Matches(@"(?s)Tallet er for lavt.*Naustet.*gjelder et tidligere utkast.*Loven bør trekkes", text);
         Assert.DoesNotContain("Tunet", text, StringComparison.Ordinal);
     }

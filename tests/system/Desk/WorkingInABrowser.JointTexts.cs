@@ -125,7 +125,7 @@ public partial class WorkingInABrowser
         public async Task Add(string text, string party)
         {
             await Open($"/svar/{text}");
-            await Page.GetByText("Disse er med").ClickAsync();
+            await Page.GetByText("Spør flere").ClickAsync();
             await Page.Pick("ny-part", party);
             await Press(Page, "Ta med");
         }
@@ -140,7 +140,7 @@ public partial class WorkingInABrowser
             await Assertions.Expect(editor).ToContainTextAsync(expected);
             await Press(Page, "Lagre");
             await Open($"/svar/{text}");
-            await Assertions.Expect(Page.Locator(".preview").Last).ToContainTextAsync(expected);
+            await Assertions.Expect(Page.Locator(".letter")).ToContainTextAsync(expected);
         }
 
         public ValueTask DisposeAsync() => Page.Context.DisposeAsync();

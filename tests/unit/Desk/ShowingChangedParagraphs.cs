@@ -1,13 +1,5 @@
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.Web.Desk.Responses;
-using NetworkBackend.Web.Desk.Responses.Consultations;
 using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Responses.Erasures;
-using NetworkBackend.Web.Desk.Responses.Finishing;
-using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
-using NetworkBackend.Web.Desk.Responses.Signing;
-using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Tests.Desk;
@@ -25,6 +17,16 @@ public class ShowingChangedParagraphs
     public void unchanged_paragraphs_are_left_out(string after, string shown)
     {
         var runs = ChangedParagraphs.Extract(Difference.RunsBetween(Before, after));
+
+        Assert.Equal(shown, string.Concat(runs.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text)));
+    }
+
+    [Theory]
+    [InlineData("En to. Tre ni. Fem seks.", "Tre ni.")]
+    [InlineData("Null to. Tre fire. Fem ni.", "Null to. Tre fire. Fem ni.")]
+    public void a_suggestion_shows_its_sentences_from_the_first_change_to_the_last(string after, string shown)
+    {
+        var runs = ChangedParagraphs.TrimToSentences(Difference.RunsBetween("En to. Tre fire. Fem seks.", after));
 
         Assert.Equal(shown, string.Concat(runs.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text)));
     }

@@ -1,5 +1,7 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
@@ -15,4 +17,42 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
     protected bool IsOpEd => Response.Kind == JointTextKind.OpEd;
 
     private protected KindWords KindWords => Words.ForKind(Response.Kind);
+
+    protected bool IsUnderWay =>
+        Response is { FixedFile: null, State: not (ResponseState.Abandoned or ResponseState.Submitted) };
+
+    /// <summary>The organisation's answer so far; null if it cannot answer now.</summary>
+    protected VerdictView? OwnVerdict =>
+        Response.Verdicts.FirstOrDefault(it => Response.TakesVerdicts && it.Centre == At.Organisation);
+
+    protected bool IsOwnAnswerMissing => OwnVerdict is { } own && !IsCurrent(own);
+
+    /// <summary>Contributors could decide too, but would be offered their own suggestions.</summary>
+    protected bool HasSuggestionsToDecide =>
+        Response.CallerLeads && Response.Allows(ResponseAction.DecideAmendment) && Model.OpenAmendments.Any();
+
+    /// <summary>True for an answer to the text as it reads now.</summary>
+    protected static bool IsCurrent(VerdictView verdict) => verdict is { HasAnswered: true, LapsedSections: [] };
+
+    protected static bool IsSignature(VerdictView verdict) => verdict.Verdict is Verdict.Sign or Verdict.SignExcept;
+
+    /// <summary>The lead first, and then alphabetically, as in the letter.</summary>
+    protected IEnumerable<VerdictView> SortedVerdicts =>
+        Response
+            .Verdicts.OrderByDescending(it => it.Centre == Response.Lead)
+            .ThenBy(it => At.Site.NameOf(it.Centre), NorwegianOrder.NameComparer);
+
+    protected string QuotedSectionTitles(IEnumerable<int> numbers) =>
+        string.Join(
+            ", ",
+            Response.Sections.IntersectBy(numbers, it => it.Number).Select(it => Words.InQuotationMarks(it.Title))
+        );
+
+    protected string DescribeVerdict(VerdictView verdict) =>
+        verdict switch
+        {
+            { HasAnswered: false } => Words.HasNotAnswered,
+            { Verdict: Verdict.None } => Words.HasAnswered,
+            _ => At.Site.Words.DisplayName(verdict.Verdict, !verdict.Except.IsEmpty, Response.PrintsAbstentionAsNo),
+        };
 }

@@ -15,23 +15,25 @@ internal static class JointTextHelp
         var oral = words.ForKind(JointTextKind.OralHearing);
         return
         [
-            new(words["Endre hvem som er med", "Endre kven som er med", "Change who takes part"],
+            new(words["Endre hvem som er med", "Endre kven som er med", "Invite more organisations, or leave"],
                 words[
-                    $"Åpne **{words.TheseTakePart}**. Senteret som leder, kan velge **{words.AddParty}** eller **{words.HandOverLead}**.",
-                    $"Opne **{words.TheseTakePart}**. Senteret som leier, kan velje **{words.AddParty}** eller **{words.HandOverLead}**.",
-                    $"Open **{words.TheseTakePart}**. The lead centre can choose **{words.AddParty}** or **{words.HandOverLead}**."],
+                    $"Senteret som leder, åpner **{words.AskMore}**, og krysser av for sentre eller et helt nettverk. **{words.HandOverLead}** ligger under **{words.MoreChoices}**.",
+                    $"Senteret som leier, opnar **{words.AskMore}**, og kryssar av for senter eller eit heilt nettverk. **{words.HandOverLead}** ligg under **{words.MoreChoices}**.",
+                    $"As the lead, open **{words.AskMore}** and tick centres or a whole network. **{words.HandOverLead}** is under **{words.MoreChoices}**."],
                 words[
                     $"Ingen kan fjerne andre. En leder hos dere kan velge **{words.LeaveText}**.",
                     $"Ingen kan fjerne andre. Ein leiar hos dykk kan velje **{words.LeaveText}**.",
-                    $"Nobody can remove others. One of your leaders can choose **{words.LeaveText}**."]),
+                    "The lead can remove only organisations that have not contributed. To leave, a leader chooses"
+                    + $" **{words.LeaveText}**."]),
             new(words[
                     "Når to endrer den samme setningen",
                     "Når to endrar den same setninga",
-                    "When two change the same sentence"],
+                    "When two people change the same sentence"],
                 words[
                     $"Åpne teksten, se hvordan forslaget deres blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
                     $"Opne teksten, sjå korleis forslaget dykkar blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
-                    $"Open the text, look at your suggestion in the new text, and press **{words.RenewSuggestion}**."]),
+                    "Open the text, check how your suggestion fits the new wording, and press "
+                    + $"**{words.RenewSuggestion}**."]),
             new(words[
                     "Skrive en kronikk sammen",
                     "Skrive ein kronikk saman",
@@ -39,11 +41,13 @@ internal static class JointTextHelp
                 words[
                     $"Velg **{opEd.NewConsultation}**. Spør og svar som i et høringssvar. Datoen er bare et mål.",
                     $"Vel **{opEd.NewConsultation}**. Spør og svar som i eit høyringssvar. Datoen er berre eit mål.",
-                    $"Choose **{opEd.NewConsultation}**. Ask and answer as for a response. The date is only an aim."],
+                    $"Choose **{opEd.NewConsultation}**. Inviting and signing work as for a response, but the date"
+                    + " is only a target."],
                 words[
                     $"Send Word-fila til avisen selv. Kronikken blir offentlig her når dere velger **{opEd.Submit}**.",
                     $"Send Word-fila til avisa sjølve. Kronikken blir offentleg her når de vel **{opEd.Submit}**.",
-                    $"Send the Word file to the newspaper yourselves. The op-ed becomes public here when you choose **{opEd.Submit}**."]),
+                    "Send the Word file to the newspaper yourself. The op-ed appears on the site when you press "
+                    + $"**{opEd.Submit}**."]),
             new(words[
                     "Forberede en muntlig høring",
                     "Førebu ei munnleg høyring",
@@ -51,15 +55,17 @@ internal static class JointTextHelp
                 words[
                     $"Åpne høringen, eller velg **{oral.NewConsultation}**. Dere må selv be om å få delta.",
                     $"Opne høyringa, eller vel **{oral.NewConsultation}**. De må sjølve be om å få delta.",
-                    $"Open the hearing, or choose **{oral.NewConsultation}**. You have to ask to take part yourselves."],
+                    $"Open the hearing, or choose **{oral.NewConsultation}**. You must register with the organiser"
+                    + " yourself."],
                 words[
                     $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og velg **{oral.Submit}**. Får høringen ny tid, får alle beskjed.",
                     $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og vel **{oral.Submit}**. Får høyringa ny tid, får alle beskjed.",
-                    $"Answer **{words.WhoSpeaks}** Write and sign the notes, and choose **{oral.Submit}**. If the hearing is moved, all are told."],
+                    $"Choose **{words.WhoSpeaks}**, write and sign the notes, and press **{oral.Submit}**. "
+                    + "Everyone is notified if the hearing is rescheduled."],
                 words[
                     $"Send fila selv, og trykk på **{oral.IsSent}**. Først da blir notatet offentlig.",
                     $"Send fila sjølve, og trykk på **{oral.IsSent}**. Først då blir notatet offentleg.",
-                    $"Send the file yourselves, and press **{oral.IsSent}**, which makes the notes public."]),
+                    $"Send the file yourself, and then press **{oral.IsSent}** to publish the notes."]),
         ];
     }
 }

@@ -108,7 +108,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         return section is null ? null : new(section.Section, section.Text, comments);
     }
 
-    private async Task<ImmutableArray<AmendmentShown>> LoadAmendments(
+    private async Task<ImmutableArray<PlacedAmendment>> LoadAmendments(
         DeskRequest request,
         IConsultationGrain text,
         ResponseView response,
@@ -120,13 +120,13 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
                 (await text.Amendments(request.By, state: null, last?.Id ?? 0, limit, cancellation)).OrEmpty()
         );
         var wanted = all.Where(IsShown).Where(it => response.Sections.Any(section => section.Number == it.Section));
-        List<AmendmentShown?> shown = [];
+        List<PlacedAmendment?> shown = [];
         foreach (var some in wanted.Chunk(AtOnce))
         {
             shown.AddRange(await Task.WhenAll(some.Select(it => LoadAmendment(request, text, it.Id, cancellation))));
         }
 
-        return [.. shown.OfType<AmendmentShown>()];
+        return [.. shown.OfType<PlacedAmendment>()];
 
         bool IsShown(AmendmentView amendment) =>
             amendment.State switch
@@ -137,7 +137,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             };
     }
 
-    private async Task<AmendmentShown?> LoadAmendment(
+    private async Task<PlacedAmendment?> LoadAmendment(
         DeskRequest request,
         IConsultationGrain text,
         int id,
@@ -149,11 +149,16 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             return null;
         }
 
-        return shown with
+        var changes = await ToReadableDifference(
+            shown.IfAccepted.IsEmpty ? shown.Runs : shown.IfAccepted,
+            cancellation
+        );
+        var readable = shown with
         {
-            Runs = await ToReadableDifference(shown.IfAccepted.IsEmpty ? shown.Runs : shown.IfAccepted, cancellation),
+            Runs = ChangedParagraphs.TrimToSentences(changes),
             IfRenewed = await ToReadableDifference(shown.IfRenewed, cancellation),
         };
+        return new(readable, PlacedAmendment.FindOffset(shown));
     }
 
     private async Task<ImmutableArray<SectionDifference>> LoadChangesSinceVerdict(

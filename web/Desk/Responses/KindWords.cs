@@ -19,11 +19,11 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Skriv en kronikk sammen. Bare de som er med, ser den før den står på trykk.",
             "Skriv ein kronikk saman. Berre dei som er med, ser han før han står på trykk.",
-            "Write an op-ed together. Only those who take part see it before it is printed."],
+            "Write an op-ed together. Only the organisations you invite can see it before it is printed."],
         words[
             "Skal dere i en muntlig høring? Bli enige om hva dere sier, og hvem som har ordet.",
             "Skal de i ei munnleg høyring? Bli samde om kva de seier, og kven som har ordet.",
-            "Are you going to an oral hearing? Agree on what to say, and on who speaks."]);
+            "Agree on what to say at an oral hearing, and who will speak."]);
 
     public string CorrectConsultation => PickByKind(
         words.CorrectConsultation,
@@ -41,7 +41,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
     public string WhoAsks => PickByKind(
         words.WhoAsks,
         words["Hvilken avis?", "Kva avis?", "Which newspaper?"],
-        words["Hvem holder høringen?", "Kven held høyringa?", "Who holds the hearing?"]);
+        words["Hvem holder høringen?", "Kven held høyringa?", "Who is holding the hearing?"]);
 
     public string AnswerTogether => PickByKind(
         words.AnswerTogether,
@@ -56,11 +56,11 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Bruk teksten for dem som har signert",
             "Bruk teksten for dei som har signert",
-            "Use the text for those who have signed"],
+            "Publish it in the signers’ names"],
         words[
             "Bruk notatet for dem som har signert",
             "Bruk notatet for dei som har signert",
-            "Use the notes for those who have signed"]);
+            "Use the notes in the signers’ names"]);
 
     public string DoNotSend => PickByKind(
         words.DoNotSend,
@@ -69,32 +69,36 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
 
     public string AsLetter => PickByKind(
         words.AsLetter,
-        words[
-            "Vis som manus, for utskrift eller PDF",
-            "Vis som manus, for utskrift eller PDF",
-            "Show the manuscript, for print or PDF"],
-        words[
-            "Vis notatet, for utskrift eller PDF",
-            "Vis notatet, for utskrift eller PDF",
-            "Show the notes, for print or PDF"]);
+        words["Vis som manus", "Vis som manus", "Print"],
+        words["Vis notatet", "Vis notatet", "Print"]);
+
+    public string FinishHeading => PickByKind(
+        words["Gjør svaret ferdig", "Gjer svaret ferdig", "Review and finish"],
+        words["Send kronikken til avisen", "Send kronikken til avisa", "Send it to the newspaper"],
+        words["Gjør notatet ferdig", "Gjer notatet ferdig", "Review and finish"]);
+
+    /// <summary>An op-ed has no finished file that waits to be sent.</summary>
+    public ImmutableArray<string> Steps => kind == JointTextKind.OpEd
+        ? [words.DraftStep, words.AnswersStep, words["På trykk", "På trykk", "Printed"]]
+        : [words.DraftStep, words.AnswersStep, words["Ferdig", "Ferdig", "Finished"], words["Sendt", "Sendt", "Sent"]];
 
     public string CentresSignNow => PickByKind(
         words.CentresSignNow,
         words[
             "Når alle har svart, kan dere sende kronikken til avisen.",
             "Når alle har svart, kan de sende kronikken til avisa.",
-            "When all have answered, you can send the op-ed to the newspaper."],
+            "Once everyone has answered, you can send the op-ed to the newspaper."],
         words[
             "Når alle har svart, kan dere gjøre notatet ferdig.",
             "Når alle har svart, kan de gjere notatet ferdig.",
-            "When all have answered, you can finish the notes."]);
+            "Once everyone has answered, you can finish the notes."]);
 
     public string EnoughSigned => PickByKind(
         words.EnoughSigned,
         words[
             "Dere kan vente på flere, eller avslutte signeringen nå. Kronikken nevner bare dem som har signert.",
             "De kan vente på fleire, eller avslutte signeringa no. Kronikken nemner berre dei som har signert.",
-            "You can wait for more, or end the signing now. The op-ed names only those who have signed."],
+            "You can wait for more answers, or close signing now. The op-ed names only its signers."],
         words.EnoughSigned);
 
     public string SubmittingMeans => PickByKind(
@@ -102,12 +106,12 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Send filen til avisen selv. Kom tilbake og si fra når kronikken står på trykk. Da blir den offentlig her også.",
             "Send fila til avisa sjølve. Kom tilbake og sei frå når kronikken står på trykk. Då blir han offentleg her òg.",
-            "Send the file to the newspaper yourselves. Come back and say so when the op-ed is printed. It then becomes public here too."],
+            "Send the file to the newspaper yourself. When it appears, mark it as printed to publish it here too."],
         words.SubmittingMeans);
 
     public string IsSent => PickIfOral(
         words.IsSent,
-        words["Vi har sendt notatet", "Vi har sendt notatet", "We have sent the notes"]);
+        words["Vi har sendt notatet", "Vi har sendt notatet", "Mark as sent"]);
 
     public string WhomToAsk => PickByKind(
         words.WhomToAsk,
@@ -115,17 +119,12 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Hvem kan de spørre? Det står i notatet, som blir offentlig",
             "Kven kan dei spørje? Det står i notatet, som blir offentleg",
-            "Who can they contact? This goes in the notes, which become public"]);
+            "Contact person, published in the notes"]);
 
     public string Submit => PickByKind(
         words.Submit,
-        words["Kronikken står på trykk", "Kronikken står på trykk", "The op-ed is printed"],
+        words["Kronikken står på trykk", "Kronikken står på trykk", "Mark as printed"],
         words["Lag det ferdige notatet", "Lag det ferdige notatet", "Finish the notes"]);
-
-    public string FileToSend => PickByKind(
-        words.FileToSend,
-        words.AsWordFile,
-        words.AsWordFile);
 
     public string Receipt => PickByKind(
         words.Receipt,
@@ -137,7 +136,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Lenke til kronikken i avisen, hvis den finnes",
             "Lenke til kronikken i avisa, om ho finst",
-            "Link to the op-ed in the newspaper, if there is one"],
+            "Link to the published op-ed (optional)"],
         words[
             "Lenke til opptak eller referat",
             "Lenke til opptak eller referat",
@@ -145,54 +144,54 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
 
     public string GiveUp => PickByKind(
         words.GiveUp,
-        words["Legg bort kronikken", "Legg bort kronikken", "Put the op-ed aside"],
-        words["Ikke delta likevel", "Ikkje delta likevel", "Do not take part after all"]);
+        words["Legg bort kronikken", "Legg bort kronikken", "Abandon this op-ed"],
+        words["Ikke delta likevel", "Ikkje delta likevel", "Abandon these notes"]);
 
     public string AskDeadline => PickByKind(
         words["Frist", "Frist", "Deadline"],
         words[
             "Når vil dere være ferdige?",
             "Når vil de vere ferdige?",
-            "When do you want it to be ready?"],
+            "Target date"],
         words[
             "Frist for å be om å delta, hvis det er en",
             "Frist for å be om å delta, om det er ein",
-            "Deadline for asking to take part, if there is one"]);
+            "Registration deadline (optional)"]);
 
     public string WeDoNotAnswer => PickIfOral(
         words.WeDoNotAnswer,
         words[
             "Vi deltar ikke",
             "Vi deltek ikkje",
-            "We will not take part"]);
+            "Opt out of this hearing"]);
 
     public string OthersStillCan => PickIfOral(
         words.OthersStillCan,
         words[
             "De andre sentrene kan fortsatt delta, og dere kan ombestemme dere.",
             "Dei andre sentera kan framleis delta, og de kan ombestemme dykk.",
-            "The other centres can still take part, and you can change your minds."]);
+            "Other centres can still take part, and you can change your mind later."]);
 
     public string WeDeclined => PickIfOral(
         words.WeDeclined,
         words[
             "Dere har sagt at dere ikke deltar.",
             "De har sagt at de ikkje deltek.",
-            "You have said that you will not take part."]);
+            "You have opted out of this hearing."]);
 
     public string WeAnswerAfterAll => PickIfOral(
         words.WeAnswerAfterAll,
         words[
             "Vi vil delta likevel",
             "Vi vil delta likevel",
-            "We will take part after all"]);
+            "Opt back in"]);
 
     public string NobodyHasBegun => PickIfOral(
         words.NobodyHasBegun,
         words[
             "Dere er ikke med på å forberede denne høringen.",
             "De er ikkje med på å førebu denne høyringa.",
-            "You are not among those who prepare for this hearing."]);
+            "You have not been invited to prepare for this hearing."]);
 
     public string AskToBegin => PickIfOral(words.AskToBegin, words.AskOneOfThese);
 
@@ -204,10 +203,6 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
     public string DescribeResponseState(ResponseView response) => (kind, response.State) switch
     {
         _ when response.FixedFile is not null => words.FileWaits,
-        (_, ResponseState.Signing) when response.IsAsking => words.PartiesAreAsked,
-        (_, ResponseState.Ready) when response.ForSignersOnly => words.QuorumIsMissed,
-        (_, ResponseState.Ready) when response.IsAsking =>
-            words["Alle har svart.", "Alle har svara.", "All have answered."],
         (JointTextKind.OpEd, ResponseState.Ready) => words[
             "Kronikken kan sendes til avisen.",
             "Kronikken kan sendast til avisa.",
@@ -215,11 +210,11 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         (JointTextKind.OpEd, ResponseState.Submitted) => words[
             "Kronikken er trykt og offentlig.",
             "Kronikken er trykt og offentleg.",
-            "The op-ed is printed and public."],
+            "Printed and published"],
         (JointTextKind.OpEd, ResponseState.Abandoned) => words[
             "Kronikken er lagt bort.",
             "Kronikken er lagd bort.",
-            "The op-ed was put aside."],
+            "This op-ed was abandoned"],
         (JointTextKind.OralHearing, ResponseState.Ready) => words[
             "Dere er enige om notatet.",
             "De er samde om notatet.",
@@ -227,11 +222,11 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         (JointTextKind.OralHearing, ResponseState.Submitted) => words[
             "Notatet er ferdig og offentlig.",
             "Notatet er ferdig og offentleg.",
-            "The notes are finished and public."],
+            "The notes are published"],
         (JointTextKind.OralHearing, ResponseState.Abandoned) => words[
             "Det blir ikke noe felles notat.",
             "Det blir ikkje noko felles notat.",
-            "There will be no joint notes."],
+            "These notes were abandoned"],
         _ => words.DescribeResponseState(response.State),
     };
 

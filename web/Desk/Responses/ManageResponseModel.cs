@@ -1,5 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Desk.Responses.Discussions;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
@@ -11,7 +12,7 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
     public ImmutableArray<DiscussedSection> Sections { get; init; } = [];
 
     /// <summary>Open amendments, and the organisation's own rejected ones.</summary>
-    public ImmutableArray<AmendmentShown> Amendments { get; init; } = [];
+    public ImmutableArray<PlacedAmendment> Amendments { get; init; } = [];
 
     /// <summary>The paragraphs that have changed since the organisation answered.</summary>
     public ImmutableArray<SectionDifference> ChangesSinceVerdict { get; init; } = [];
@@ -47,8 +48,11 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
     /// <summary>The suggested contact person: the caller, at the centre's telephone and e-mail address.</summary>
     public ResponseContact? SuggestedContact { get; init; }
 
+    public IEnumerable<string> QuestionsWithoutSection =>
+        Consultation.Profile.Questions.Except(Sections.Select(it => it.Section.Title));
+
     public IEnumerable<AmendmentView> OpenAmendments =>
-        Amendments.Select(it => it.Amendment).Where(it => it.State == AmendmentState.Open);
+        Amendments.Select(it => it.Shown.Amendment).Where(it => it.State == AmendmentState.Open);
 }
 
 /// <summary>A section with its text, and its comments from the oldest.</summary>

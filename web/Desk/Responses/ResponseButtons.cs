@@ -1,3 +1,5 @@
+using NetworkBackend.Web.Desk.Words;
+
 namespace NetworkBackend.Web.Desk.Responses;
 
 /// <summary>The values of the buttons that take a joint text from step to step.</summary>
@@ -21,4 +23,18 @@ internal static class ResponseButtons
 
     public static ImmutableArray<string> StepButtons { get; } =
     [Decline, AnswerAfterAll, EndSigning, Lock, BeginSigning, Reopen, DiscardFile, Abandon, Close, EraseHeadline];
+
+    /// <summary>The message after a step was taken.</summary>
+    public static DeskMessage ConfirmationOf(string? button) =>
+        button switch
+        {
+            Decline => ResponseMessages.Declined,
+            AnswerAfterAll => ResponseMessages.Reconsidered,
+            Lock => ResponseMessages.Locked,
+            BeginSigning => ResponseMessages.Asked,
+            EndSigning => ResponseMessages.SigningEnded,
+            Abandon or Close => ResponseMessages.Abandoned,
+            EraseHeadline => ResponseMessages.HeadlineErased,
+            _ => ResponseMessages.Reopened,
+        };
 }

@@ -1,5 +1,4 @@
 using NetworkBackend.Web.Desk.Help;
-using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Consultations;
 using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Responses.Finishing;
@@ -22,8 +21,8 @@ internal static class ResponseHelp
                     + $" trykk på **{words.AskForAnswers}**.",
                     $"Opne ei høyring, eller vel **{words.NewConsultation}**. Lim inn utkastet, vel kven de spør, og "
                     + $"trykk på **{words.AskForAnswers}**.",
-                    $"Open a consultation, or choose **{words.NewConsultation}**. Paste the draft, choose who to ask, "
-                    + $"and press **{words.AskForAnswers}**."],
+                    $"Open a consultation, or choose **{words.NewConsultation}**. Paste your draft, choose who to "
+                    + $"invite, and press **{words.AskForAnswers}**."],
                 words[
                     $"Har dere ikke noe utkast? Velg **{words.WriteTogetherFirst}**.",
                     $"Har de ikkje noko utkast? Vel **{words.WriteTogetherFirst}**.",
@@ -43,33 +42,34 @@ internal static class ResponseHelp
                 words[
                     $"Dere kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
                     $"De kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
-                    $"You can comment, use **{words.SuggestChange}** and change your answer until the text is "
-                    + "finished."]),
-            new(words["Rette teksten", "Rette teksten", "Correct the text"],
+                    $"Until the text is finished, you can comment, choose **{words.SuggestChange}**, or change "
+                    + "your answer."]),
+            new(words["Rette teksten", "Rette teksten", "Edit the text"],
                 words[
-                    $"Senteret som leder, godtar forslag eller velger **{words.CorrectText}**.",
-                    $"Senteret som leier, godtek forslag eller vel **{words.CorrectText}**.",
-                    $"The lead centre accepts suggestions, or chooses **{words.CorrectText}**."],
+                    $"Senteret som leder, godtar eller avviser hvert forslag under avsnittet det gjelder, eller velger **{words.EditJointText}**.",
+                    $"Senteret som leier, godtek eller avviser kvart forslag under avsnittet det gjeld, eller vel **{words.EditJointText}**.",
+                    $"The lead accepts or rejects each suggestion under its paragraph, or chooses **{words.EditJointText}**."],
                 words[
                     "Alle som har svart, ser endringen og svarer på nytt. Et ja som ikke blir gitt igjen, kommer "
                     + "ikke med.",
                     "Alle som har svara, ser endringa og svarer på nytt. Eit ja som ikkje blir gitt igjen, kjem "
                     + "ikkje med.",
-                    "All who have answered see the change and answer again. A yes that is not repeated is left "
-                    + "out."]),
+                    "Everyone who has answered sees the change and answers again. A signature that is not renewed"
+                    + " is left out."]),
             new(words["Sende svaret", "Sende svaret", "Send the response"],
                 words[
                     $"**{words.Submit}** lager fila. Finner dere en feil, velger dere **{words.OpenTextAgain}**.",
                     $"**{words.Submit}** lagar fila. Finn de ein feil, vel de **{words.OpenTextAgain}**.",
-                    $"**{words.Submit}** makes the file. If you find a mistake, choose **{words.OpenTextAgain}**."],
+                    $"**{words.Submit}** creates the file. If you spot a mistake, choose **{words.OpenTextAgain}**."],
                 words[
                     $"**Dere sender fila selv** til dem som spurte. Trykk så på **{words.IsSent}**. Først da blir svaret offentlig.",
                     $"**De sender fila sjølve** til dei som spurde. Trykk så på **{words.IsSent}**. Først då blir svaret offentleg.",
-                    $"**You send the file yourselves** to those who asked. Then press **{words.IsSent}**, which makes the response public."],
+                    $"**Send the file to the authority yourself.** Then press **{words.IsSent}** to publish the "
+                    + "response."],
                 words[
-                    $"Må et navn bort etterpå? Åpne **{words.MustSomethingGo}**",
-                    $"Må eit namn bort etterpå? Opne **{words.MustSomethingGo}**",
-                    $"Must a name go afterwards? Open **{words.MustSomethingGo}**"]),
+                    $"Må et navn bort etterpå? Åpne **{words.MoreChoices}**, og så **{words.MustSomethingGo}**",
+                    $"Må eit namn bort etterpå? Opne **{words.MoreChoices}**, og så **{words.MustSomethingGo}**",
+                    $"To remove a name later, open **{words.MoreChoices}** and then **{words.MustSomethingGo}**."]),
         ];
     }
 }

@@ -9,55 +9,187 @@ internal sealed class ResponseMessages : IDeskMessages
         "ute-av-teksten",
         "Dere har trukket dere. De andre får beskjed.",
         "De har trekt dykk. Dei andre får beskjed.",
-        "You have left. The others will be told.");
+        "You have left this text. The others will be notified.");
 
     public static DeskMessage Asked { get; } = new(
         "tekst-spurt",
         "De andre er spurt. Husk å svare selv også.",
         "Dei andre er spurde. Hugs å svare sjølve òg.",
-        "The others have been asked. Remember to answer, too.");
+        "Answers requested. Remember to submit your own.");
 
     public static DeskMessage Corrected { get; } = new(
         "tekst-rettet",
         "Teksten er rettet. De som svarte på en annen tekst, må svare på nytt.",
         "Teksten er retta. Dei som svara på ein annan tekst, må svare på nytt.",
-        "The text is corrected. Those who answered another text must answer again.");
+        "Text saved. Anyone who answered the earlier version must answer again.");
 
     public static DeskMessage PartErased { get; } = new(
         "tekstdel-slettet",
         "Det du valgte, er slettet for godt. Gjelder det et navn, så søk etter det en gang til.",
         "Det du valde, er sletta for godt. Gjeld det eit namn, så søk etter det ein gong til.",
-        "The part that you chose is erased for good. If this is about a name, search for it again.");
+        "Erased permanently. If you are removing a name, search for it again.");
 
     public static DeskMessage StatementErased { get; } = new(
         "uttalelse-slettet",
         "Ordene deres er slettet for godt. Teksten, og om de sa ja eller nei, står igjen.",
         "Orda deira er sletta for godt. Teksten, og om dei sa ja eller nei, står att.",
-        "Their words are erased for good. The text remains, and so does their yes or no.");
+        "Their statement was erased permanently. The text and their answer remain.");
 
     public static DeskMessage HeadlineErased { get; } = new(
         "overskrift-slettet",
         "Overskriften er slettet for godt. Teksten står igjen.",
         "Overskrifta er sletta for godt. Teksten står att.",
-        "The headline is erased for good. The text remains.");
+        "Headline erased permanently. The text remains.");
 
     public static DeskMessage Answered { get; } =
-        new("svart", "Svaret er gitt.", "Svaret er gitt.", "Your answer is recorded.");
+        new("svart", "Svaret er gitt.", "Svaret er gitt.", "Answer submitted.");
 
     public static DeskMessage SectionMoved { get; } =
-        new("del-flyttet", "Delen er flyttet.", "Delen er flytta.", "The section is moved.");
+        new("del-flyttet", "Delen er flyttet.", "Delen er flytta.", "Section moved.");
 
     public static DeskMessage SectionDeleted { get; } = new(
         "del-slettet",
         "Delen er slettet. Du kan hente den tilbake nederst i listen.",
         "Delen er sletta. Du kan hente han tilbake nedst i lista.",
-        "The section is deleted. You can bring it back at the bottom of the list.");
+        "Section deleted. You can restore it at the bottom of the list.");
 
     public static DeskMessage Suggested { get; } = new(
         "foreslatt",
         "Forslaget er sendt. Alle som er med, kan lese det.",
         "Forslaget er sendt. Alle som er med, kan lese det.",
-        "The suggestion is sent. Everybody who takes part can read it.");
+        "Suggestion sent. Everyone working on the text can see it.");
+
+    public static DeskMessage SuggestedSeveral { get; } = new(
+        "foreslatt-flere",
+        "Forslagene er sendt, ett for hvert avsnitt du endret.",
+        "Forslaga er sende, eitt for kvart avsnitt du endra.",
+        "Suggestions sent, one for each paragraph you changed.");
+
+    public static DeskMessage SuggestionAccepted { get; } = new(
+        "forslag-godtatt",
+        "Forslaget er godtatt, og står nå i teksten.",
+        "Forslaget er godteke, og står no i teksten.",
+        "Suggestion accepted. It is now part of the text.");
+
+    public static DeskMessage SuggestionRejected { get; } = new(
+        "forslag-avvist",
+        "Forslaget er avvist.",
+        "Forslaget er avvist.",
+        "Suggestion rejected.");
+
+    public static DeskMessage Begun { get; } = new(
+        "tekst-begynt",
+        "Dere er i gang med teksten.",
+        "De er i gang med teksten.",
+        "Joint text started.");
+
+    public static DeskMessage TextSaved { get; } = new(
+        "tekst-lagret",
+        "Teksten er lagret.",
+        "Teksten er lagra.",
+        "Text saved.");
+
+    public static DeskMessage DetailsSaved { get; } = new(
+        "tekst-opplysninger",
+        "Opplysningene er lagret.",
+        "Opplysningane er lagra.",
+        "Details saved.");
+
+    public static DeskMessage DatesSaved { get; } = new(
+        "tekst-datoer",
+        "Datoene er lagret.",
+        "Datoane er lagra.",
+        "Dates saved.");
+
+    public static DeskMessage FindingConfirmed { get; } = new(
+        "tekst-kan-sta",
+        "Du har sagt at dette kan stå.",
+        "Du har sagt at dette kan stå.",
+        "Passage approved for publication.");
+
+    public static DeskMessage Finished { get; } = new(
+        "tekst-ferdig",
+        "Dere har gjort teksten ferdig.",
+        "De har gjort teksten ferdig.",
+        "Text finished.");
+
+    public static DeskMessage MarkedSent { get; } = new(
+        "tekst-sendt",
+        "Teksten er merket som sendt.",
+        "Teksten er merkt som send.",
+        "Marked as sent.");
+
+    public static DeskMessage ReceiptSaved { get; } = new(
+        "tekst-kvittering",
+        "Kvitteringen og resultatet er lagret.",
+        "Kvitteringa og resultatet er lagra.",
+        "Receipt and outcome saved.");
+
+    public static DeskMessage Declined { get; } = new(
+        "tekst-avstatt",
+        "De andre sentrene ser nå at dere står over.",
+        "Dei andre sentera ser no at de står over.",
+        "The other centres can now see that you are not taking part.");
+
+    public static DeskMessage Reconsidered { get; } = new(
+        "tekst-likevel",
+        "Dere står ikke over lenger.",
+        "De står ikkje over lenger.",
+        "You are no longer listed as opting out.");
+
+    public static DeskMessage Locked { get; } = new(
+        "tekst-last",
+        "Dere har låst teksten.",
+        "De har låst teksten.",
+        "Text locked.");
+
+    public static DeskMessage SigningEnded { get; } = new(
+        "tekst-signering-slutt",
+        "Signeringen er avsluttet.",
+        "Signeringa er avslutta.",
+        "Signing closed.");
+
+    public static DeskMessage Abandoned { get; } = new(
+        "tekst-gitt-opp",
+        "Dere har lagt bort teksten.",
+        "De har lagt bort teksten.",
+        "Text abandoned.");
+
+    public static DeskMessage Reopened { get; } = new(
+        "tekst-apnet",
+        "Dere kan arbeide med teksten igjen.",
+        "De kan arbeide med teksten att.",
+        "Text reopened.");
+
+    public static DeskMessage PartiesAdded { get; } = new(
+        "tekst-flere-med",
+        "De du valgte, er med nå, og kan lese teksten.",
+        "Dei du valde, er med no, og kan lese teksten.",
+        "Organisations invited. They can now read the text.");
+
+    public static DeskMessage HandedOver { get; } = new(
+        "tekst-overlatt",
+        "Dere har gitt fra dere ledelsen.",
+        "De har gitt frå dykk leiinga.",
+        "Lead handed over.");
+
+    public static DeskMessage SpeakersSaved { get; } = new(
+        "tekst-ordet",
+        "Du har lagret hvem som har ordet.",
+        "Du har lagra kven som har ordet.",
+        "Speakers saved.");
+
+    public static DeskMessage PartyRemoved { get; } = new(
+        "tekst-tatt-ut",
+        "De er tatt ut, og ser ikke teksten lenger.",
+        "Dei er tekne ut, og ser ikkje teksten lenger.",
+        "Organisation removed. It can no longer see the text.");
+
+    public static DeskMessage Dismissed { get; } = new(
+        "tekst-sett",
+        "Beskjeden er fjernet.",
+        "Beskjeden er fjerna.",
+        "Notice dismissed.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
@@ -65,22 +197,22 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.not_a_party",
             "De er ikke med lenger. Velg noen andre.",
             "Dei er ikkje med lenger. Vel nokon andre.",
-            "They no longer take part. Choose someone else."),
+            "That organisation has left. Choose another one."),
         new(
             "response.file_fixed",
             "Fila er ferdig og skal sendes. Senteret som leder, må åpne teksten igjen først.",
             "Fila er ferdig og skal sendast. Senteret som leier, må opne teksten att først.",
-            "The file is finished and is going to be sent. The lead centre must open the text again first."),
+            "The file is finished and about to be sent. The lead must reopen the text first."),
         new(
             "submission.file_discarded",
             "Teksten er åpnet igjen siden du hentet fila, så den fila gjelder ikke lenger. Se over teksten, og send den nye fila.",
             "Teksten er opna att sidan du henta fila, så den fila gjeld ikkje lenger. Sjå over teksten, og send den nye fila.",
-            "The text was opened again since you got the file, so that file no longer counts. Check the text, and send the new file."),
+            "The text has been reopened since you downloaded that file. Check the text, and send the new file."),
         new(
             "response.lead_cannot_leave",
             "Dere leder arbeidet. Gi fra dere ledelsen først.",
             "De leier arbeidet. Gi frå dykk leiinga først.",
-            "You lead the work. Hand over the lead first."),
+            "You are the lead. Hand over to another centre first."),
         new(
             "consultation.not_your_network",
             "Dere er ikke med i dette nettverket, eller det er avsluttet.",
@@ -90,7 +222,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "consultation.deadline_after_hearing",
             "Fristen for å be om å delta må være før høringen. Rett den, eller la feltet stå tomt.",
             "Fristen for å be om å delta må vere før høyringa. Rett han, eller lat feltet stå tomt.",
-            "The deadline for asking to take part must be before the hearing. Correct it, or leave it empty."),
+            "The registration deadline must be before the hearing. Change it, or leave it empty."),
         new("consultation.deadline_past", "Fristen har gått ut.", "Fristen har gått ut.", "The deadline has passed."),
         new(
             "consultation.plan_out_of_order",
@@ -103,7 +235,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "Skriv hva det er høring om.",
             "Skriv kva det er høyring om.",
             "Enter what the consultation is about."),
-        new("consultation.no_issuer", "Skriv hvem som spør.", "Skriv kven som spør.", "Enter who is asking."),
+        new("consultation.no_issuer", "Skriv hvem som spør.", "Skriv kven som spør.", "Enter who the consultation is from."),
         new(
             "consultation.document",
             "Adressen må begynne med https://.",
@@ -118,17 +250,17 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.findings_open",
             "Se først på det som kan være personopplysninger.",
             "Sjå først på det som kan vere personopplysningar.",
-            "First look at what may be personal data."),
+            "Review the possible personal data first."),
         new(
             "response.not_discussed",
             "Teksten tar ikke imot forslag og kommentarer nå. Det du skrev, står her fortsatt.",
             "Teksten tek ikkje imot forslag og kommentarar no. Det du skreiv, står her framleis.",
-            "The text takes no suggestions or comments now. What you wrote is still here."),
+            "The text is closed to suggestions and comments. What you wrote is still here."),
         new(
             "response.not_signing",
             "Dere kan ikke signere nå. Se på svaret hvorfor.",
             "De kan ikkje signere no. Sjå på svaret kvifor.",
-            "You cannot sign just now. The response’s page says why."),
+            "Signing is not open. The status panel shows why."),
         new(
             "response.not_frozen",
             "Teksten er åpnet igjen. Lås den først.",
@@ -148,59 +280,59 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.not_your_party",
             "Bare de som leder arbeidet, kan ta ut andre. De som har svart eller skrevet noe, må trekke seg selv.",
             "Berre dei som leier arbeidet, kan ta ut andre. Dei som har svart eller skrive noko, må trekkje seg sjølve.",
-            "Only the lead centre can take others off. Those who have answered or written something have to leave by themselves."),
+            "Only the lead can remove an organisation, and only if it has not answered or written anything."),
         new(
             "response.contributed_meanwhile",
             "Noen skrev noe akkurat nå. Prøv igjen.",
             "Nokon skreiv noko akkurat no. Prøv igjen.",
-            "Somebody wrote something just now. Try again."),
+            "Someone has just made a change. Try again."),
         new(
             "response.exists",
             "Noen har allerede begynt på et svar. Åpne høringen på nytt.",
             "Nokon har alt byrja på eit svar. Opne høyringa på nytt.",
-            "Someone has already started a response. Open the consultation again."),
+            "Someone has already started a response. Reload the page."),
         new(
             "consultation.deadline_passed",
             "Fristen har gått ut. Har dere fått lengre frist, retter dere den i høringen først.",
             "Fristen har gått ut. Har de fått lengre frist, rettar de han i høyringa først.",
-            "The deadline has passed. If you have been given longer, change it in the consultation first."),
+            "The deadline has passed. If you have an extension, edit the consultation first."),
         new("consultation.is_closed", "Høringen er avsluttet.", "Høyringa er avslutta.", "The consultation is closed."),
         new(
             "consultation.being_signed",
             "Sentrene signerer nå, så dette kan ikke endres. Dere kan fortsatt endre fristen.",
             "Sentera signerer no, så dette kan ikkje endrast. De kan framleis endre fristen.",
-            "The centres are signing, so this cannot be changed. You can still change the deadline."),
+            "This cannot be changed during signing. You can still change the deadline."),
         new(
             "comment.no_open_thread",
             "Noen har avsluttet samtalen. Skriv en ny kommentar.",
             "Nokon har avslutta samtalen. Skriv ein ny kommentar.",
-            "Someone has closed this discussion. Write a new comment."),
+            "Someone has resolved this thread. Add a new comment instead."),
         new(
             "role.leader_required",
             "Bare ledere kan gjøre dette.",
             "Berre leiarar kan gjere dette.",
             "Only leaders can do this."),
-        new("response.no_reason", "Skriv hvorfor.", "Skriv kvifor.", "Say why."),
+        new("response.no_reason", "Skriv hvorfor.", "Skriv kvifor.", "Enter a reason."),
         new(
             "response.nothing_written",
             "Det er ikke skrevet noe ennå.",
             "Det er ikkje skrive noko enno.",
-            "Nothing is written yet."),
+            "Nothing has been written yet."),
         new(
             "response.not_ready",
             "Ikke nok har signert ennå.",
             "Ikkje nok har signert enno.",
-            "Not enough have signed yet."),
+            "There are not enough signatures yet."),
         new(
             "response.sign_off_over",
             "Tiden for å signere er over.",
             "Tida for å signere er over.",
-            "The time for signing is over."),
+            "Signing has closed."),
         new(
             "response.comments_over",
             "Tiden for kommentarer og endringer er over.",
             "Tida for kommentarar og endringar er over.",
-            "The time for comments and changes is over."),
+            "The deadline for comments and suggestions has passed."),
         new("section.no_title", "Delen trenger en tittel.", "Delen treng ein tittel.", "The section needs a title."),
         new(
             "verdict.text_changed",
@@ -211,17 +343,17 @@ internal sealed class ResponseMessages : IDeskMessages
             "verdict.no_exception",
             "Skriv hva forbeholdet er.",
             "Skriv kva atterhaldet er.",
-            "Say what your reservation is."),
+            "Enter your reservation."),
         new(
             "verdict.all_excepted",
             "Dere har unntatt alle delene. Ta bort et kryss, eller svar nei.",
             "De har unnateke alle delane. Ta bort eit kryss, eller svar nei.",
-            "You have excepted every section. Untick one, or answer no."),
+            "You have excluded every section. Untick one, or answer ‘No’."),
         new(
             "verdict.words_of_nothing",
             "Du har skrevet et forbehold. Velg «Ja, med et forbehold», eller tøm feltet.",
             "Du har skrive eit atterhald. Vel «Ja, med eit atterhald», eller tøm feltet.",
-            "You have written a reservation. Choose ‘Yes, with a reservation’, or empty the field."),
+            "You have written a reservation. Choose ‘Yes, with a reservation’, or clear the field."),
         new(
             "finding.person_required",
             "Dette må en person se på. Logg inn med din egen lenke.",
@@ -231,7 +363,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "finding.others_words",
             "Det står i ordene til et annet senter. De ser på det selv.",
             "Det står i orda til eit anna senter. Dei ser på det sjølve.",
-            "It is in another centre’s own words. They will look at it themselves."),
+            "This is in another centre’s statement, so they have to review it."),
         new(
             "section.too_long",
             "Teksten er for lang. Del den i to.",
@@ -241,7 +373,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "section.not_contributor",
             "Andre sentre skriver denne delen. Foreslå en endring i stedet.",
             "Andre senter skriv denne delen. Føreslå ei endring i staden.",
-            "Other centres write this section. Suggest a change instead."),
+            "Only this section’s authors can edit it. Suggest a change instead."),
         new(
             "response.not_drafting",
             "Teksten er låst. Foreslå en endring i stedet.",
@@ -251,35 +383,33 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.not_lead",
             "Dette gjør senteret som leder arbeidet.",
             "Dette gjer senteret som leier arbeidet.",
-            "The lead centre does this."),
+            "Only the lead can do this."),
         new(
             "amendment.collides",
             "Noen har endret dette stedet siden. Avvis forslaget, eller vent til det blir foreslått på nytt.",
             "Nokon har endra denne staden sidan. Avvis forslaget, eller vent til det blir føreslått på nytt.",
-            "Someone has changed this passage since. Reject the suggestion, or wait until it is suggested again."),
+            "This passage has changed since the suggestion was made. Reject it, or wait for its author to update it."),
         new(
             "amendment.decided",
             "Noen har allerede svart på forslaget.",
             "Nokon har alt svara på forslaget.",
-            "Someone has already answered the suggestion."),
+            "This suggestion has already been accepted or rejected."),
         new(
             "verdict.exceptions_of_nothing",
             "Du har krysset av for deler dere ikke står bak. Velg «Ja, med et forbehold», eller ta bort kryssene.",
             "Du har kryssa av for delar de ikkje står bak. Vel «Ja, med eit atterhald», eller ta bort kryssa.",
-            "You have ticked sections that you do not stand behind. Choose ‘Yes, with a reservation’, or untick "
-            + "them."),
+            "You have ticked sections to exclude. Choose ‘Yes, with a reservation’, or untick them."),
         new(
             "submission.changed_meanwhile",
             "Svarene, forslagene eller teksten er endret mens du leste. Se over hvem som er med, og prøv igjen.",
             "Svara, forslaga eller teksten er endra medan du las. Sjå over kven som er med, og prøv igjen.",
-            "The answers, the suggestions or the text changed while you were reading. Check who is included, and "
-            + "try again."),
+            "The answers, suggestions or text changed while you were reading. Check the summary, and try again."),
         new("verdict.none", "Velg hva dere sier.", "Vel kva de seier.", "Choose your answer."),
         new(
             "submission.no_outcome",
             "Velg hva det ble av hvert punkt.",
             "Vel kva det vart av kvart punkt.",
-            "Choose what came of each point."),
+            "Choose an outcome for each point."),
         new("submission.nothing_asked", "Skriv hva dere ba om.", "Skriv kva de bad om.", "Enter what you asked for."),
         new(
             "submission.published_url",

@@ -96,7 +96,13 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         var refusal = await PartyCommands.RunButtonCommand(request, grains.Consultation(id), cancellation);
         return refusal is null && request.PressedButton == PartyButtons.Leave
             ? DeskResponse.Redirect(request.Context.Links.Responses, ResponseMessages.Left)
-            : await RespondAfterCommand(request, id, refusal, cancellation);
+            : await page.RespondAfterCommand(
+                request,
+                id,
+                refusal,
+                PartyButtons.ConfirmationOf(request.PressedButton),
+                cancellation
+            );
     }
 
     /// <summary>
@@ -105,6 +111,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     private Task<DeskResponse> ChangePlanDates(DeskRequest request, CancellationToken cancellation) =>
         RunStep(
             request,
+            ResponseMessages.DatesSaved,
             async grain =>
             {
                 var found = await grain.Get(request.By, cancellation);
@@ -177,12 +184,20 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         var refusal = (await grains.Consultation(id).Advance(request.CreateCommand(), step, cancellation)).Refusal;
         var question =
             refusal?.Code == "response.findings_open" ? await AskAboutFindings(request, id, cancellation) : null;
-        return question ?? await RespondAfterCommand(request, id, refusal, cancellation);
+        return question
+            ?? await page.RespondAfterCommand(
+                request,
+                id,
+                refusal,
+                ResponseButtons.ConfirmationOf(request.PressedButton),
+                cancellation
+            );
     }
 
     private Task<DeskResponse> TakeChosenStep(DeskRequest request, CancellationToken cancellation) =>
         RunStep(
             request,
+            ResponseButtons.ConfirmationOf(request.PressedButton),
             async grain =>
                 request.PressedButton switch
                 {
@@ -283,6 +298,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     {
         var shown = await RunStep(
             request,
+            ResponseMessages.FindingConfirmed,
             async grain =>
                 request.RouteId<FindingId>("finding") is { } finding
                     ? (await grain.ConfirmFinding(request.CreateCommand(), finding, cancellation)).Refusal
@@ -292,7 +308,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         return shown.RedirectTo is not null && request.ReadNumber("del") is { } section
             ? DeskResponse.Redirect(
                 request.Context.Links.Response(new ConsultationId(request.RouteValues["id"])).Section(section),
-                SharedMessages.Saved
+                ResponseMessages.FindingConfirmed
             )
             : shown;
     }
@@ -301,6 +317,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     private Task<DeskResponse> CreateSubmission(DeskRequest request, CancellationToken cancellation) =>
         RunStep(
             request,
+            ResponseMessages.Finished,
             async grain =>
             {
                 if (request.HasInvalidEmail("epost"))
@@ -343,6 +360,9 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     private Task<DeskResponse> SaveReceipt(DeskRequest request, CancellationToken cancellation) =>
         RunStep(
             request,
+            request.PressedButton == ResponseButtons.MarkSent
+                ? ResponseMessages.MarkedSent
+                : ResponseMessages.ReceiptSaved,
             async grain =>
             {
                 var points =
@@ -360,7 +380,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                 // The form that says that it was sent has no fields, and must clear none.
                 var address = request.HasField("adresse") ? request.ReadUrl("adresse") ?? "" : null;
                 SubmissionChange change = new(
-                    Channel: null,
+                    request.ReadLineOrNull("kanal"),
                     request.ReadLineOrNull("kvittering", SubmissionChangeLimits.Receipt),
                     Reference: null,
                     address
@@ -404,28 +424,13 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
 
     private async Task<DeskResponse> RunStep(
         DeskRequest request,
+        DeskMessage done,
         Func<IConsultationGrain, Task<Refusal?>> take,
         CancellationToken cancellation
     ) =>
         request.RouteId<ConsultationId>() is { } id
-            ? await RespondAfterCommand(request, id, await take(grains.Consultation(id)), cancellation)
+            ? await page.RespondAfterCommand(request, id, await take(grains.Consultation(id)), done, cancellation)
             : request.RedirectToSection();
-
-    private Task<DeskResponse> RespondAfterCommand(
-        DeskRequest request,
-        ConsultationId id,
-        Refusal? refusal,
-        CancellationToken cancellation
-    ) =>
-        page.RespondAfterCommand(
-            request,
-            id,
-            refusal,
-            request.PressedButton == ResponseButtons.EraseHeadline
-                ? ResponseMessages.HeadlineErased
-                : SharedMessages.Saved,
-            cancellation
-        );
 
     /// <summary>What became of a response's proposals. The authority's receipt stays with the participants.</summary>
     private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation)

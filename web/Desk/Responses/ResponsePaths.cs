@@ -59,6 +59,9 @@ internal sealed record ResponseLinks(string Path) : DeskAddress(Path)
 
     public string Discussion => $"{Path}#kommentarer";
 
+    /// <summary>The id of a paragraph in the letter, both counted from 1.</summary>
+    public static string ParagraphId(int section, int paragraph) => $"avsnitt-{section}-{paragraph}";
+
     public string Section(object number) => $"{Path}/del/{number}";
 
     public string Comment(object number) => $"{Section(number)}/kommentar";

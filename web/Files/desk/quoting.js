@@ -8,7 +8,7 @@ function quoteMarked(comment) {
   let marked = '';
   document.addEventListener('selectionchange', () => {
     const selection = document.getSelection();
-    if (selection?.anchorNode?.parentElement?.closest('.preview')) marked = selection.toString().trim();
+    if (selection?.anchorNode?.parentElement?.closest('.letter')) marked = selection.toString().trim();
   });
   comment.addEventListener('focus', () => {
     if (marked && comment.value === '') comment.value = `> ${marked.replace(/\n+/g, '\n> ')}\n\n`;

@@ -172,6 +172,10 @@ internal sealed partial class MarkedStory
             )
         );
         await Done(hearing.RejectAmendment(By(), 1, markers.For(CommandTextFields.ResponseReason), default));
+        await Done(
+            hearing.ProposeEdit(By(), markers.Fill(ProposedEditFields.All, new ProposedEdit(1, 1, "")), default)
+        );
+        await Done(hearing.RejectAmendment(By(), 2, markers.For(CommandTextFields.ResponseReason), default));
         await Done(hearing.Freeze(By(), default));
         await Done(hearing.Reopen(By(), markers.For(CommandTextFields.ResponseReason), default));
         var section = await Done(hearing.WriteSection(By(), 1, 1, Section(), default));
@@ -223,6 +227,7 @@ internal sealed partial class MarkedStory
             await Redact(ResponsePart.Comment, number: 1);
             await Redact(ResponsePart.Comment, number: 2);
             await Redact(ResponsePart.Amendment, number: 1);
+            await Redact(ResponsePart.Amendment, number: 2);
             await Redact(ResponsePart.Verdict, centre: Kbt);
             await Redact(ResponsePart.Reason);
             await Redact(ResponsePart.File);

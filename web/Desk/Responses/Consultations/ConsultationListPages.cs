@@ -285,7 +285,9 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         var saved = model.Consultation is not null
             ? await grain.Change(request.CreateCommand(), edit.ExpectedVersion, change, cancellation)
             : await grain.Discover(request.CreateCommand(), added, cancellation);
-        return saved.Select(it => DeskResponse.Redirect(request.Context.Links.Response(it.Id), SharedMessages.Saved));
+        return saved.Select(it =>
+            DeskResponse.Redirect(request.Context.Links.Response(it.Id), ResponseMessages.DetailsSaved)
+        );
     }
 
     /// <summary>A centre's own list has every kind.</summary>

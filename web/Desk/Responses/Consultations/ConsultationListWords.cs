@@ -10,42 +10,42 @@ internal static class ConsultationListWords
         public string OnlyNetworkChanges => words[
             "Teksten er ferdig og kan ikke endres. Dere kan fortsatt vise den i et nettverk dere er med i.",
             "Teksten er ferdig og kan ikkje endrast. De kan framleis vise han i eit nettverk de er med i.",
-            "The text is final and cannot change. You can still show it in a network that you belong to."];
+            "The text is final. You can still choose which of your networks shows it."];
         public string NewConsultation => words["Ny høring", "Ny høyring", "New consultation"];
         public string NewConsultationLead => words[
             "Har dere funnet en høring dere vil svare på? Skriv den inn her, så kan sentrene svare sammen.",
             "Har de funne ei høyring de vil svare på? Skriv ho inn her, så kan sentera svare saman.",
-            "Have you found a consultation to respond to? Enter it here, and the centres can respond together."];
-        public string IsItThisOne => words["Er det denne?", "Er det denne?", "Is it this one?"];
+            "Add a consultation, so that the centres can respond to it together."];
+        public string IsItThisOne => words["Er det denne?", "Er det denne?", "Is this the same consultation?"];
         public string AnswerThereInstead => words[
             "Høringen er her allerede. Åpne den, så svarer dere på den samme som de andre.",
             "Høyringa er her alt. Opne ho, så svarer de på den same som dei andre.",
-            "The consultation is already here. Open it, so that you respond to the same one as the others."];
+            "Someone has already added it. Open it to join the same response."];
         public string ItIsAnother => words[
-            "Nei, lagre en ny høring", "Nei, lagre ei ny høyring", "No, save a new consultation"];
+            "Nei, lagre en ny høring", "Nei, lagre ei ny høyring", "No, add it as new"];
         public string WeDoNotAnswer => words[
-            "Vi svarer ikke på denne", "Vi svarer ikkje på denne", "We will not respond to this"];
+            "Vi svarer ikke på denne", "Vi svarer ikkje på denne", "Opt out of this consultation"];
         public string OthersStillCan => words[
             "De andre sentrene kan fortsatt svare, og dere kan ombestemme dere.",
             "Dei andre sentera kan framleis svare, og de kan ombestemme dykk.",
-            "The other centres can still respond, and you can change your minds."];
+            "Other centres can still respond, and you can change your mind later."];
         public string WeDeclined => words[
             "Dere har sagt at dere ikke svarer på denne.",
             "De har sagt at de ikkje svarer på denne.",
-            "You have said that you will not respond to this."];
+            "You have opted out of this consultation."];
         public string WeAnswerAfterAll => words[
-            "Vi vil svare likevel", "Vi vil svare likevel", "We will respond after all"];
+            "Vi vil svare likevel", "Vi vil svare likevel", "Opt back in"];
         public string CentresWillNotRespond(string centres) =>
-            $"{centres} {words["svarer ikke på denne.", "svarer ikkje på denne.", "will not respond to this."]}";
+            $"{centres} {words["svarer ikke på denne.", "svarer ikkje på denne.", "opted out."]}";
         public string NobodyHasBegun => words[
             "Ingen har begynt på et svar ennå.",
             "Ingen har byrja på eit svar enno.",
-            "Nobody has started a response yet."];
+            "No one has started a response yet."];
         public string AskToBegin => words[
             "Vil dere være med på et svar? Et av disse sentrene kan begynne:",
             "Vil de vere med på eit svar? Eitt av desse sentera kan byrje:",
-            "Would you like to join a response? One of these centres can start it:"];
-        public string ChangeDates => words["Endre datoene", "Endre datoane", "Change the dates"];
+            "To join a response, ask one of these centres to start it:"];
+        public string ChangeDates => words["Endre datoene", "Endre datoane", "Change dates"];
         public string NetworkOfText => words[
             "Hvilket nettverk skriver dere for?", "Kva nettverk skriv de for?", "Which network are you writing for?"];
         public string TextOfNoNetwork => words["Ikke noe nettverk", "Ikkje noko nettverk", "No network"];

@@ -1,9 +1,11 @@
+using System.Text.RegularExpressions;
+
 namespace NetworkBackend.Web.Desk.Responses.Discussions;
 
 /// <summary>
 /// Shortens the difference of two texts, in which each paragraph is a line, to the lines that differ.
 /// </summary>
-internal static class ChangedParagraphs
+internal static partial class ChangedParagraphs
 {
     private const string Gap = "[…]\n";
 
@@ -32,6 +34,25 @@ internal static class ChangedParagraphs
     }
 
     /// <summary>
+    /// Leaves out the sentences before the first change and after the last, for a page that has the text.
+    /// </summary>
+    public static ImmutableArray<DifferenceRun> TrimToSentences(ImmutableArray<DifferenceRun> runs)
+    {
+        var trimmed = runs.Where(it => it.Text.Length > 0).ToList();
+        if (trimmed is [{ Kind: RunKind.Kept } first, _, ..])
+        {
+            trimmed[0] = first with { Text = SentenceEndPattern().Split(first.Text)[^1] };
+        }
+
+        if (trimmed is [.., _, { Kind: RunKind.Kept } last])
+        {
+            trimmed[^1] = last with { Text = SentenceEndPattern().Split(last.Text)[0] };
+        }
+
+        return [.. trimmed];
+    }
+
+    /// <summary>
     /// Only a line feed that both texts have ends a paragraph, so a split or joined one is shown whole.
     /// </summary>
     private static IEnumerable<List<DifferenceRun>> SplitIntoParagraphs(ImmutableArray<DifferenceRun> runs)
@@ -51,4 +72,7 @@ internal static class ChangedParagraphs
 
         yield return paragraph;
     }
+
+    [GeneratedRegex(@"(?<=[.!?]) (?=\p{Lu})")]
+    private static partial Regex SentenceEndPattern();
 }

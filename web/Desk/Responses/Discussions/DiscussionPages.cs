@@ -3,6 +3,7 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Sections;
 using NetworkBackend.Web.Desk.Words;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -87,7 +88,8 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
             return await AcceptAmendment(request, id, amendment, cancellation);
         }
 
-        var reason = request.ReadLine("grunn", CommandTextLimits.ResponseReason);
+        var reason = request.ReadLineOrNull("grunn", CommandTextLimits.ResponseReason)
+            ?? request.Context.Words.NoReasonGiven;
         var read = request.ReadNumber("lest") ?? 0;
         var decided = request.PressedButton switch
         {
@@ -105,8 +107,35 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
             ),
             _ => request.Context.Words.UnknownButton,
         };
-        var done = request.PressedButton == DiscussionButtons.Renew ? ResponseMessages.Suggested : SharedMessages.Saved;
-        return await page.RespondAfterCommand(request, id, decided.Refusal, done, cancellation);
+        var done =
+            request.PressedButton == DiscussionButtons.Renew
+                ? ResponseMessages.Suggested
+                : ResponseMessages.SuggestionRejected;
+        return await ReturnToParagraph(request, id, decided.Refusal, done, cancellation);
+    }
+
+    private async Task<DeskResponse> ReturnToParagraph(
+        DeskRequest request,
+        ConsultationId id,
+        Refusal? refusal,
+        DeskMessage done,
+        CancellationToken cancellation
+    )
+    {
+        var response = await page.RespondAfterCommand(request, id, refusal, done, cancellation);
+        if (
+            refusal is not null
+            || request.ReadNumber("del") is not { } section
+            || request.ReadNumber("avsnitt") is not { } paragraph
+        )
+        {
+            return response;
+        }
+
+        return response with
+        {
+            RedirectTo = $"{response.RedirectTo}#{ResponseLinks.ParagraphId(section, paragraph)}",
+        };
     }
 
     private async Task<DeskResponse> AcceptAmendment(
@@ -137,7 +166,13 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
             return question;
         }
 
-        return await page.RespondAfterCommand(request, id, accepted.Refusal, SharedMessages.Saved, cancellation);
+        return await ReturnToParagraph(
+            request,
+            id,
+            accepted.Refusal,
+            ResponseMessages.SuggestionAccepted,
+            cancellation
+        );
     }
 
     private async Task<DeskResponse?> AskAboutAmendedText(

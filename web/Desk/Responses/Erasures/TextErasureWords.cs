@@ -10,38 +10,38 @@ internal static class TextErasureWords
     extension(DeskWords words)
     {
         public string SearchOurTexts => words["Søk i tekstene våre", "Søk i tekstane våre", "Search our texts"];
-        public string NameOrWords => words["Navn eller ord", "Namn eller ord", "A name or words"];
+        public string NameOrWords => words["Navn eller ord", "Namn eller ord", "Name or keywords"];
         public string NoTextHasThat => words[
             "Ingen av tekstene deres har disse ordene.",
             "Ingen av tekstane dykkar har desse orda.",
-            "None of your texts has these words."];
+            "None of your texts contains these words."];
         public string MustSomethingGo => words[
             "Må noe i teksten bort?",
             "Må noko i teksten bort?",
-            "Do you need to erase a part of the text?"];
+            "Erase part of the text"];
         public string WhatToErase => words["Hva vil du slette?", "Kva vil du slette?", "What do you want to erase?"];
         public string ChooseWhatToErase => words[
             "Velg hva du vil slette.",
             "Vel kva du vil slette.",
             "Choose what to erase."];
-        public string FoundInParts => words["Ordene står her:", "Orda står her:", "The words are in:"];
+        public string FoundInParts => words["Ordene står her:", "Orda står her:", "Found in:"];
         public string ErasingPartMeans => words[
             "Det forsvinner for godt, med tidligere versjoner og endringsforslag. Du kan ikke angre.",
             "Det forsvinn for godt, med tidlegare versjonar og endringsforslag. Du kan ikkje angre.",
-            "It goes for good, with its earlier versions and suggestions. You cannot undo this."];
+            "It will be erased permanently, with its earlier versions and suggestions. This cannot be undone."];
         public string FileGoesToo => words[
             "Står det i den ferdige filen, blir filen også slettet.",
             "Står det i den ferdige fila, blir fila òg sletta.",
             "If the final file contains it, the file is erased too."];
-        public string EraseChosenPart => words["Slett dette for godt", "Slett dette for godt", "Erase this for good"];
+        public string EraseChosenPart => words["Slett dette for godt", "Slett dette for godt", "Erase selected part"];
         public string SectionIsErased => words[
             "Denne delen er slettet.",
             "Denne delen er sletta.",
-            "This section is erased."];
+            "This section has been erased."];
         public string FileIsErased => words[
             "Den ferdige filen er slettet her. Mottakeren har fortsatt det dere sendte.",
             "Den ferdige fila er sletta her. Mottakaren har framleis det de sende.",
-            "The final file is erased here. The recipient still has what you sent."];
+            "The final file has been erased here. The recipient still has the copy you sent."];
         public string SeeWhatIsPublic => words[
             "Se hva som er offentlig nå",
             "Sjå kva som er offentleg no",
@@ -73,7 +73,7 @@ internal static class TextErasureWords
                 TextPartKind.Reasons => words[
                     "Begrunnelsene for å gi opp eller åpne igjen",
                     "Grunngivingane for å gi opp eller opne igjen",
-                    "The reasons for giving up or reopening"],
+                    "The reasons for abandoning or reopening"],
                 TextPartKind.Receipt => words[
                     "Kvitteringen eller resultatet", "Kvitteringa eller resultatet", "The receipt or the outcome"],
                 _ => words["Tittelen eller beskrivelsen", "Tittelen eller skildringa", "The title or the description"],

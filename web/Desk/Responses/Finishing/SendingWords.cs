@@ -10,46 +10,48 @@ internal static class SendingWords
         public string FileWaits => words[
             "Teksten er ferdig, men ikke offentlig ennå.",
             "Teksten er ferdig, men ikkje offentleg enno.",
-            "The text is finished, but not public yet."];
+            "Finished, but not public yet"];
 
         public string SendingPublishes => words[
             "Da blir teksten offentlig på nettstedet, og kan ikke rettes mer.",
             "Då blir teksten offentleg på nettstaden, og kan ikkje rettast meir.",
-            "The text then becomes public on the site, and can no longer be corrected."];
+            "It then becomes public on the site, and can no longer be edited."];
 
         public string OpeningAgainMeans => words[
             "Fant dere en feil, eller vil flere svare? Åpner dere teksten igjen, må dere lage en ny fil. Svarene står til dere retter noe.",
             "Fann de ein feil, eller vil fleire svare? Opnar de teksten att, må de lage ei ny fil. Svara står til de rettar noko.",
-            "Found a mistake, or do more want to answer? If you open the text again, you must make a new file. The answers stand until you correct something."];
+            "To fix a mistake or collect more answers, reopen the text. You will need a new file. Answers still "
+            + "count unless you edit the text."];
 
         public string CorrectingNeedsLaterDeadline => words[
             "Fristen er ute. For å arbeide videre må dere legge inn en senere frist.",
             "Fristen er ute. For å arbeide vidare må de leggje inn ein seinare frist.",
-            "The deadline has passed. To work on, you must enter a later deadline."];
+            "The deadline has passed. Extend it to continue working."];
 
         public string HeadingIsInFile => words[
             "Tittel, mottaker og saksnummer står i den ferdige fila. Teksten må åpnes igjen før dere kan rette dem.",
             "Tittel, mottakar og saksnummer står i den ferdige fila. Teksten må opnast att før de kan rette dei.",
-            "The title, recipient and reference are in the finished file. The text must be opened again before you can correct them."];
+            "The finished file contains the title, recipient and reference. Reopen the text to edit them."];
 
         public string FileMayHaveOldTime => words[
             "Høringen er flyttet, så fila kan ha den gamle tiden. Er den ikke sendt, kan dere åpne teksten igjen og lage en ny.",
             "Høyringa er flytt, så fila kan ha den gamle tida. Er ho ikkje send, kan de opne teksten att og lage ei ny.",
-            "The hearing has moved, so the file may have the old time. If it is not sent, you can open the text again and make a new one."];
+            "The hearing was rescheduled, so the file may show the old time. If you have not sent it, reopen the "
+            + "text and finish it again."];
 
         public string OpenTextAgain => words[
             "Åpne teksten igjen",
             "Opne teksten att",
-            "Open the text again"];
+            "Reopen text"];
 
         public string ErasingDiscardsFile => words[
             "Sletter dere noe nå, forsvinner den ferdige fila også. Har dere sendt den, så si fra om det først.",
             "Slettar de noko no, forsvinn den ferdige fila òg. Har de sendt ho, så sei frå om det først.",
-            "If you erase anything now, the finished file goes too. If you have sent it, confirm that first."];
+            "Erasing anything now also discards the finished file. If you have sent it, mark it as sent first."];
 
         public string AskLeadToReopen(string lead) => words[
             $"{lead} skal sende fila. Vil dere svare, endre noe eller trekke dere? Be {lead} åpne teksten igjen.",
             $"{lead} skal sende fila. Vil de svare, endre noko eller trekkje dykk? Be {lead} opne teksten att.",
-            $"{lead} is going to send the file. Do you want to answer, change something or leave? Ask {lead} to open the text again."];
+            $"{lead} is about to send the file. To answer, suggest a change or leave, ask them to reopen the text."];
     }
 }

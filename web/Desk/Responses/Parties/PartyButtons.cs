@@ -1,3 +1,5 @@
+using NetworkBackend.Web.Desk.Words;
+
 namespace NetworkBackend.Web.Desk.Responses.Parties;
 
 /// <summary>The values of the buttons that change who takes part in a joint text.</summary>
@@ -11,4 +13,15 @@ internal static class PartyButtons
     public const string TakeOff = "ta-ut";
 
     public static ImmutableArray<string> All { get; } = [Add, HandOver, ChooseSpeakers, Acknowledge, Leave, TakeOff];
+
+    /// <summary>The message after a change was made.</summary>
+    public static DeskMessage ConfirmationOf(string? button) =>
+        button switch
+        {
+            Add => ResponseMessages.PartiesAdded,
+            HandOver => ResponseMessages.HandedOver,
+            ChooseSpeakers => ResponseMessages.SpeakersSaved,
+            TakeOff => ResponseMessages.PartyRemoved,
+            _ => ResponseMessages.Dismissed,
+        };
 }

@@ -1,5 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Responses.Starting;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Responses.Parties;
@@ -16,16 +17,14 @@ internal static class PartyCommands
         var command = request.CreateCommand();
         return request.PressedButton switch
         {
-            PartyButtons.Add when ReadChosenOrganisations(request, "ny-part") is [var party] => (
-                await text.AddParty(command, party, cancellation)
-            ).Refusal,
+            PartyButtons.Add => await AddParties(request, text, cancellation),
             PartyButtons.HandOver when ReadChosenOrganisations(request, "ny-leder") is [var lead] => (
                 await text.HandOver(command, lead, cancellation)
             ).Refusal,
             PartyButtons.TakeOff
                 when ReadChosenOrganisations(request, "feil-part") is [var party] && party != request.Organisation =>
                 await text.Leave(command, party, cancellation),
-            PartyButtons.Add or PartyButtons.HandOver or PartyButtons.TakeOff => DeskWords.InvalidInputRefusal(
+            PartyButtons.HandOver or PartyButtons.TakeOff => DeskWords.InvalidInputRefusal(
                 $"{request.Context.Words.ChooseParty}."
             ),
             PartyButtons.ChooseSpeakers => (
@@ -42,6 +41,23 @@ internal static class PartyCommands
             PartyButtons.Leave => await text.Leave(command, request.Organisation, cancellation),
             _ => request.Context.Words.UnknownButton,
         };
+    }
+
+    private static async Task<Refusal?> AddParties(
+        DeskRequest request,
+        IConsultationGrain text,
+        CancellationToken cancellation
+    )
+    {
+        var inNetworks = await WholeNetwork.LoadCentresOfTicked(request, cancellation);
+        NewParties parties = new([.. request.TickedOrganisations("ny-part").Union(inNetworks)]);
+        if (parties.Organisations.IsEmpty)
+        {
+            return DeskWords.InvalidInputRefusal($"{request.Context.Words.ChooseParty}.");
+        }
+
+        var added = await text.AddParties(request.CreateCommand(), parties, cancellation);
+        return added.Refusal;
     }
 
     private static ImmutableArray<OrganisationId> ReadChosenOrganisations(DeskRequest request, string field) =>

@@ -8,96 +8,104 @@ internal static class PartyWords
 {
     extension(DeskWords words)
     {
-        public string LeadsTheWork => words["leder arbeidet", "leier arbeidet", "leads the work"];
+        public string AskMore => words["Spør flere", "Spør fleire", "Invite more organisations"];
+        public string OnlyAddedAreTold => words[
+            "De nye får lese teksten. Bare de får beskjed.",
+            "Dei nye får lese teksten. Berre dei får beskjed.",
+            "They will be able to read the text. No one else is notified."];
+        public string LeadsTheWork => words["leder arbeidet", "leier arbeidet", "is the lead"];
         public string DescribeLead(string centre, bool hasGivenUp) => hasGivenUp
             ? words[
                 $"{centre} begynte på et felles svar, men arbeidet er gitt opp",
                 $"{centre} byrja på eit felles svar, men arbeidet er gitt opp",
-                $"{centre} began a joint response, but the work was given up"]
+                $"{centre} started a joint response, but it was abandoned"]
             : words[
                 $"{centre} leder arbeidet med et felles svar",
                 $"{centre} leier arbeidet med eit felles svar",
-                $"{centre} leads the work on a joint response"];
+                $"{centre} is leading a joint response"];
         public string AskToJoin => words[
             "Vil dere være med? Ring eller skriv til dem, så kan de ta dere med. Da får dere lese teksten.",
             "Vil de vere med? Ring eller skriv til dei, så kan dei ta dykk med. Då får de lese teksten.",
-            "Would you like to join? Ring or write to them, and they can add you. You can then read the text."];
+            "To read the text and join in, call or e-mail them and ask for an invitation."];
         public string AskToResume => words[
             "Vil dere svare likevel? Spør om de kan ta opp arbeidet igjen, og ta dere med.",
             "Vil de svare likevel? Spør om dei kan ta opp att arbeidet, og ta dykk med.",
-            "Would you still like to respond? Ask whether they can resume the work, and add you."];
+            "If you still want to respond, ask them to reopen it and invite you."];
         public string YouHaveNoPart => words[
             "Dere er ikke med på noe svar på denne høringen.",
             "De er ikkje med på noko svar på denne høyringa.",
-            "You are not part of any response to this consultation."];
+            "You have not been invited to a response to this consultation."];
         public string AskOneOfThese => words[
             "Vil dere være med? Spør et av disse sentrene:",
             "Vil de vere med? Spør eitt av desse sentera:",
-            "Would you like to join? Ask one of these centres:"];
+            "To join, contact one of these centres:"];
         public string OthersBeganFirst => words[
             "Et annet senter har allerede begynt på et svar, så ingen er spurt om utkastet deres.",
             "Eit anna senter har alt byrja på eit svar, så ingen er spurde om utkastet dykkar.",
-            "Another centre has already begun a response, so nobody was asked about your draft."];
+            "Another centre has already started a response, so your draft was not sent to anyone."];
         public string WholeNetworkMeans => words[
             "Da spør dere også sentrene som ikke er krysset av nedenfor.",
             "Då spør de òg sentera som ikkje er kryssa av nedanfor.",
-            "That also asks the centres that are not ticked below."];
+            "This includes centres that are not ticked below."];
         public string AskWholeNetwork(string network, int others) => words[
             $"Spør alle de andre sentrene i {network} ({others})",
             $"Spør alle dei andre sentera i {network} ({others})",
-            $"Ask all other centres of {network} ({others})"];
+            $"Invite all other centres in {network} ({others})"];
         public string WhoElseTakesPart => words[
             "Hvem skal også være med?",
             "Kven skal òg vere med?",
-            "Who else should take part?"];
+            "Who else do you want to invite?"];
         public string ChooseParty => words["Velg en organisasjon", "Vel ein organisasjon", "Choose an organisation"];
-        public string AddParty => words["Ta med", "Ta med", "Add them"];
+        public string AddParty => words["Ta med", "Ta med", "Invite"];
         public string CanAddLater => words[
             "Dere kan ta med flere senere.",
             "De kan ta med fleire seinare.",
-            "You can add others later."];
-        public string AskedByMistake => words["Spurte dere noen ved en feil?", "Spurde de nokon ved ein feil?", "Did you ask somebody by mistake?"];
+            "You can invite more later."];
+        public string AskedByMistake => words["Spurte dere noen ved en feil?", "Spurde de nokon ved ein feil?", "Remove an organisation"];
         public string TakingOffMeans => words[
             "Dere kan ta ut dem som ikke har svart eller skrevet noe. Da ser de ikke teksten lenger.",
             "De kan ta ut dei som ikkje har svart eller skrive noko. Då ser dei ikkje teksten lenger.",
-            "You can take off those who have not answered or written anything. They then no longer see the text."];
+            "You can remove an organisation that has not answered or written anything. It then loses access to "
+            + "the text."];
         public string RemovalMissesQuorum(int count) => words[
             $"Dere har avtalt minst {count} signaturer. Tar dere ut noen, blir dere for få til det.",
             $"De har avtalt minst {count} signaturar. Tek de ut nokon, blir de for få til det.",
-            $"You have agreed on at least {count} signatures. If you take somebody off, too few are left for that."];
+            $"You agreed on at least {count} signatures. Removing anyone leaves too few organisations for that."];
         public string TheseMustSign(string names) => words[
             $"Dere har avtalt at {names} må signere. Det gjelder også om dere tar dem ut.",
             $"De har avtalt at {names} må signere. Det gjeld òg om de tek dei ut.",
-            $"You have agreed that {names} must sign. That still holds if you take them off."];
-        public string WhomToTakeOff => words["Hvem skal ikke være med?", "Kven skal ikkje vere med?", "Who should not take part?"];
-        public string TakeOff => words["Ta dem ut", "Ta dei ut", "Take them off"];
+            $"You agreed that {names} must sign. That still applies if you remove them."];
+        public string WhomToTakeOff => words["Hvem skal ikke være med?", "Kven skal ikkje vere med?", "Organisation to remove"];
+        public string TakeOff => words["Ta dem ut", "Ta dei ut", "Remove"];
         public string WhoLeadsInstead => words[
             "Skal et annet senter lede arbeidet?",
             "Skal eit anna senter leie arbeidet?",
-            "Should another centre lead the work?"];
+            "New lead"];
         public string HandOverLead => words["Gi fra oss ledelsen", "Gi frå oss leiinga", "Hand over the lead"];
-        public string WantToLeaveText => words["Vil dere trekke dere?", "Vil de trekkje dykk?", "Do you want to leave?"];
+        public string WantToLeaveText => words["Vil dere trekke dere?", "Vil de trekkje dykk?", "Leave this text"];
         public string LeavingTextMeans => words[
             "Da gjelder ikke signaturen deres, og dere ser ikke teksten lenger. Det dere har skrevet, blir stående.",
             "Då gjeld ikkje signaturen dykkar, og de ser ikkje teksten lenger. Det de har skrive, blir ståande.",
-            "Your signature then no longer counts, and you no longer see the text. What you have written stays."];
-        public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "We are leaving"];
-        public string ReadTheirAnswer => words["Les hva de svarte", "Les kva dei svarte", "Read what they answered"];
-        public string WeHaveSeenIt => words["Vi har sett det", "Vi har sett det", "We have seen it"];
-        public string WhoSpeaks => words["Hvem har ordet?", "Kven har ordet?", "Who speaks?"];
+            "Your signature will no longer count, and you will lose access to the text. Anything you have written"
+            + " stays."];
+        public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "Leave"];
+        public string ReadTheirAnswer => words["Les hva de svarte", "Les kva dei svarte", "Read their reply"];
+        public string WeHaveSeenIt => words["Vi har sett det", "Vi har sett det", "Dismiss"];
+        public string WhoSpeaks => words["Hvem har ordet?", "Kven har ordet?", "Speakers"];
         public string OnlySignersSpeak => words[
             "Notatet nevner bare dem som har signert.",
             "Notatet nemner berre dei som har signert.",
-            "The notes name only those who have signed."];
-        public string SaveSpeakers => words["Lagre hvem som har ordet", "Lagre kven som har ordet", "Save who speaks"];
+            "The notes name only speakers who have signed."];
+        public string SaveSpeakers => words["Lagre hvem som har ordet", "Lagre kven som har ordet", "Save speakers"];
         public string RequiredSignaturesNotice(int count) => words[
             $"Dere har avtalt minst {count} signaturer. Tallet er det samme om noen kommer til eller trekker seg.",
             $"De har avtalt minst {count} signaturar. Talet er det same om nokon kjem til eller trekkjer seg.",
-            $"You have agreed on at least {count} signatures. The number stays the same when someone joins or leaves."];
+            $"You agreed on at least {count} signatures. That number does not change when someone joins or leaves."];
         public string QuorumIsOutOfReach => words[
             "Noen er ikke med lenger, så dere kan ikke få alle signaturene dere ble enige om. De som leder arbeidet, kan ta med flere.",
             "Nokon er ikkje med lenger, så de kan ikkje få alle signaturane de vart samde om. Dei som leier arbeidet, kan ta med fleire.",
-            "Someone no longer takes part, so you cannot get all the signatures that you agreed on. The lead centre can add others."];
+            "Someone has left, so you can no longer reach the signatures you agreed on. The lead can invite more "
+            + "organisations."];
 
         public string DescribePartyChange(PartyChangeKind change, string name) => change switch
         {
@@ -106,21 +114,21 @@ internal static class PartyWords
             PartyChangeKind.Resumed => words[
                 $"{name} har tatt opp arbeidet igjen.",
                 $"{name} har teke opp att arbeidet.",
-                $"{name} has resumed the work."],
+                $"{name} has reopened the text."],
             PartyChangeKind.Sent => words[$"{name} har sendt teksten.", $"{name} har sendt teksten.", $"{name} has sent the text."],
             PartyChangeKind.GivenUp => words["Teksten blir ikke sendt.", "Teksten blir ikkje send.", "The text will not be sent."],
             PartyChangeKind.HearingMoved => words[
                 "Høringen har fått ny tid. Den står øverst på siden.",
                 "Høyringa har fått ny tid. Ho står øvst på sida.",
-                "The hearing has a new time. It is at the top of the page."],
+                "The hearing has been rescheduled. This page shows the new time."],
             PartyChangeKind.HearingCancelled => words[
                 "Høringen er avlyst. Teksten deres er tatt vare på.",
                 "Høyringa er avlyst. Teksten dykkar er teken vare på.",
-                "The hearing is cancelled. Your text is kept."],
+                "The hearing has been cancelled. Your text is still here."],
             PartyChangeKind.HearingReinstated => words[
                 "Høringen blir likevel noe av.",
                 "Høyringa blir likevel noko av.",
-                "The hearing goes ahead after all."],
+                "The hearing is going ahead after all."],
             PartyChangeKind.AmendmentAccepted => words[
                 $"{name} har godtatt forslaget deres.",
                 $"{name} har godteke forslaget dykkar.",
@@ -132,11 +140,11 @@ internal static class PartyWords
             PartyChangeKind.ThreadResolved => words[
                 $"{name} har avsluttet samtalen om kommentaren deres.",
                 $"{name} har avslutta samtalen om kommentaren dykkar.",
-                $"{name} has closed the discussion of your comment."],
+                $"{name} has resolved your comment."],
             _ => words[
                 $"{name} leder arbeidet nå.",
                 $"{name} leier arbeidet no.",
-                $"{name} leads the work now."],
+                $"{name} is now the lead."],
         };
     }
 }

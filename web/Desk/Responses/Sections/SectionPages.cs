@@ -2,7 +2,6 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Html;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Responses.Discussions;
 using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
@@ -42,6 +41,9 @@ public sealed record SectionModel(
             ? Response.Allows(ResponseAction.AddSection)
             : Response.WritableSections.Contains(SectionNumber);
 
+    /// <summary>True for the only section of a text, if the letter does not print its title.</summary>
+    public bool IsWholeText => Response.IsOneUntitledSection && Response.Sections[0].Number == SectionNumber;
+
     /// <summary>True if the caller may choose who writes the section.</summary>
     public bool CanChooseWriters =>
         MayWrite && Response is { CallerLeads: true, Centres.Length: > 1, LeadFinishes: false };
@@ -67,7 +69,7 @@ public sealed record SectionModel(
             VersionFieldName = "fra-versjon",
             VersionHistoryKey = new(SectionVersions.Name, Consultation.Id.Value, $"{SectionNumber}"),
         };
-        form.AddText(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite ? it : null)
+        form.AddText(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite && !IsWholeText ? it : null)
             .AddText(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, input =>
                 input with
                 {
@@ -157,7 +159,7 @@ internal sealed class SectionPages(
         var next = shown.Response.IsAsking ? request.Context.Links.Response(shown.Consultation.Id) : request.Path;
         var isCorrection = shown.Response.IsAsking && saved.Value?.Section.Hash != shown.Section?.Section.Hash;
         return saved.Select(_ =>
-            DeskResponse.Redirect(next, isCorrection ? ResponseMessages.Corrected : SharedMessages.Saved)
+            DeskResponse.Redirect(next, isCorrection ? ResponseMessages.Corrected : ResponseMessages.TextSaved)
         );
     }
 
@@ -205,29 +207,26 @@ internal sealed class SectionPages(
         CancellationToken cancellation
     )
     {
-        var grain = grains.Consultation(shown.Consultation.Id);
-        var basedOn = request.ReadNumber("fra-versjon") ?? 0;
-        var before = await grain.SectionAt(request.By, shown.SectionNumber, basedOn, cancellation);
-        var proposal = shown.Form[TextField].ReadSubmittedText(request).NormalizeLeniently();
-        if (!before.Succeeded || MinimalEdit.Between(before.Value.Text, proposal) is not { } change)
+        ProposedEdit edit = new(
+            shown.SectionNumber,
+            request.ReadNumber("fra-versjon") ?? 0,
+            shown.Form[TextField].ReadSubmittedText(request).NormalizeLeniently()
+        );
+        var proposed = await grains
+            .Consultation(shown.Consultation.Id)
+            .ProposeEdit(request.CreateCommand(), edit, cancellation);
+        if (!proposed.Succeeded)
         {
-            return await RenderPage(
-                before.Succeeded
-                    ? request.Context.WithError(request.Context.Words.NothingChanged)
-                    : request.Context.WithError(before.Refusal),
-                shown
-            );
+            return await RenderPage(request.Context.WithError(proposed.Refusal), shown);
         }
 
-        var proposed = await grain.Propose(
-            request.CreateCommand(),
-            shown.SectionNumber,
-            new ProposedAmendment(basedOn, change.StartOffset, change.EndOffset, change.Replacement),
-            cancellation
-        );
-        return proposed.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Response(shown.Consultation.Id), ResponseMessages.Suggested)
-            : await RenderPage(request.Context.WithError(proposed.Refusal), shown);
+        if (proposed.Value.IsEmpty)
+        {
+            return await RenderPage(request.Context.WithError(request.Context.Words.NothingChanged), shown);
+        }
+
+        var done = proposed.Value.Length == 1 ? ResponseMessages.Suggested : ResponseMessages.SuggestedSeveral;
+        return DeskResponse.Redirect(request.Context.Links.Response(shown.Consultation.Id), done);
     }
 
     private async Task<SectionModel?> LoadModel(DeskRequest request, CancellationToken cancellation) =>

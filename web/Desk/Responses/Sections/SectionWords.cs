@@ -7,48 +7,77 @@ internal static class SectionWords
 {
     extension(DeskWords words)
     {
+        public string EditJointText => words["Rett teksten", "Rett teksten", "Edit text"];
+        public string NothingWrittenYet => words[
+            "Her står det ikke noe ennå.",
+            "Her står det ikkje noko enno.",
+            "Nothing has been written here yet."];
+        public string TextAndVersions => words["Tekst og versjoner", "Tekst og versjonar", "Text and versions"];
+        public string SuggestLead => words[
+            "Skriv teksten slik du mener den bør være. Hvert avsnitt du endrer, blir et eget forslag som alle kan se.",
+            "Skriv teksten slik du meiner han bør vere. Kvart avsnitt du endrar, blir eit eige forslag som alle kan sjå.",
+            "Edit the text as you would like it to read. Each paragraph you change becomes a suggestion that everyone can see."];
+        public string SendSuggestion => words["Foreslå endring", "Føreslå endring", "Send suggestions"];
+        public string Suggests => words["foreslår", "føreslår", "suggests"];
+        public string HadSuggested => words["foreslo", "føreslo", "suggested"];
+        public string HasSuggestedChange(string name) => words[
+            $"{name} har foreslått en endring",
+            $"{name} har føreslått ei endring",
+            $"{name} has suggested a change"];
+        public string NotInTextUntilAccepted(string lead) => words[
+            $"Dette er ikke en del av teksten før {lead} godtar det.",
+            $"Dette er ikkje ein del av teksten før {lead} godtek det.",
+            $"This is not part of the text unless {lead} accepts it."];
+        public string AcceptingAsksAgain => words[
+            "Godtar du, må alle svare på nytt.",
+            "Godtek du, må alle svare på nytt.",
+            "If you accept, everyone answers again."];
+        public string OptionalReason => words[
+            "Begrunnelse, hvis du vil",
+            "Grunngiving, om du vil",
+            "Reason (optional)"];
+        public string NoReasonGiven => words["Ingen begrunnelse.", "Inga grunngiving.", "No reason given."];
+        public string RejectSuggestion => words["Avvis forslaget", "Avvis forslaget", "Reject suggestion"];
+        public string CommentsHeading => words["Kommentarer", "Kommentarar", "Comments"];
+        public string ReplyOrResolve => words["Svar eller avslutt", "Svar eller avslutt", "Reply or resolve"];
+        public string YourReply => words["Svaret ditt", "Svaret ditt", "Your reply"];
+        public string Settled => words["Ferdig snakket", "Ferdig snakka", "Resolved"];
+        public string EraseCommentOf(string time) => words[
+            $"Slett kommentaren fra {time}",
+            $"Slett kommentaren frå {time}",
+            $"Erase comment from {time}"];
         public string WritesHereNow => words[
             "åpnet denne delen nettopp, og skriver kanskje.",
             "opna denne delen nettopp, og skriv kanskje.",
-            "has just opened this section, and may be writing."];
+            "recently opened this section, and may be editing it."];
         public string MoveOrDelete => words[
             "Flytt eller slett deler", "Flytt eller slett delar", "Move or delete sections"];
-        public string MoveUp => words["Opp", "Opp", "Up"];
-        public string MoveDown => words["Ned", "Ned", "Down"];
+        public string MoveUp => words["Opp", "Opp", "Move up"];
+        public string MoveDown => words["Ned", "Ned", "Move down"];
         public string Delete => words["Slett", "Slett", "Delete"];
-        public string BringBack => words["Hent tilbake", "Hent tilbake", "Bring back"];
+        public string BringBack => words["Hent tilbake", "Hent tilbake", "Restore"];
         public string SuggestChange => words["Foreslå endring", "Føreslå endring", "Suggest a change"];
-        public string SuggestLead => words[
-            "Skriv teksten slik du mener den bør være. Alle som er med, ser det du har endret.",
-            "Skriv teksten slik du meiner han bør vere. Alle som er med, ser det du har endra.",
-            "Write the text as you think it should be. Everybody who takes part sees what you have changed."];
-        public string TextIfAccepted => words[
-            "Slik blir teksten med dette forslaget:",
-            "Slik blir teksten med dette forslaget:",
-            "With this suggestion, the text will read:"];
         public string Collides => words[
             "Noen har endret dette stedet siden. Nå står det:",
             "Nokon har endra denne staden sidan. No står det:",
-            "Someone has changed this passage since. It now says:"];
-        public string RenewSuggestion => words["Foreslå på nytt", "Føreslå på nytt", "Suggest it again"];
+            "This passage has since been changed to:"];
+        public string RenewSuggestion => words["Foreslå på nytt", "Føreslå på nytt", "Update suggestion"];
         public string OnTheNewText => words[
             "Slik blir forslaget deres i den nye teksten:",
             "Slik blir forslaget dykkar i den nye teksten:",
-            "This is your suggestion in the new text:"];
-        public string RejectedSuggestion => words["Avvist forslag", "Avvist forslag", "Rejected suggestion"];
+            "This is how your suggestion fits the new text:"];
+        public string RejectedSuggestion => words["Avvist forslag", "Avvist forslag", "Rejected"];
         public string AuthorCanRenew => words[
             "De som foreslo det, kan foreslå det på nytt i den nye teksten.",
             "Dei som føreslo det, kan føreslå det på nytt i den nye teksten.",
-            "Those who suggested it can suggest it again in the new text."];
+            "Its author can update the suggestion."];
         public string Accept => words["Godta", "Godta", "Accept"];
         public string Reject => words["Avvis", "Avvis", "Reject"];
-        public string Write => words["Skriv", "Skriv", "Write"];
         public string NothingChanged => words[
             "Du har ikke endret noe ennå.", "Du har ikkje endra noko enno.", "You have not changed anything yet."];
-        public string Comment => words["Ny kommentar", "Ny kommentar", "New comment"];
-        public string SendComment => words["Send kommentar", "Send kommentar", "Send the comment"];
+        public string Comment => words["Ny kommentar", "Ny kommentar", "Add a comment"];
+        public string SendComment => words["Send kommentar", "Send kommentar", "Comment"];
         public string Reply => words["Svar", "Svar", "Reply"];
-        public string Settle => words["Ferdig snakket", "Ferdig snakka", "Mark as settled"];
-        public string Settled => words["Ferdig snakket.", "Ferdig snakka.", "Settled."];
+        public string Settle => words["Ferdig snakket", "Ferdig snakka", "Resolve"];
     }
 }

@@ -63,7 +63,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         var begun = await text.BeginResponse(request.CreateCommand(), response, cancellation);
         var done = begun.Value is { IsAsking: true, Centres.Length: > 1 }
             ? ResponseMessages.Asked
-            : SharedMessages.Saved;
+            : ResponseMessages.Begun;
         return await page.RespondAfterCommand(request, id, begun.Refusal, done, cancellation);
     }
 
@@ -84,6 +84,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
             OpensConsultation = true,
             Change = LabelFields.ReadLabelChange(request, networks, others),
             LeadFinishes = true,
+            IsLeadsDraft = sections is [{ Text.Length: > 0 }],
             Asks = request.PressedButton == ResponseButtons.AskAtOnce,
         };
     }

@@ -50,7 +50,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
         await lead.Press("Lås teksten");
         await lead.Press("Be sentrene signere");
-        await lead.Follow("Vis som brev, for utskrift eller PDF");
+        await lead.Follow("Vis som brev");
         Assert.Equal(
             $"/desk/{lead.CurrentOrganisation}{path}",
             lead.Page.QuerySelector(".back a")!.GetAttribute("href")
@@ -125,7 +125,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         Assert.DoesNotContain("Send det", await Waiting(lead), StringComparison.Ordinal);
         await other.Open($"/desk/{other.CurrentOrganisation}{path}");
         other.Shows("har sendt det til dem som spurte.");
-        await other.Follow("Vis som brev, for utskrift eller PDF");
+        await other.Follow("Vis som brev");
         Assert.Contains("ingen tvang", other.Page.Body!.TextContent, StringComparison.Ordinal);
         await lead.Open(path.Replace("/svar/", "/horingssvar/", StringComparison.Ordinal));
         Assert.Equal(2, lead.Page.QuerySelectorAll(".signatures li").Length);

@@ -145,7 +145,8 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     ]
     public async Task the_leads_editor_removes_only_a_party_without_a_contribution(string contribution, int status)
     {
-        await Ask(button: contribution == "section" ? "Skriv sammen først" : "Be om svar");
+        // Parties write only the sections that began empty.
+        await (contribution == "section" ? Ask(button: "Skriv sammen først", draft: "") : Ask());
         var key = await gateway.KeyFor(partyId, "leader");
         var section = $"{Response}/sections/1";
         var reply = contribution switch
@@ -187,11 +188,11 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         id = lead.CurrentId;
     }
 
-    private async Task Ask(string kind = "ny", string quorum = "en", string button = "Be om svar")
+    private async Task Ask(string kind = "ny", string quorum = "en", string button = "Be om svar", string draft = Draft)
     {
         await Register(kind);
         lead.Shows($"Spør alle de andre sentrene i {network} (1)");
-        await lead.Press(button, ("tekst-del", Draft), ("med", null), ("alle-i", network), ("minst", quorum));
+        await lead.Press(button, ("tekst-del", draft), ("med", null), ("alle-i", network), ("minst", quorum));
     }
 
     private async Task<string> FirstPage()

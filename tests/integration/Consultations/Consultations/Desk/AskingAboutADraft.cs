@@ -58,7 +58,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         }
 
         var page = await PublicPage();
-        Assert.Matches($"(?s)seks uker.*Forbehold fra {partyId}.*Ikke om tvang.*Signert med forbehold", page);
+        Assert.Matches($"(?s)seks uker.*{partyId}\\s*Signert med forbehold.*Ikke om tvang", page);
         Assert.DoesNotMatch($@"{leadId}\b|sammen", page);
     }
 
@@ -78,7 +78,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         lead.Shows("er endret mens du leste");
         await lead.Press(Finish);
         await lead.Press(Sent);
-        Assert.Matches($@"(?s)ikke står bak.*({partyId}\s*Signerer ikke.*){{2}}", await PublicPage());
+        Assert.Matches($@"{partyId}\s*Signerer ikke", await PublicPage());
         Assert.Matches($@"har skrevet under\s*{leadId}\s*Signert\s*Har ikke skrevet under\s*{partyId}", party.Text);
         Assert.DoesNotMatch("Uten standpunkt|Avstår", party.Text);
         Assert.Matches(
@@ -156,7 +156,11 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await lead.Press("Gi svar", ("svar", "Sign"));
         await lead.Press(Finish);
         await lead.Press(Sent);
-        Assert.Contains("Tar dissens (gjelder et tidligere utkast)", await PublicPage(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Uenig, med egne ord (gjelder et tidligere utkast)",
+            await PublicPage(),
+            StringComparison.Ordinal
+        );
         var search = $"/desk/{leadId}/svar?sok={name.ToUpperInvariant()}";
         await lead.Open(search);
         await lead.Follow("Ny lov");
@@ -190,7 +194,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await lead.Press(Sent);
 
         var letter = await PublicPage();
-        Assert.Contains("Tar dissens", letter, StringComparison.Ordinal);
+        Assert.Contains("Uenig, med egne ord", letter, StringComparison.Ordinal);
         Assert.DoesNotContain("Åsmund", letter, StringComparison.Ordinal);
     }
 
@@ -253,7 +257,8 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await lead.Follow("Rett høringen");
         await lead.Press("Lagre", ("notatfrist", "2099-02-20"));
 
-        lead.Shows("0 av 2 har signert.");
+        lead.Shows("0 av 2 har signert");
+        lead.ShowsNo("dager igjen");
     }
 
     [Fact]
@@ -311,10 +316,10 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
 
     [Theory]
     [
-        InlineData("Avvis", "har avvist forslaget deres.*For kort tid"),
+        InlineData("Avvis forslaget", "har avvist forslaget deres.*For kort tid"),
         InlineData("Godta", "har godtatt forslaget deres")
     ]
-    [InlineData("Avvis", "har avvist forslaget deres.*For kort tid", Finish, Sent)]
+    [InlineData("Avvis forslaget", "har avvist forslaget deres.*For kort tid", Finish, Sent)]
     public async Task the_author_of_a_suggestion_is_notified_of_the_decision(
         string decision,
         string notice,
@@ -366,13 +371,11 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task missing_answers_are_collapsed_and_only_the_lead_sees_the_parties_without_email()
+    public async Task only_the_lead_sees_the_parties_without_email()
     {
         await Ask();
         await Reload();
 
-        var folds = lead.Page.QuerySelectorAll("details:not([open])");
-        Assert.Single(folds, it => it.TextContent.Contains($"{partyId}: har ikke svart", StringComparison.Ordinal));
         lead.Shows("Får ikke e-post om dette (1)");
         party.ShowsNo("Får ikke e-post");
     }

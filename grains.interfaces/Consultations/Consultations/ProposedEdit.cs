@@ -1,0 +1,14 @@
+using NetworkBackend.DeclaredTexts;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>A whole section, as a party wants it to read.</summary>
+/// <param name="Section">The section's number.</param>
+/// <param name="BasedOn">The version that the party edited.</param>
+/// <param name="Text">Markdown.</param>
+[GenerateSerializer, Immutable, Alias("proposed-edit")]
+public sealed partial record ProposedEdit(
+    int Section,
+    int BasedOn,
+    [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string Text
+);

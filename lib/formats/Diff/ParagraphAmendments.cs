@@ -1,0 +1,74 @@
+namespace NetworkBackend.Shared.Texts;
+
+/// <summary>Splits an edit of a text into amendments that can be accepted one by one, in any order.</summary>
+/// <remarks>
+/// Changes that are one decision stay together. Accepting half of a move would lose or double a passage, and an item
+/// of a list continues the sentence that introduces it.
+/// </remarks>
+internal static class ParagraphAmendments
+{
+    /// <summary>An edit that changes more paragraphs is a rewrite, and stays one amendment.</summary>
+    private const int MostChanges = 60;
+
+    /// <summary>The amendments in the text's order; none if only the empty lines between paragraphs differ.</summary>
+    /// <param name="before">A stored text, which is normalised.</param>
+    public static ImmutableArray<Replacement> Between(string before, NormalisedText after)
+    {
+        var changes = ParagraphDifference.Between(before, after.Text);
+        var whole = Apply(before, changes);
+        if (changes.Count > MostChanges)
+        {
+            return ToReplacements(before, [whole]);
+        }
+
+        var proposals = GroupDependentChanges(changes).Select(it => Apply(before, it)).ToList();
+        var areIndependent =
+            MergesInto(whole, before, proposals) && MergesInto(whole, before, Enumerable.Reverse(proposals));
+        return ToReplacements(before, areIndependent ? proposals : [whole]);
+    }
+
+    private static ImmutableArray<Replacement> ToReplacements(string before, List<string> proposals) =>
+        [.. proposals.Select(it => Amendment.SpanningReplacement(before, it)).OfType<Replacement>()];
+
+    private static string Apply(string text, IEnumerable<ParagraphChange> changes)
+    {
+        var padded = ParagraphDifference.WithFinalEmptyLine(text);
+        return Normalise(Replacements.Apply(padded, [.. changes.Select(it => it.Replacement)]));
+    }
+
+    private static string Normalise(string text) => NormalisedText.Normalise(text).Text!.Text;
+
+    private static bool MergesInto(string expected, string before, IEnumerable<string> proposals)
+    {
+        var current = before;
+        foreach (var proposal in proposals)
+        {
+            var merged = Amendment.MergeThreeWay(before, proposal, current);
+            if (merged.Conflict is not null)
+            {
+                return false;
+            }
+
+            current = Normalise(merged.Text);
+        }
+
+        return current == expected;
+    }
+
+    private static IEnumerable<IEnumerable<ParagraphChange>> GroupDependentChanges(List<ParagraphChange> changes)
+    {
+        var groups = Enumerable.Range(0, changes.Count).ToArray();
+        for (var later = 1; later < changes.Count; later++)
+        {
+            for (var earlier = 0; earlier < later; earlier++)
+            {
+                if (changes[earlier].IsOneDecisionWith(changes[later]))
+                {
+                    groups.AsSpan().Replace(groups[later], groups[earlier]);
+                }
+            }
+        }
+
+        return changes.Index().GroupBy(it => groups[it.Index], it => it.Item);
+    }
+}

@@ -1,0 +1,41 @@
+namespace NetworkBackend.Shared.Texts;
+
+/// <summary>A paragraph that an edit changes, adds or removes, or several that cannot be paired.</summary>
+internal sealed class ParagraphChange
+{
+    /// <summary>More sentences than this are a rewrite, in which no moved ones are looked for by similarity.</summary>
+    private const int MostComparedSentences = 200;
+
+    private readonly List<WordSet> _lost;
+    private readonly List<WordSet> _gained;
+    private readonly HashSet<string> _removed;
+    private readonly HashSet<string> _written;
+
+    public ParagraphChange(int from, string before, string after)
+    {
+        Replacement = new(from, from + before.Length, after);
+        var oldSentences = SentencesOf(before);
+        var newSentences = SentencesOf(after);
+        _removed = [.. oldSentences.Except(newSentences)];
+        _written = [.. newSentences.Except(oldSentences)];
+
+        var removedWords = _removed.Take(MostComparedSentences).Select(WordSet.Of).ToList();
+        var writtenWords = _written.Take(MostComparedSentences).Select(WordSet.Of).ToList();
+        _lost = removedWords.FindAll(it => !writtenWords.Exists(it.Resembles));
+        _gained = writtenWords.FindAll(it => !removedWords.Exists(it.Resembles));
+    }
+
+    public Replacement Replacement { get; }
+
+    /// <summary>
+    /// True if a sentence moves between the two, or both write the same one, which a merge takes for a duplicate.
+    /// </summary>
+    public bool IsOneDecisionWith(ParagraphChange other) =>
+        MovesSentenceTo(other) || other.MovesSentenceTo(this) || _written.Overlaps(other._written);
+
+    private bool MovesSentenceTo(ParagraphChange other) =>
+        _removed.Overlaps(other._written) || _lost.Exists(it => other._gained.Exists(it.Resembles));
+
+    private static List<string> SentencesOf(string text) =>
+        [.. SentenceSplitter.Split(text).Where(it => !it.IsLineBreak).Select(it => it.Text)];
+}

@@ -1,0 +1,139 @@
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Shared.Texts;
+
+/// <summary>Compares two normalised texts by paragraphs. A list and its introduction count as one paragraph.</summary>
+internal static partial class ParagraphDifference
+{
+    /// <summary>In a changed passage with more pairs of paragraphs than this, none are paired by their words.</summary>
+    private const int MostPairs = 10_000;
+
+    /// <summary>The changes in order. Their ranges refer to the first text <see cref="WithFinalEmptyLine"/>.</summary>
+    public static List<ParagraphChange> Between(string before, string after)
+    {
+        var old = Split(before);
+        var written = Split(after);
+        var unchanged = UnchangedPairs(old, written);
+        return
+        [
+            .. Gaps(new Box(0, old.Count, 0, written.Count), unchanged)
+                .SelectMany(passage => SplitPassage(passage, old, written))
+                .Select(it => new ParagraphChange(
+                    old[..it.Left].Sum(paragraph => paragraph.Length),
+                    string.Concat(old[it.Left..it.Right]),
+                    string.Concat(written[it.Top..it.Bottom])
+                )),
+        ];
+    }
+
+    /// <summary>Makes the last paragraph end like the others, so that any paragraph can follow it.</summary>
+    public static string WithFinalEmptyLine(string text) => text.Length == 0 ? "" : $"{text}\n";
+
+    /// <summary>The paragraphs, each with the empty lines after it.</summary>
+    private static List<string> Split(string normalised)
+    {
+        var text = WithFinalEmptyLine(normalised);
+        var lists = IntroducedList.FindAllIn(text).Select(it => it.Passage).ToList();
+        List<string> paragraphs = [];
+        var start = 0;
+        foreach (var gap in EmptyLinesPattern().Matches(text).AsEnumerable())
+        {
+            if (!lists.Exists(it => it.From < gap.Index && gap.Index < it.To))
+            {
+                var end = gap.Index + gap.Length;
+                paragraphs.Add(text[start..end]);
+                start = end;
+            }
+        }
+
+        return paragraphs;
+    }
+
+    private static List<(int Old, int New)> UnchangedPairs(List<string> old, List<string> written)
+    {
+        Dictionary<string, int> numbers = [];
+        int[] oldNumbers = [.. old.Select(NumberOf)];
+        int[] newNumbers = [.. written.Select(NumberOf)];
+        EditScript script = new(oldNumbers, newNumbers);
+        script.MarkDifferencesIn(new Box(0, old.Count, 0, written.Count));
+        var keptOld = Enumerable.Range(0, old.Count).Where(it => !script.Removed[it]);
+        var keptNew = Enumerable.Range(0, written.Count).Where(it => !script.Added[it]);
+        var kept = keptOld.Zip(keptNew).ToList();
+
+        // Of several equal paragraphs, the unchanged one is most likely the one that has kept its place.
+        var places = Enumerable.Range(0, old.Count == written.Count ? old.Count : 0);
+        var inPlace = places.Where(it => oldNumbers[it] == newNumbers[it]).Select(it => (it, it)).ToList();
+        return inPlace.Count >= kept.Count ? inPlace : kept;
+
+        int NumberOf(string paragraph)
+        {
+            var key = paragraph.Trim('\n');
+            numbers.TryAdd(key, numbers.Count);
+            return numbers[key];
+        }
+    }
+
+    /// <summary>The passages before, between and after pairs of paragraphs.</summary>
+    private static IEnumerable<Box> Gaps(Box whole, List<(int Old, int New)> pairs)
+    {
+        var left = whole.Left;
+        var top = whole.Top;
+        foreach (var (right, bottom) in pairs.Append((whole.Right, whole.Bottom)))
+        {
+            if (right > left || bottom > top)
+            {
+                yield return new(left, right, top, bottom);
+            }
+
+            left = right + 1;
+            top = bottom + 1;
+        }
+    }
+
+    /// <summary>Pairs similar paragraphs, and between them those that have kept their number and place.</summary>
+    private static IEnumerable<Box> SplitPassage(Box passage, List<string> old, List<string> written)
+    {
+        var similar = SimilarPairs(passage, old, written);
+        var others = Gaps(passage, similar).SelectMany(PairByPlace);
+        return similar.Select(it => BoxOfPair(it.Old, it.New)).Concat(others).OrderBy(it => (it.Left, it.Top));
+    }
+
+    private static IEnumerable<Box> PairByPlace(Box passage) =>
+        passage.Width == passage.Height
+            ? Enumerable.Range(0, passage.Width).Select(it => BoxOfPair(passage.Left + it, passage.Top + it))
+            : [passage];
+
+    private static Box BoxOfPair(int old, int written) => new(old, old + 1, written, written + 1);
+
+    /// <summary>Takes the most similar pairs first, and leaves out those that would change the order.</summary>
+    private static List<(int Old, int New)> SimilarPairs(Box passage, List<string> old, List<string> written)
+    {
+        if ((long)passage.Width * passage.Height > MostPairs)
+        {
+            return [];
+        }
+
+        var oldWords = old[passage.Left..passage.Right].ConvertAll(WordSet.Of);
+        var newWords = written[passage.Top..passage.Bottom].ConvertAll(WordSet.Of);
+        var candidates =
+            from one in oldWords.Index()
+            from other in newWords.Index()
+            where one.Item.Resembles(other.Item)
+            orderby one.Item.PercentSharedWith(other.Item) descending, Math.Abs(one.Index - other.Index)
+            select (Old: passage.Left + one.Index, New: passage.Top + other.Index);
+
+        List<(int Old, int New)> pairs = [];
+        foreach (var candidate in candidates)
+        {
+            if (pairs.TrueForAll(it => (it.Old - candidate.Old) * (it.New - candidate.New) > 0))
+            {
+                pairs.Add(candidate);
+            }
+        }
+
+        return [.. pairs.Order()];
+    }
+
+    [GeneratedRegex(@"\n{2,}")]
+    private static partial Regex EmptyLinesPattern();
+}

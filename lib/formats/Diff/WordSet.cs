@@ -1,0 +1,26 @@
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Shared.Texts;
+
+/// <summary>The different words of a passage, without regard to capitals.</summary>
+internal sealed partial class WordSet
+{
+    private readonly HashSet<string> _words;
+
+    private WordSet(HashSet<string> words) => _words = words;
+
+    public static WordSet Of(string text) =>
+        new([.. WordPattern().Matches(text).Select(it => it.Value.ToUpperInvariant())]);
+
+    /// <summary>True if the passages share at least half of their words.</summary>
+    public bool Resembles(WordSet other) => PercentSharedWith(other) >= 50;
+
+    public int PercentSharedWith(WordSet other)
+    {
+        var (fewer, more) = _words.Count < other._words.Count ? (_words, other._words) : (other._words, _words);
+        return 200 * fewer.Count(more.Contains) / Math.Max(1, fewer.Count + more.Count);
+    }
+
+    [GeneratedRegex(@"\w+")]
+    private static partial Regex WordPattern();
+}
