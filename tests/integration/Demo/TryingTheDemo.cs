@@ -136,8 +136,9 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
 
     private async Task PublishesTogether(Visitor newcomer)
     {
+        Assert.Null(newcomer.Page.QuerySelector("main a[href$='/meg']")); // no deadline for choosing a sign-in
         await newcomer.Follow("Skriv en felles sak.");
-        var offered = newcomer.Page.QuerySelectorAll("[open] input[name=spor]").Select(it => it.GetAttribute("value"));
+        var offered = newcomer.Page.QuerySelectorAll("aside > fieldset input[name=spor]").Select(it => it.GetAttribute("value"));
         Assert.Equal(["eksempel-fjell", "eksempel-lagen", "eksempel-midt", "eksempel-kommune"], offered);
         await newcomer.Press(
             "Publiser",
@@ -200,7 +201,8 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         await newcomer.Follow("Skriv en sak");
         await newcomer.Press("Publiser", ("tittel-nb", "Hilsen fra rådhuset"), ("tekst-nb", "Velkommen."));
         await newcomer.Follow("Mjøsa");
-        await newcomer.Follow("Driv et nettverk.");
+        await newcomer.Follow("Nettverk");
+        await newcomer.Follow("Eksempelnettverket");
         newcomer.Shows("Hilsen fra rådhuset");
     }
 

@@ -16,9 +16,9 @@ public class GettingHelp(RunningGateway gateway)
 
         var menu = leader
             .Page.QuerySelectorAll("header nav li:not(.overflow) > a, header .me li:first-child > a")
-            .Where(it => it.TextContent != "Hjelp")
+            .Where(it => it.TextContent != "Hjelp" && !it.GetAttribute("href")!.EndsWith("/evaluer", StringComparison.Ordinal))
             .ToArray();
-        Assert.Equal(11, menu.Length);
+        Assert.Equal(13, menu.Length);
         foreach (var entry in menu)
         {
             await leader.Open(entry.GetAttribute("href")!);
@@ -36,6 +36,18 @@ public class GettingHelp(RunningGateway gateway)
                 leader.Page.QuerySelector(part.QuerySelector("h2 + p > a")!.GetAttribute("href")!)!.TextContent
             );
         }
+    }
+
+    [Fact]
+    public async Task a_page_without_topics_of_its_own_links_to_the_help_of_its_section()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Follow("La brukere evaluere en tjeneste");
+
+        var help = leader.Page.QuerySelectorAll("header nav a").Single(it => it.TextContent == "Hjelp");
+
+        Assert.Equal($"/desk/{centre}/hjelp#aktiviteter", help.GetAttribute("href"));
     }
 
     [Fact]

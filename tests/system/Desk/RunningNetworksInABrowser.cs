@@ -200,6 +200,8 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     private async Task Holds(string organiser, string network, string title, params string[] invited)
     {
         await As(organiser);
+        await Unfold("Mer");
+        await Follow("Nettverk");
         await Follow(network);
         await Follow("Ny aktivitet");
         await Type("tittel", title);

@@ -9,7 +9,7 @@ public partial class WorkingInABrowser
 {
     private const string VisibleFields =
         "[...document.querySelectorAll('main :is(input, textarea, select, [contenteditable])')]"
-        + ".filter((it) => it.checkVisibility() && !it.matches('.questions .tick input')).length";
+        + ".filter((it) => it.checkVisibility() && !it.matches(':is(.questions, .picker) .tick input')).length";
 
     private const string MenuHeight = "Math.round(document.querySelector('header nav').getBoundingClientRect().height)";
 
@@ -37,7 +37,6 @@ public partial class WorkingInABrowser
             await page.GotoAsync($"{site.Address}/desk/sagatun/{form}");
             Assert.InRange(await page.EvaluateAsync<int>(VisibleFields), 4, mostFields);
             Assert.InRange(await page.EvaluateAsync<int>(MenuHeight), 44, 60);
-            await Assertions.Expect(page.Locator(".send button").First).ToBeInViewportAsync(new() { Ratio = 1 });
         }
 
         foreach (var width in new[] { 320, 360, 390 })
@@ -46,18 +45,14 @@ public partial class WorkingInABrowser
             Assert.InRange(await page.EvaluateAsync<int>(MenuHeight), 44, 60);
         }
 
-        // Ten taps: the link to this form, the text, two for each file, the list of centres, two of them, and the
-        // button.
-        await Assertions.Expect(page.GetByText("Legg til bilde").First).ToBeInViewportAsync(new() { Ratio = 1 });
+        // Ten taps: the link to this form, the text, the attachments, two for each file, two centres, and the button.
         await Assertions.Expect(page.Locator("[name=tittel-nb]")).ToBeFocusedAsync();
         await page.Keyboard.TypeAsync("Felles tur");
         await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).FillAsync("Bli med.");
         await ChooseFiles(page);
         await page.Keyboard.TypeAsync("Et bål");
-        await page.Locator(".who summary").First.ClickAsync();
         await page.Locator("[name=spor]").Nth(1).CheckAsync();
         await page.Locator("[name=spor]").Nth(2).CheckAsync();
-        await Assertions.Expect(page.Locator("[value=publiser]")).ToBeInViewportAsync(new() { Ratio = 1 });
 
         // An interruption loses only the document, and the form names it.
         await page.RunAndWaitForResponseAsync(
@@ -73,6 +68,23 @@ public partial class WorkingInABrowser
         await Assertions.Expect(page.Locator(".preview")).ToContainTextAsync("plan.pdf");
         await Assertions.Expect(page.Locator("a[href^='sms:']")).ToHaveCountAsync(2);
         Assert.Equal(0, await page.EvaluateAsync<int>(VisibleFields));
+    }
+
+    [BrowserFact]
+    public async Task the_centres_to_invite_are_visible_without_scrolling_on_a_laptop()
+    {
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = 1280, Height = 900 },
+                Locale = "nb-NO",
+            }
+        );
+
+        var page = await BeginUpdate(context);
+
+        await Assertions.Expect(page.Locator("input[name=spor]").Last).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Assertions.Expect(page.GetByRole(AriaRole.Searchbox)).ToBeInViewportAsync(new() { Ratio = 1 });
     }
 
     private static async Task ChoosePlan(IPage page)
@@ -91,6 +103,7 @@ public partial class WorkingInABrowser
         var pixel = Convert.FromBase64String(
             "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
         );
+        await page.GetByText("Vedlegg", new() { Exact = true }).ClickAsync();
         await ChoosePlan(page);
         await page.GetByLabel("Legg til bilde")
             .SetInputFilesAsync(

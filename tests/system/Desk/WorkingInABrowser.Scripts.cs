@@ -12,8 +12,8 @@ public partial class WorkingInABrowser
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await BeginUpdate(context);
-        await page.Locator(".who summary").First.PressAsync("Enter");
-        foreach (var key in new[] { "Tab", "Space", "Tab", "Space" })
+        await page.GetByLabel("Spør alle").FocusAsync();
+        foreach (var key in new[] { "Space", "Tab", "Space" })
         {
             await page.Keyboard.PressAsync(key); // all regional centres, and then not the first
         }
@@ -77,7 +77,6 @@ public partial class WorkingInABrowser
 
         await page.FillAsync("[name=tittel-nb]", "Uten skript");
         await page.FillAsync("[name=tekst-nb]", "Det går likevel.");
-        await page.Locator(".who summary").First.ClickAsync();
         await page.SelectOptionAsync("select[name=spor]", "napha");
         await page.GetByLabel("Legg til bilde").SetInputFilesAsync(photograph);
         await Assertions.Expect(page.Locator(".pictures .trouble")).ToContainTextAsync("hus.jpg");

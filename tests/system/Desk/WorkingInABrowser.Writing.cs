@@ -37,7 +37,7 @@ public partial class WorkingInABrowser
         Assert.Equal(written, await field.InputValueAsync());
 
         // Marks of other people's texts stay as they are.
-        await Press(page, "Vis som ren tekst");
+        await ShowPlainText(page);
         await field.FillAsync(written.Replace("**elva**", "__elva__", StringComparison.Ordinal));
         await Press(page, "Vis slik det blir");
         await text.Locator("li").Last.ClickAsync();
@@ -76,7 +76,7 @@ public partial class WorkingInABrowser
         );
 
         await PasteAndDrop(page.Locator(".written"));
-        await Press(page, "Vis som ren tekst");
+        await ShowPlainText(page);
         await PasteAndDrop(field);
         await Assertions.Expect(field).ToHaveValueAsync("Gi 20.Gi 20.");
 
@@ -159,7 +159,7 @@ public partial class WorkingInABrowser
         await page.GetByRole(AriaRole.Button, new() { Name = "Liste" }).TapAsync();
         await Write("brød");
 
-        await Press(page, "Vis som ren tekst");
+        await ShowPlainText(page);
 
         await Assertions
             .Expect(page.Locator("textarea[data-editor]"))
@@ -283,4 +283,10 @@ public partial class WorkingInABrowser
             """,
             new[] { html, plain }
         );
+
+    private static async Task ShowPlainText(IPage page)
+    {
+        await page.Locator("details:has(> [data-editor-options]) > summary").ClickAsync();
+        await Press(page, "Vis som ren tekst");
+    }
 }

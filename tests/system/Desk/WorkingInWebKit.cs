@@ -31,7 +31,6 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
             await browser.Type($"(//input[starts-with(@name, 'alt-')])[{number}]", $"Utsikt {number}");
         }
 
-        await browser.Click("//*[@class='who']//summary");
         await browser.Type("//input[@type='search']", members[^1]);
         await browser.Press($"{members[^1]} *");
         await browser.Press("Publiser");

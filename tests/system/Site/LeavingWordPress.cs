@@ -101,6 +101,7 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
         await Expect(page.Locator(".trouble")).ToContainTextAsync("foto0.png: Bildet kom ikke fram");
         await Expect(page.Locator(".trouble")).ToBeInViewportAsync();
         await page.Keyboard.TypeAsync("Salen\nScenen\nPanelet\nPausen\nBlomster\n");
+        await page.GetByText("Bildetekst og flere valg").First.ClickAsync();
         await page.GetByLabel("Bildetekst").First.ClickAsync();
         await page.Keyboard.TypeAsync("En\nTo\nTre\nFire\nFem\n");
         await page.GetByRole(AriaRole.Button, new() { Name = "Sett først" }).Last.ClickAsync();

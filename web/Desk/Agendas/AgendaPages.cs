@@ -2,9 +2,9 @@ using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Desk.Activities;
+using NetworkBackend.Web.Desk.Activities.Evaluations;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
-using NetworkBackend.Web.Desk.Offerings.Importing;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
@@ -30,7 +30,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
     public static DeskMenuEntry Menu { get; } =
         new(3, links => links.Activities, at => at.Words.WhatIsOn)
         {
-            HelpTopics = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings, .. words.HelpWithLists],
+            HelpTopics = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings],
             Icon = DeskIcon.Date,
         };
 
@@ -39,6 +39,13 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         {
             HelpTopics = words => words.HelpWithActivities,
             IsVisibleTo = at => at.IsMember,
+        };
+
+    public static DeskMenuEntry MenuOfServiceEvaluation { get; } =
+        new(7, links => links.ServiceEvaluation, at => at.Words.UsersEvaluate)
+        {
+            Part = MenuPart.More,
+            IsVisibleTo = at => at.IsCentre && at.MayEdit,
         };
 
     public ImmutableArray<DeskPage> Pages =>

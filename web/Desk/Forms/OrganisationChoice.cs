@@ -84,7 +84,7 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
             .Take(MostRegional)
             .Union(all.Where(it => it.Name == $"{own?.Place} kommune"))
             .Union(known.Join(all, it => it.Value, it => it.Id, (_, choice) => choice))
-            .Union(all.OrderBy(it => it.IsUnattended));
+            .Union(all.Count <= MostSuggestions ? all : []);
     }
 
     /// <summary>Those with whom the organisation has published, newest first.</summary>

@@ -15,7 +15,7 @@ internal sealed class HelpPages(PageRenderer renderer) : IDeskSection
     /// <param name="here">Its path, or that of the menu's entry that it belongs to.</param>
     public static string HelpUrlFor(DeskContext at, string here)
     {
-        var entry = DeskMenuEntry.ForPage(at, here);
+        var entry = DeskMenuEntry.ForPage(at, here).FirstOrDefault(it => !it.HelpTopics(at.Words).IsEmpty);
         return $"{at.Links.Help}{(entry is null ? "" : $"#{AnchorOf(entry)}")}";
     }
 

@@ -32,8 +32,8 @@ internal sealed partial record DeskMenuEntry(
     /// <summary>The path, without that of the organisation.</summary>
     public string RelativePath { get; } = SelectPath(DeskLinks.Relative);
 
-    /// <summary>What the help says about its pages.</summary>
-    public required Func<DeskWords, ImmutableArray<HelpTopic>> HelpTopics { get; init; }
+    /// <summary>What the help says about its pages. Without topics, the entry with the path above has them.</summary>
+    public Func<DeskWords, ImmutableArray<HelpTopic>> HelpTopics { get; init; } = _ => [];
 
     public MenuPart Part { get; init; }
 
@@ -46,10 +46,10 @@ internal sealed partial record DeskMenuEntry(
     public static IEnumerable<DeskMenuEntry> VisibleIn(MenuPart part, DeskContext at) =>
         All.Where(it => it.Part == part && it.IsVisibleTo(at));
 
-    /// <summary>The entry that a page belongs to; null for none.</summary>
-    public static DeskMenuEntry? ForPage(DeskContext at, string path) =>
+    /// <summary>The entries that a page belongs to, the closest first.</summary>
+    public static IEnumerable<DeskMenuEntry> ForPage(DeskContext at, string path) =>
         All.Where(it => it.IsVisibleTo(at) && path.StartsWith(it.SelectPath(at.Links), StringComparison.Ordinal))
-            .MaxBy(it => it.RelativePath.Length);
+            .OrderByDescending(it => it.RelativePath.Length);
 
     [AllValues]
     private static partial IEnumerable<DeskMenuEntry> DiscoverEntries();

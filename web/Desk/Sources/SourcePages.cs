@@ -20,6 +20,13 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
     private const int LastUpdates = 50;
     private const int UpdatesEach = 3;
 
+    public static DeskMenuEntry Menu { get; } =
+        new(5, links => links.Sources, at => at.Words.Sources)
+        {
+            HelpTopics = words => words.HelpWithSources,
+            Part = MenuPart.More,
+        };
+
     public ImmutableArray<DeskPage> Pages =>
         [
             new("sourcesPage", "GET", DeskLinks.Routes.Sources, Role.Reader, List),

@@ -1,8 +1,8 @@
+using NetworkBackend.Pictures;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Sources;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Updates;
@@ -24,6 +24,16 @@ public sealed record UpdateListModel(
 
     /// <summary>True if the list has the updates of one source.</summary>
     public bool IsFilteredBySource { get; init; }
+
+    /// <summary>True if the list has both withdrawn updates and deleted drafts.</summary>
+    public bool IsOfRemoved { get; init; }
+
+    /// <summary>The listed updates with their pictures and co-publishers. Deleted drafts are missing.</summary>
+    public ImmutableDictionary<UpdateId, UpdateView> Views { get; init; } =
+        ImmutableDictionary<UpdateId, UpdateView>.Empty;
+
+    /// <summary>The first picture of each update that has one.</summary>
+    public ImmutableArray<ShownPicture> Thumbnails { get; init; } = [];
 }
 
 /// <summary>Updates in a list.</summary>
@@ -39,20 +49,17 @@ public sealed record UpdateGroup(UpdateStatus? Status, ImmutableArray<StaffUpdat
 /// <summary>Lists and finds updates.</summary>
 internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
+    /// <summary>The key in URLs for withdrawn updates and deleted drafts together.</summary>
+    public const string RemovedUrlKey = "fjernet";
+
     private const int PageSize = 20;
 
     public static DeskMenuEntry Menu { get; } =
         new(2, links => links.Updates, at => at.Words.News)
         {
-            HelpTopics = it => [.. it.HelpWithNews, .. it.HelpWithSources],
-            Icon = DeskIcon.Update,
-        };
-
-    public static DeskMenuEntry MenuOfMembers { get; } =
-        Menu with
-        {
             HelpTopics = it => it.HelpWithNews,
-            IsVisibleTo = at => at.IsMember,
+            Icon = DeskIcon.Update,
+            IsVisibleTo = at => at.IsCentre || at.IsMember,
         };
 
     // csharpier-ignore
@@ -74,16 +81,28 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
+        var list = await LoadList(request, cancellation);
+        var listed = list.Groups.SelectMany(group => group.Updates);
+        var answers = await Task.WhenAll(listed.Select(it => grains.Update(it.Id).Get(request.By, cancellation)));
+        var views = answers.Select(it => it.Value).OfType<UpdateView>().DistinctBy(it => it.Id).ToArray();
+        ImmutableArray<PictureId> pictures = [.. views.Select(it => it.Content.Picture).OfType<PictureId>()];
+        var model = list with
+        {
+            Views = views.ToImmutableDictionary(it => it.Id),
+            Thumbnails = await grains.PictureQueries.Find(pictures, cancellation),
+        };
+        return await renderer.RenderDeskPage<OwnUpdatesPage>(request.Context, model);
+    }
+
+    private async Task<UpdateListModel> LoadList(DeskRequest request, CancellationToken cancellation)
+    {
         var sought = SearchForm.ReadSearchWords(request);
         var before = PageQuery.ParseCursor<UpdateId>(request.Query["eldre"]) is var (dated, last)
             ? new UpdateCursor(dated, last)
             : null;
         if (SourceId.TryParse(request.Query["kilde"].ToString(), provider: null, out var source))
         {
-            return await renderer.RenderDeskPage<OwnUpdatesPage>(
-                request.Context,
-                await LoadBySource(request, source, before, cancellation)
-            );
+            return await LoadBySource(request, source, before, cancellation);
         }
 
         var chosen = StatusUrlKeys
@@ -92,22 +111,36 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
             .FirstOrDefault();
         if (sought.Length > 0)
         {
-            var results = await LoadSearchResults(request, sought, before, cancellation);
-            return await renderer.RenderDeskPage<OwnUpdatesPage>(request.Context, results);
+            return await LoadSearchResults(request, sought, before, cancellation);
         }
 
-        var model =
-            chosen is not null || before is not null
-                ? await LoadByStatus(request, chosen ?? UpdateStatus.Published, before, cancellation)
-                : await LoadOverview(request, cancellation);
-        return await renderer.RenderDeskPage<OwnUpdatesPage>(request.Context, model);
+        if (chosen is not null || before is not null)
+        {
+            return await LoadByStatus(request, chosen ?? UpdateStatus.Published, before, cancellation);
+        }
+
+        if (request.Query["vis"] == RemovedUrlKey)
+        {
+            var removed = await LoadNewest(request, [UpdateStatus.Deleted, UpdateStatus.Withdrawn], cancellation);
+            return removed with { IsOfRemoved = true };
+        }
+
+        return await LoadNewest(
+            request,
+            [UpdateStatus.Planned, UpdateStatus.Draft, UpdateStatus.Published],
+            cancellation
+        );
     }
 
-    /// <summary>What is planned, the newest drafts, and the newest published updates.</summary>
-    private async Task<UpdateListModel> LoadOverview(DeskRequest request, CancellationToken cancellation)
+    /// <summary>The first page of each status.</summary>
+    private async Task<UpdateListModel> LoadNewest(
+        DeskRequest request,
+        UpdateStatus[] statuses,
+        CancellationToken cancellation
+    )
     {
         var groups = await Task.WhenAll(
-            new[] { UpdateStatus.Planned, UpdateStatus.Draft, UpdateStatus.Published }.Select(status =>
+            statuses.Select(status =>
                 LoadGroup(
                     request,
                     new StaffUpdateFilter(request.Organisation, status, Words: null, Update: null),

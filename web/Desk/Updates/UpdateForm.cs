@@ -57,6 +57,7 @@ internal static class UpdateForm
                 .UnionBy(added.Select(Blank), it => it.Language),
         ];
         var membersOnly = Field.Checkbox(words.OnlyForMembers, MembersOnly, content.Audience == Audience.Members);
+        var publishingTime = Field.DateTime(words.PublishingTime, "nar", saved?.PublishAt);
         var hasFixedAudience =
             isOut || saved?.Centres.Any(it => it.Consent is ConsentState.Invited or ConsentState.Accepted) is true;
         return form.AddFields(
@@ -88,7 +89,7 @@ internal static class UpdateForm
                     Audience = request.HasField(MembersOnly) ? Audience.Members : Audience.Public,
                 }
             )
-            .Add(isOut ? null : Field.DateTime(words.PublishLater, "nar", saved?.PublishAt))
+            .Add(isOut ? null : publishingTime with { FoldTitle = words.PublishLater })
             .AddOriginalFields(saved, words)
             .BeginFold(words.IsMaterial)
             .AddMaterialFields(content, typed);

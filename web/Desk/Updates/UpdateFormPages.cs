@@ -33,17 +33,11 @@ public sealed record UpdateFormModel(
 
     /// <summary>The networks that it can name.</summary>
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
-
-    /// <summary>True if the writer came to write with others, so that the form begins with whom to ask.</summary>
-    public bool StartsWithCoPublishers { get; init; }
 }
 
 /// <summary>Writes, publishes and edits an organisation's updates.</summary>
 internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    /// <summary>The query parameter for <see cref="UpdateFormModel.StartsWithCoPublishers"/>.</summary>
-    public const string Joint = "felles";
-
     /// <summary>The query parameter after a form that asked other centres.</summary>
     private const string Asked = "spurt";
 
@@ -75,7 +69,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return await renderer.RenderDeskPage<NoOpenNetworkPage>(request.Context);
         }
 
-        var query = request.Query.ContainsKey(Joint) ? $"?{Joint}=ja" : NetworkChoice.NetworkQueryString(request);
+        var query = NetworkChoice.NetworkQueryString(request);
         return DeskResponse.Redirect($"{request.Context.Links.Update(new(DeskRequest.NewRandomId("upd")))}{query}");
     }
 
@@ -210,7 +204,6 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         ImmutableArray<OrganisationId> named = [.. saved?.Centres.Select(it => it.Id) ?? []];
         return new(id, saved, form, await grains.UpdateQueries.Unattended(named, cancellation))
         {
-            StartsWithCoPublishers = request.Query.ContainsKey(Joint),
             Networks = networks,
             Gallery = gallery,
         };

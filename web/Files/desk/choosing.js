@@ -49,8 +49,8 @@ function searchInsteadOf(list) {
   const [prompt, nobody, count, typeMore, isChosen] = (picker.dataset.picker ?? '').split('|');
   const inView = [...ticks.querySelectorAll('input')].map((it) => new Option(it.parentNode?.textContent ?? '', it.value));
   const options = [...inView, ...list.options].filter((it) => it.value);
-  const label = make('label', { className: 'field', textContent: prompt });
-  const search = make('input', { type: 'search', autocomplete: 'off', spellcheck: false }, { autocorrect: 'off' });
+  const label = make('label', { className: 'field' });
+  const search = make('input', { type: 'search', autocomplete: 'off', spellcheck: false, placeholder: prompt }, { autocorrect: 'off', 'aria-label': prompt });
   const results = make('div', { className: 'matches' });
   const status = make('p', { className: 'by' }, { role: 'status' });
 

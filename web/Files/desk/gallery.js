@@ -110,7 +110,7 @@ function editGallery(gallery) {
       uploads = uploads.then(() => add(file, input.closest('li'), isIdle)).catch((error) => giveUp(file, error)).then(() => {
         unsent.shift();
         status.textContent = '';
-        // The new rows have pushed the message out of view, and the button that publishes is always in view.
+        // The new rows have pushed the message out of view.
         if (unsent.length === 0) gallery.querySelector('.trouble')?.scrollIntoView({ block: 'center' });
       });
     }

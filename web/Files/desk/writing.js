@@ -272,7 +272,8 @@ function edit(field) {
     if (address && selected().isCollapsed) insert(make('a', { href: address, textContent: typed }).outerHTML);
     else if (address) run('createLink', address);
   });
-  const toggle = button(below, marks, async () => {
+  // Few need the plain field, so a form may have a place for this button among its rare options.
+  const toggle = button(field.form?.querySelector('[data-editor-options]') ?? below, marks, async () => {
     const isPlain = text.hidden;
     const now = () => (text.hidden ? field.value : parts());
     const before = now();
@@ -290,6 +291,7 @@ function edit(field) {
   });
 
   const ariaLabel = label.firstChild?.textContent;
+  toggle.title = ariaLabel ?? ''; // tells the buttons of several languages apart
   Object.assign(text, { contentEditable: 'true', role: 'textbox', ariaMultiLine: 'true', ariaLabel, lang: field.lang, translate: false });
   for (const editor of [text, field]) {
     editor.addEventListener('drop', (event) => refuse(event, event.dataTransfer));

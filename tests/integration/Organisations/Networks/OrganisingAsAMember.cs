@@ -58,6 +58,7 @@ public class OrganisingAsAMember(RunningGateway gateway)
         );
 
         using var coordinator = await Visitor.For(gateway, network.Centre, "leader");
+        await coordinator.Follow("Nettverk");
         await coordinator.Follow(network.Id);
         await coordinator.Follow("Ta ut");
         await coordinator.Press("Ta ut av nettverket", ("grunn", "Reklame"));

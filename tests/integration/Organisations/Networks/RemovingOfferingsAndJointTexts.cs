@@ -12,6 +12,7 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway);
         using var leader = await Visitor.For(gateway, network.Centre, "leader");
+        await leader.Follow("Nettverk");
         await leader.Follow(network.Id);
         await leader.Follow("Nytt tilbud hver uke");
         await leader.Press(

@@ -65,6 +65,7 @@ public class RunningANetwork(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         using var centre = await Visitor.For(gateway, network.Centre, "leader");
         using var member = await Visitor.For(gateway, network.Member, "leader");
+        await centre.Follow("Nettverk");
         await centre.Follow(network.Id);
         centre.ShowsNo("Gjør til");
         await centre.Open(centre.Page.QuerySelector($"a[href*='medlem={network.Centre}']")!.GetAttribute("href")!);
@@ -91,6 +92,7 @@ public class RunningANetwork(RunningGateway gateway)
         coordinator.Shows("Noen søker om å bli med");
         var mail = await TaskMail.About(gateway, network.Centre, "membership.applied");
         Assert.EndsWith($"fra {other}", mail.Subject, StringComparison.Ordinal);
+        await coordinator.Follow("Nettverk");
         await coordinator.Follow(network.Id);
         await coordinator.Press("Ta dem med");
 
@@ -114,6 +116,7 @@ public class RunningANetwork(RunningGateway gateway)
         using var reader = await Visitor.For(gateway, network.Member, "leader");
 
         Assert.Equal("Internt referat", reader.Page.QuerySelector(".notices a")?.TextContent);
+        await reader.Follow("Nettverk");
         await reader.Follow(network.Id);
         await reader.Follow("Internt referat");
         reader.Shows("Mellom oss.");

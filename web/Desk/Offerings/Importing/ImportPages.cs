@@ -18,6 +18,14 @@ namespace NetworkBackend.Web.Desk.Offerings.Importing;
 /// </summary>
 internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
+    public static DeskMenuEntry Menu { get; } =
+        new(6, links => links.ImportOfferings, at => at.Words.FromAList)
+        {
+            HelpTopics = words => words.HelpWithLists,
+            Part = MenuPart.More,
+            IsVisibleTo = at => at.IsCentre && at.MayEdit,
+        };
+
     public ImmutableArray<DeskPage> Pages =>
         [
             new("offeringListPage", "GET", DeskLinks.Routes.ImportOfferings, Role.Editor, Show),

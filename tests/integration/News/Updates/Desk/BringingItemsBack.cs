@@ -24,7 +24,7 @@ public class BringingItemsBack(RunningGateway gateway)
         );
         await writer.Open($"/desk/{centre}/saker");
         writer.ShowsNo("Halvferdig");
-        await writer.Follow("Slettet");
+        await writer.Follow("Fjernet");
         await writer.Follow("Halvferdig");
 
         await writer.Press("Hent tilbake");

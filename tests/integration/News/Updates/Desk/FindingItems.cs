@@ -24,7 +24,7 @@ public class FindingItems(RunningGateway gateway)
         await Seek(writer, typed.Replace("{id}", id, StringComparison.Ordinal));
 
         Assert.Equal(["Tur til fjells"], Titles(writer));
-        Assert.Matches("Utkast · .* · Kari", writer.Page.QuerySelector(".found .by")!.TextContent);
+        Assert.Matches("(?s)Kari.*Utkast", writer.Page.QuerySelector(".found li")!.TextContent);
     }
 
     [Fact]
@@ -76,17 +76,45 @@ public class FindingItems(RunningGateway gateway)
 
         await writer.Follow("Saker");
 
-        var planned = writer.Page.QuerySelectorAll("h2").Single(it => it.TextContent == "Planlagt").NextElementSibling!;
-        Assert.Equal(["Påske", "Julebord"], planned.QuerySelectorAll("a").Select(it => it.TextContent));
-        Assert.Contains("Publiseres søndag 1. mars 2099", planned.TextContent, StringComparison.Ordinal);
+        Assert.Equal(["Påske", "Julebord", "Utkast"], Titles(writer));
         Assert.Equal(
-            "Utkast",
-            writer
-                .Page.QuerySelectorAll("h2")
-                .Single(it => it.TextContent == "Utkast")
-                .NextElementSibling!.QuerySelector("a")!
-                .TextContent
+            ["Planlagt", "Planlagt", "Utkast"],
+            writer.Page.QuerySelectorAll(".found .state").Select(it => it.TextContent)
         );
+        writer.Shows("Publiseres søndag 1. mars 2099");
+    }
+
+    [Fact]
+    public async Task a_row_names_the_centres_whose_answer_the_update_waits_for()
+    {
+        var other = await gateway.Centre();
+        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        await writer.Follow("Skriv en sak");
+        await writer.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("spor", other));
+
+        await writer.Follow("Saker");
+
+        writer.Shows($"Venter på {(await gateway.Public.Get($"/v1/centres/{other}")).Text("name")}");
+    }
+
+    [Fact]
+    public async Task one_filter_lists_deleted_drafts_and_withdrawn_updates()
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Visitor.For(gateway, centre);
+        await Write(writer, "Halvferdig", "Tekst.", "Lagre uten å publisere");
+        await writer.Follow("Slett utkastet");
+        await writer.Press("Slett utkastet");
+        await RunningGateway.Published(gateway.Operator, centre, "Åpen dag");
+        var withdrawn = (await RunningGateway.Published(gateway.Operator, centre, "Feil dato")).Text("id");
+        await gateway
+            .Operator.Post($"/v1/updates/{withdrawn}/withdraw", new { reason = "Feil" }, IfMatch.Any)
+            .IsStatus(200);
+
+        await writer.Follow("Saker");
+        await writer.Follow("Fjernet");
+
+        Assert.Equal(["Halvferdig", "Feil dato"], Titles(writer));
     }
 
     [Fact]
@@ -113,7 +141,7 @@ public class FindingItems(RunningGateway gateway)
         Assert.Equal(titles.Order(StringComparer.Ordinal), seen.Order(StringComparer.Ordinal));
         await writer.Follow("Saker");
         Assert.Equal(20, Titles(writer).Length);
-        await writer.Follow("Vis alle");
+        await writer.Follow("Vis alle utkast");
         Assert.Equal($"/desk/{centre}/saker?vis=utkast", writer.Address);
     }
 

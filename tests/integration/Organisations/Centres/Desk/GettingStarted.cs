@@ -33,11 +33,11 @@ public class GettingStarted(RunningGateway gateway)
 
     [Theory]
     [
-        InlineData("Skriv en sak", "saker/"),
-        InlineData("Det som skjer", "aktiviteter"),
-        InlineData("Felles tekster", "svar")
+        InlineData("Skriv en sak", "saker/", "Skriv en sak"),
+        InlineData("Planlegg en aktivitet", "aktiviteter/", "Ny aktivitet"),
+        InlineData("Felles tekster", "svar", "Felles tekster")
     ]
-    public async Task the_first_page_offers_each_main_job_to_editors_but_not_to_readers(string job, string path)
+    public async Task the_first_page_offers_each_main_job_to_editors_but_not_to_readers(string job, string path, string heading)
     {
         var centre = await gateway.Centre();
         using var editor = await Visitor.For(gateway, centre);
@@ -46,7 +46,7 @@ public class GettingStarted(RunningGateway gateway)
         var shortcut = editor.Page.QuerySelectorAll(".jobs a").Single(it => it.TextContent == job);
         await editor.Open(shortcut.GetAttribute("href")!);
 
-        Assert.Equal(job, editor.Page.QuerySelector("h1")?.TextContent);
+        Assert.Equal(heading, editor.Page.QuerySelector("h1")?.TextContent);
         Assert.StartsWith($"/desk/{centre}/{path}", editor.Address, StringComparison.Ordinal);
         Assert.Null(reader.Page.QuerySelector(".jobs"));
     }

@@ -8,7 +8,7 @@ public class ChoosingOrganisations(RunningGateway gateway)
     [Theory]
     [InlineData("saker/ny", "spor")]
     [InlineData("nytt-nettverk", "hvem")]
-    public async Task the_picker_shows_eight_checkboxes_and_offers_every_other_organisation_once(
+    public async Task the_picker_suggests_no_strangers_and_offers_every_other_organisation_once(
         string form,
         string field
     )
@@ -20,7 +20,9 @@ public class ChoosingOrganisations(RunningGateway gateway)
         await leader.Open($"/desk/{centre}/{form}");
 
         var offered = Values(leader, $"input[name={field}], [name={field}] option");
-        Assert.Equal(8, Values(leader, $"input[name={field}]:not([value=regionale])").Length);
+        var suggested = Values(leader, $"input[name={field}]:not([value=regionale])");
+        Assert.InRange(suggested.Length, 0, 8);
+        Assert.DoesNotContain(suggested, it => members.Contains(it));
         Assert.All(members, member => Assert.Single(offered, member));
         Assert.DoesNotContain(centre, offered);
     }
@@ -34,7 +36,7 @@ public class ChoosingOrganisations(RunningGateway gateway)
 
         await writer.Press("Forhåndsvis", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("spor", members));
 
-        Assert.Equivalent(members, Values(writer, "details[open] input[name=spor][checked]"), strict: true);
+        Assert.Equivalent(members, Values(writer, "aside > fieldset input[name=spor][checked]"), strict: true);
     }
 
     [Fact]

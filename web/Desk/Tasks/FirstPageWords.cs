@@ -1,0 +1,39 @@
+using NetworkBackend.Waiting;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Tasks;
+
+/// <summary>The texts around the tasks on the first page.</summary>
+internal static class FirstPageWords
+{
+    extension(DeskWords words)
+    {
+        public string TasksWaitingFor(int count, string organisation) => words[
+            $"{count} {(count == 1 ? "oppgave" : "oppgaver")} venter på {organisation}.",
+            $"{count} {(count == 1 ? "oppgåve" : "oppgåver")} ventar på {organisation}.",
+            $"{count} {(count == 1 ? "task is" : "tasks are")} waiting for {organisation}."];
+        public string FromSender(string sender) => words[$"Fra {sender}", $"Frå {sender}", $"From {sender}"];
+        public string NoDeadline => words["Ingen frist", "Ingen frist", "No deadline"];
+        public string StartSomething => words["Start noe nytt", "Start noko nytt", "Start something"];
+        public string AloneOrTogether => words[
+            "Alene eller sammen med andre", "Åleine eller saman med andre", "Alone or with other centres"];
+        public string PlanAnActivity => words["Planlegg en aktivitet", "Planlegg ein aktivitet", "Plan an activity"];
+        public string ActivityExamples => words[
+            "Et kurs, en tur eller et møte", "Eit kurs, ein tur eller eit møte", "A course, a trip or a meeting"];
+        public string StartAJointText => words["Felles tekster", "Felles tekstar", "Start a joint text"];
+        public string JointTextExamples => words[
+            "Et høringssvar eller en kronikk", "Eit høyringssvar eller ein kronikk", "A response or an op-ed"];
+        public string OpenTask => words["Åpne", "Opne", "Open"];
+
+        /// <summary>The button that leads to the page of a task.</summary>
+        public string TaskButtonLabel(WaitingTask task) => task.Type switch
+        {
+            WaitingTypes.Call or WaitingTypes.Unheard or WaitingTypes.Untold => words["Åpne listen", "Opne lista", "Open list"],
+            WaitingTypes.Discussion or WaitingTypes.Findings => words["Se gjennom", "Sjå gjennom", "Review"],
+            WaitingTypes.Signature or WaitingTypes.Application => words["Svar", "Svar", "Answer"],
+            WaitingTypes.Reading or WaitingTypes.Joined => words["Les", "Les", "Read"],
+            WaitingTypes.Draft or WaitingTypes.Section => words["Fortsett", "Hald fram", "Continue"],
+            _ => words.OpenTask,
+        };
+    }
+}

@@ -1,0 +1,17 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Updates;
+
+/// <summary>The titles of the panels and folds on the pages of an update.</summary>
+internal static class EditorWords
+{
+    extension(DeskWords words)
+    {
+        public string PublishingPanel => words["Publisering", "Publisering", "Publishing"];
+        public string AttachmentsFold => words["Vedlegg", "Vedlegg", "Attachments"];
+        public string PublishingTime => words["Dato og klokkeslett", "Dato og klokkeslett", "Date and time"];
+        public string CaptionAndMore => words[
+            "Bildetekst og flere valg", "Bildetekst og fleire val", "Caption and more options"];
+        public string AnswerPanel => words["Svaret deres", "Svaret dykkar", "Your answer"];
+    }
+}
