@@ -138,7 +138,9 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
     {
         Assert.Null(newcomer.Page.QuerySelector("main a[href$='/meg']")); // no deadline for choosing a sign-in
         await newcomer.Follow("Skriv en felles sak.");
-        var offered = newcomer.Page.QuerySelectorAll("aside > fieldset input[name=spor]").Select(it => it.GetAttribute("value"));
+        var offered = newcomer
+            .Page.QuerySelectorAll("aside > fieldset input[name=spor]")
+            .Select(it => it.GetAttribute("value"));
         Assert.Equal(["eksempel-fjell", "eksempel-lagen", "eksempel-midt", "eksempel-kommune"], offered);
         await newcomer.Press(
             "Publiser",

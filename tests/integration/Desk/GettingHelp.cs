@@ -16,7 +16,9 @@ public class GettingHelp(RunningGateway gateway)
 
         var menu = leader
             .Page.QuerySelectorAll("header nav li:not(.overflow) > a, header .me li:first-child > a")
-            .Where(it => it.TextContent != "Hjelp" && !it.GetAttribute("href")!.EndsWith("/evaluer", StringComparison.Ordinal))
+            .Where(it =>
+                it.TextContent != "Hjelp" && !it.GetAttribute("href")!.EndsWith("/evaluer", StringComparison.Ordinal)
+            )
             .ToArray();
         Assert.Equal(13, menu.Length);
         foreach (var entry in menu)

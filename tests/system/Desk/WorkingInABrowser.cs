@@ -192,7 +192,8 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
         )
         {
             await page.GotoAsync($"{site.Address}/desk/sagatun{list}");
-            var first = await page.Locator($"main ul:not(.tiles) a[href^='/desk/sagatun{list}/']").First.GetAttributeAsync("href")
+            var first = await page.Locator($"main ul:not(.tiles) a[href^='/desk/sagatun{list}/']")
+                .First.GetAttributeAsync("href")
                 ?? throw new InvalidOperationException($"nothing in {list}");
             addresses.AddRange(parts.Select(it => $"{first}{it}"));
             if (list == "/aktiviteter")

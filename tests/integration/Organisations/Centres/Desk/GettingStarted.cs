@@ -37,7 +37,11 @@ public class GettingStarted(RunningGateway gateway)
         InlineData("Planlegg en aktivitet", "aktiviteter/", "Ny aktivitet"),
         InlineData("Felles tekster", "svar", "Felles tekster")
     ]
-    public async Task the_first_page_offers_each_main_job_to_editors_but_not_to_readers(string job, string path, string heading)
+    public async Task the_first_page_offers_each_main_job_to_editors_but_not_to_readers(
+        string job,
+        string path,
+        string heading
+    )
     {
         var centre = await gateway.Centre();
         using var editor = await Visitor.For(gateway, centre);
