@@ -93,6 +93,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         {
             LeadFinishes = !hearing.IsSubmitted,
             Asks = hearing.Signing,
+            IsLeadsDraft = hearing.Signing,
         };
         DemoSteps.ThrowIfRefused(
             await grain.BeginResponse(DemoSteps.CommandFor("respond", hearing.Id), response, cancellation)
@@ -102,12 +103,11 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         );
     }
 
-    /// <summary>The lead writes a text that is out for signing, and the others suggest changes.</summary>
+    /// <summary>An example's last written section ends by saying that it is one.</summary>
     private static ImmutableArray<SectionText> SectionsOf(DemoFile demo, DemoFile.Consultation hearing)
     {
         var lastWritten = hearing.Sections.LastOrDefault(it => it.Text.Length > 0);
-        ImmutableArray<OrganisationId>? contributors = hearing.Signing ? [new(hearing.Lead)] : null;
-        return [.. hearing.Sections.Select(it => new SectionText(it.Title, TextOf(it), contributors))];
+        return [.. hearing.Sections.Select(it => new SectionText(it.Title, TextOf(it), Contributors: null))];
 
         string TextOf(DemoFile.Section section) =>
             section == lastWritten
