@@ -71,6 +71,16 @@ internal static class HtmlSanitizer
     /// <summary>Renders Markdown as plain text, with one line for each visible line.</summary>
     public static string RenderMarkdownAsPlainText(string written) => PlainTextRenderer.Render(RenderMarkdown(written));
 
+    /// <summary>
+    /// Renders text that is no Markdown. Only its web and e-mail addresses change: they become links.
+    /// </summary>
+    public static string RenderTextWithLinks(string text)
+    {
+        SanitizedHtmlWriter writer = new();
+        WriteWithLinks(text, writer);
+        return writer.ToString();
+    }
+
     /// <summary>Sanitises HTML. Idempotent.</summary>
     public static string SanitizeHtml(string html) => SanitizeHtml(html, linksAddresses: false);
 

@@ -6,6 +6,7 @@ using NetworkBackend.OpenDoors;
 using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Selections;
+using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
 
@@ -46,6 +47,12 @@ public sealed record ShownActivity(
 {
     /// <summary>Its minutes, once the report is published.</summary>
     public PartView? Minutes { get; init; }
+
+    /// <summary>The questions of its group work with their tables, once the report is published.</summary>
+    public ImmutableArray<PartView> GroupWork { get; init; } = [];
+
+    /// <summary>The news that was made from its report, which has the photos.</summary>
+    public ImmutableArray<UpdateSummary> News { get; init; } = [];
 }
 
 /// <summary>Renders the pages of activities.</summary>
@@ -163,7 +170,12 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         if (activity.State == ActivityState.Reported)
         {
             var minutes = await grains.Proceedings(id).Get(Caller.Public, PartId.Minutes, version: null, cancellation);
-            shown = shown with { Minutes = minutes.Value };
+            shown = shown with
+            {
+                Minutes = minutes.Value,
+                GroupWork = await grains.Proceedings(id).ReadGroupWork(Caller.Public, cancellation),
+                News = await grains.UpdateQueries.ReadNewsMadeFrom(activity, cancellation),
+            };
         }
 
         var rendered = await renderer.RenderSitePage<ActivityPage>(at, shown);

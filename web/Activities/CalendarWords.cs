@@ -18,17 +18,21 @@ internal static class CalendarWords
         public string HereItIs => words["Her er det", "Her er det", "Where it is"];
         public string WhenYouCome => words["Når du kommer", "Når du kjem", "When you arrive"];
         public string TheCentreIsAt => words["Senteret holder til i", "Senteret held til i", "The centre is at"];
-        public string WhatHappens => words["Hva skjer?", "Kva skjer?", "What happens?"];
+        public string WhatHappens => words["Hva skjer?", "Kva skjer?", "What to expect"];
         public string InTheCalendar => words["I kalenderen", "I kalenderen", "In your calendar"];
         public string OnlyAppointment => words[
             "Der står det bare «Avtale» og stedet, så andre kan se kalenderen din.",
             "Der står det berre «Avtale» og staden, så andre kan sjå kalenderen din.",
-            "It shows only ‘Appointment’ and the place, in case others see your calendar."];
-        public string AnyQuestions => words["Lurer du på noe? Ring.", "Lurer du på noko? Ring.", "Any questions? Ring us."];
-        public string ThisIsOver => words["Dette er over", "Dette er over", "This is over"];
+            "The entry shows only ‘Appointment’ and the location, in case others can see your calendar."];
+        public string AnyQuestions => words["Lurer du på noe? Ring.", "Lurer du på noko? Ring.", "Any questions? Call us."];
+        public string ThisIsOver => words["Dette er over", "Dette er over", "This activity has ended"];
         public string HowItWent => words["Slik gikk det", "Slik gjekk det", "How it went"];
-        public string AttendanceCountText(int people) => words[
-            $"Vi talte {people} deltakere.", $"Vi talde {people} deltakarar.", $"We counted {people} participants."];
+        public string AttendanceCountText(int people) => people == 1
+            ? words["Vi talte 1 deltaker.", "Vi talde 1 deltakar.", "1 person took part."]
+            : words[$"Vi talte {people} deltakere.", $"Vi talde {people} deltakarar.", $"{people} people took part."];
+
+        /// <summary>Comes before the title of a news item.</summary>
+        public string InTheNews => words["Les saken:", "Les saka:", "Read the story:"];
         public string FromTheInvitation => words["Fra invitasjonen", "Frå invitasjonen", "From the invitation"];
         public string WereYouSignedUp => words["Var du påmeldt?", "Var du påmeld?", "Did you sign up?"];
         public string AboutTheActivity => words["Mer om aktiviteten", "Meir om aktiviteten", "More about the activity"];
@@ -50,12 +54,12 @@ internal static class CalendarWords
             "får ikke vite hvem som deltar.", "får ikkje vite kven som deltek.", "will not be told who takes part."];
         public string Organisers => words["Arrangører", "Arrangørar", "Organisers"];
         public string Programme => words["Program", "Program", "Programme"];
-        public string Seats => words["Plasser", "Plassar", "Seats"];
+        public string Seats => words["Plasser", "Plassar", "Places"];
         public string SeatsLeftOf => words["ledige av", "ledige av", "left out of"];
         public string HeldForOthers => words[
             "holdt av til folk fra arrangørene",
             "haldne av til folk frå arrangørane",
-            "kept for people from the organisers"];
+            "reserved for the organisers’ own groups"];
         public string WaitingList => words["på venteliste", "på venteliste", "on the waiting list"];
         public string AsManyAsCome => words["plass til alle", "plass til alle", "room for everyone"];
         public string Subscribe => words["Abonner i kalenderen", "Abonner i kalenderen", "Subscribe in your calendar"];
@@ -74,7 +78,7 @@ internal static class CalendarWords
             "En fil blir ikke oppdatert hvis noe blir flyttet eller avlyst.",
             "Ei fil blir ikkje oppdatert om noko blir flytta eller avlyst.",
             "A file is not updated if something is moved or cancelled."];
-        public string LastDayToSignUp => words["Påmeldingsfrist", "Påmeldingsfrist", "Last day to sign up"];
+        public string LastDayToSignUp => words["Påmeldingsfrist", "Påmeldingsfrist", "Sign-up deadline"];
         public string SignUpAt => words["Meld deg på hos", "Meld deg på hos", "Sign up at"];
         public string LostYourLink => words["Mistet lenken?", "Mista lenka?", "Lost your link?"];
         public string AlreadySignedUp => words["Allerede påmeldt", "Alt påmeld", "Already signed up"];
@@ -115,7 +119,7 @@ internal static class CalendarWords
                 "Fullt, men du kan stå på venteliste",
                 "Fullt, men du kan stå på venteliste",
                 "Full, but you can join the waiting list"],
-            ActivityState.Held or ActivityState.Reported => words["Gjennomført", "Gjennomført", "Has taken place"],
+            ActivityState.Held or ActivityState.Reported => words["Gjennomført", "Gjennomført", "Held"],
             ActivityState.Postponed => words["Utsatt", "Utsett", "Postponed"],
             ActivityState.Cancelled => words["Avlyst", "Avlyst", "Cancelled"],
             _ => null,

@@ -71,7 +71,7 @@ internal sealed record UpdateCounts(long Count, DateTimeOffset? First, DateTimeO
 /// <param name="State">Whether it is still active.</param>
 /// <param name="ClosedAt">The end of the last day in Europe/Oslo; null while the network is active.</param>
 /// <param name="Participants">The number of participants.</param>
-/// <param name="Updates">The network's public updates.</param>
+/// <param name="Updates">The network's public updates, without announcements of activities.</param>
 /// <param name="AccordingToCoordinator">
 /// All organisations whose yes a coordinator has recorded. That does not make them participants.
 /// </param>

@@ -119,6 +119,11 @@ public sealed partial record ActivityView(
         return (isOpen || isOpenElsewhere) && !hasClosed;
     }
 
+    /// <summary>True if organisers can add people, which they can until the names are erased.</summary>
+    public bool TakesEntries(DateTimeOffset now) =>
+        State is not (ActivityState.Proposed or ActivityState.Postponed or ActivityState.Cancelled)
+        && now < Ends?.AddDays(Rules.RetentionDays);
+
     /// <summary>The day that it is, of an activity over several.</summary>
     /// <param name="local">The local time in Norway.</param>
     public DateOnly DayAt(DateTime local) => DayAt(Days, local);

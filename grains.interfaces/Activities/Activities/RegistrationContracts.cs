@@ -207,6 +207,10 @@ public sealed partial record RegistrationView(
     [Id(10)]
     public bool MailsNewLink { get; init; }
 
+    /// <summary>True if organisers added it after the last day had begun, which they can undo.</summary>
+    [Id(11)]
+    public bool IsAddedLate { get; init; }
+
     /// <summary>Those of <see cref="Repeats"/> that are not in the list by themselves.</summary>
     public ImmutableArray<RepeatedSignUp> SeatlessRepeats =>
         Repeats.IsDefault ? [] : Repeats.RemoveAll(it => it.Registration is not null);

@@ -17,4 +17,7 @@ public enum FindingKind
 
     /// <summary>A person's name next to health terms.</summary>
     HealthOfAPerson,
+
+    /// <summary>A name in an activity's report. Only the desk asks about these.</summary>
+    NameOfAPerson,
 }

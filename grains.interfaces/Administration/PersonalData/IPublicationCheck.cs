@@ -12,7 +12,12 @@ public sealed partial record PublicationTexts(
     ImmutableArray<string> Texts,
     ImmutableArray<string> Public,
     ImmutableArray<string> Confirmed
-);
+)
+{
+    /// <summary>True to find names too, because the texts say what happened at an activity.</summary>
+    [Id(0)]
+    public bool FindsNames { get; init; }
+}
 
 /// <summary>A passage that may be personal data, and that a person should review before publication.</summary>
 /// <param name="Id">

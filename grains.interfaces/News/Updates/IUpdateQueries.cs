@@ -55,6 +55,10 @@ public sealed partial record UpdateFilter(
     [Id(5)]
     public ImmutableArray<ActivityId> NotAnnouncing { get; init; } = [];
 
+    /// <summary>Made from the minutes or group work of this activity.</summary>
+    [Id(6)]
+    public ActivityId? MadeFrom { get; init; }
+
     /// <summary>All published updates.</summary>
     public static UpdateFilter Published { get; } =
         new(

@@ -190,7 +190,7 @@ public sealed partial record Participant(
 /// <summary>Statistics of a network.</summary>
 /// <param name="Kinds">The number of current and former members, by kind of organisation.</param>
 /// <param name="Roles">The number of current and former members, by role.</param>
-/// <param name="Updates">The number of public updates.</param>
+/// <param name="Updates">The number of public updates, without announcements of activities.</param>
 /// <param name="FirstPublished">When the first of them was published.</param>
 /// <param name="LastPublished">When the last of them was published.</param>
 [GenerateSerializer, Immutable, Alias("network-figures")]

@@ -14,7 +14,7 @@ internal sealed partial record Activity
     public DateTimeOffset? NextAutomaticChangeAt =>
         new[]
         {
-            IsRegistrationOpen ? Seats.NextEnd : null,
+            IsGoingAhead ? Seats.NextEnd : null,
             Halt == ActivityHaltState.None && Phase < ActivityPhase.Held ? SharesUntil : null,
             RegistrantsErasedAt,
             IsForgotten ? null : Seats.NextForgotten,
@@ -57,6 +57,21 @@ internal sealed partial record Activity
             _ when HasTakenPlace(now) => ActivityRefusals.CountsStay,
             { } who => EndRegistration(who, isOwn ? SeatCause.Withdrawal : SeatCause.Removal, now),
         };
+
+    /// <summary>
+    /// Cancels a registration. Organisers can also undo one that they added late, which then leaves the counts.
+    /// </summary>
+    public Decision<ActivityEvent> CancelOrUndoRegistration(RegistrationId id, bool isOwn, DateTimeOffset now)
+    {
+        var who = Seats.FindRegistration(id);
+        if (isOwn || !HasTakenPlace(now) || who is not { IsAddedLate: true, State: not RegistrationState.Cancelled })
+        {
+            return CancelRegistration(id, isOwn, now);
+        }
+
+        var withoutDays = who with { Days = who.Days is null ? null : [] };
+        return ToSeatDecision(CancelWithRepeats(SeatAllocation.Unchanged(Seats), withoutDays, SeatCause.Removal, now));
+    }
 
     /// <summary>
     /// Ends the registrations of erased people, and gives their seats to the waiting list. From the last day on they
@@ -128,7 +143,7 @@ internal sealed partial record Activity
             return ActivityRefusals.RegistrationOver;
         }
 
-        if (!IsRegistrationOpen || Seats.Of(who.Mode) is not { } pool)
+        if (!IsGoingAhead || Seats.Of(who.Mode) is not { } pool)
         {
             return ActivityRefusals.NotOpen;
         }
@@ -346,7 +361,7 @@ internal sealed partial record Activity
             Add(activity.FillFreeSeats(SeatCause.SharesReleased, now));
         }
 
-        if (IsRegistrationOpen)
+        if (IsGoingAhead)
         {
             Add(activity.ExpireOffersAndChoices(now));
         }
@@ -417,7 +432,7 @@ internal sealed partial record Activity
         );
     }
 
-    private bool IsAllocatingSeats(DateTimeOffset now) => IsRegistrationOpen && Schedule.NextDayStart(now) is not null;
+    private bool IsAllocatingSeats(DateTimeOffset now) => IsGoingAhead && Schedule.NextDayStart(now) is not null;
 
     /// <summary>How long before the start organisers can record attendance.</summary>
     private static readonly TimeSpan DoorsOpenBefore = TimeSpan.FromHours(3);

@@ -159,7 +159,7 @@ internal sealed partial record Activity
         return isMistyped ? ActivityRefusals.MistypedYear : ShapeChangeFields.All.Check(change);
     }
 
-    /// <summary>It stays open for those who have signed up, because seats and offers move only while it is.</summary>
+    /// <summary>It stays open once people have signed up, who may want to sign up again or bring others.</summary>
     private Decision<ActivityEvent> CloseUnneededRegistration(DateTimeOffset now)
     {
         var isNeeded =

@@ -54,6 +54,7 @@ internal sealed partial record Activity
             // A duplicate counts like any other, so that the caller does not learn that the person has signed up.
             DuplicateOf = repeats is { IsKnownToCaller: false } ? repeats.Id : null,
             EnteredWith = registration.Person is null ? null : by.Key,
+            IsAddedLate = HasTakenPlace(now),
         };
     }
 
@@ -86,25 +87,30 @@ internal sealed partial record Activity
 
     private Refusal? CheckSignUpIsOpen(Caller by, DateTimeOffset now)
     {
-        if (!IsRegistrationOpen)
+        if (EditsForOrganiser(by))
+        {
+            return CheckListIsOpen(now);
+        }
+
+        var mustSignUpElsewhere = Facts!.Profile.SignUpUrl is not null && !IsCoOrganiser(by);
+        return TakesSignUps(now) && !mustSignUpElsewhere ? null : ActivityRefusals.NotOpen;
+    }
+
+    /// <summary>Organisers can add people who call or come, whether or not the public can sign up.</summary>
+    private Refusal? CheckListIsOpen(DateTimeOffset now)
+    {
+        if (!IsPublic || Halt != ActivityHaltState.None)
         {
             return ActivityRefusals.NotOpen;
         }
 
-        // Organisers can add people who arrive without a registration.
-        var isPastDeadline = !TakesSignUps(now);
-        if (isPastDeadline && !EditsForOrganiser(by))
+        // The retention period counts from the end, so without one the names would never be erased.
+        if (Times.Ends is not { } ends)
         {
-            return ActivityRefusals.NotOpen;
+            return ActivityRefusals.NeedsTimes;
         }
 
-        var signUpIsElsewhere = Facts!.Profile.SignUpUrl is not null;
-        if (signUpIsElsewhere && !EditsForOrganiser(by) && !IsCoOrganiser(by))
-        {
-            return ActivityRefusals.NotOpen;
-        }
-
-        return null;
+        return now < ends.AddDays(Rules.RetentionDays) ? null : ActivityRefusals.NotOpen;
     }
 
     /// <summary>A full activity is no reason to refuse, because it has a waiting list.</summary>
@@ -139,9 +145,16 @@ internal sealed partial record Activity
 
     private bool EditsForOrganiser(Caller by) => CheckIsOrganiser(by) is null;
 
-    /// <summary>True while registration is open, which is when seats are given.</summary>
+    /// <summary>True while registration is open to the public.</summary>
     [JsonIgnore]
     public bool IsRegistrationOpen => Phase == ActivityPhase.Open && Halt == ActivityHaltState.None;
+
+    /// <summary>True once it has ended, or is marked as held.</summary>
+    public bool IsOver(DateTimeOffset now) => Phase >= ActivityPhase.Held || Times.Ends <= now;
+
+    /// <summary>True while seats and offers can move, also if only organisers can add people.</summary>
+    private bool IsGoingAhead =>
+        Phase is ActivityPhase.Confirmed or ActivityPhase.Open && Halt == ActivityHaltState.None;
 
     private bool TakesSignUps(DateTimeOffset now) => IsRegistrationOpen && now < PlannedDays.SignUpClosesAt(Facts!);
 }

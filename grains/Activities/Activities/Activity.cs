@@ -439,6 +439,7 @@ internal sealed partial record Activity
                         RepeatOf = registered.RepeatOf,
                         IsConcealed = registered.IsConcealed,
                         EnteredWith = registered.EnteredWith,
+                        IsAddedLate = registered.IsAddedLate,
                         DuplicateOf = registered.DuplicateOf is { } same
                             ? Seats.FindRegistration(same)?.DuplicateOf ?? same
                             : null,

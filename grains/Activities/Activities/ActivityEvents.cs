@@ -265,6 +265,10 @@ internal sealed record Registered(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public KeyId? EnteredWith { get; init; }
 
+    /// <inheritdoc cref="Seating.Registration.IsAddedLate"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAddedLate { get; init; }
+
     /// <summary>A registration that seems to be the same person's.</summary>
     public RegistrationId? DuplicateOf { get; init; }
 }

@@ -416,7 +416,7 @@ internal sealed class WaitingQueries(
         Caller editor = new(Person: null, centre, Role.Editor, Scopes: [], Key: null);
         List<WaitingTask> calls = [];
         var withOffers = ahead.Where(it =>
-            it.State is ActivityState.Open or ActivityState.Full && it.Pools.Any(pool => pool.Offered > 0)
+            it.State != ActivityState.Postponed && it.Pools.Any(pool => pool.Offered > 0)
         );
         foreach (var activity in withOffers)
         {

@@ -12,6 +12,9 @@ internal static class UpdateLabels
     /// <summary>The kind of label of what at least two centres publish.</summary>
     public const string Joint = "joint";
 
+    /// <summary>The kind of label that names the activity from whose minutes an update was made.</summary>
+    public const string MadeFrom = "made-from";
+
     /// <summary>
     /// The prefix for the kind of a label that a published update has lost. It says which selections the update has
     /// left.
@@ -102,6 +105,7 @@ internal static class UpdateLabels
             .. SuggestedTag.PeopleIn(update.Hashes.Tags).Select(it => (Criterion.ForWhom, it.LowerCaseName())),
             .. update.Hashes.Tags.Select(it => ("tag", SuggestedTag.KeyOf(it))),
             .. update.Hashes.Networks.Select(it => ("network", it.Value)),
+            .. update.Source is { } source ? new[] { (MadeFrom, source.Activity.Value) } : [],
         ];
 
     /// <summary>

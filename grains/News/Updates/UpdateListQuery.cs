@@ -67,7 +67,7 @@ internal sealed class UpdateListQuery
         _where.AddIfGiven($"{dated} <", filter.To ?? filter.Selection.To);
         _where.AddIfGiven($"({dated}, {id}) <", before?.Dated, before?.Id.Value);
 
-        if (filter.Owner is null && !labels.Any(it => it.AdmitsMemberOnlyItems))
+        if (filter is { Owner: null, MadeFrom: null } && !labels.Any(it => it.AdmitsMemberOnlyItems))
         {
             RestrictToCentreNewsOrOwn(visible == Visibility.Public ? null : by.Organisation);
         }
@@ -137,6 +137,7 @@ internal sealed class UpdateListQuery
             ("unread", filter.UnreadBy?.Value),
             ("tag", filter.Tag is { } tag ? SuggestedTag.KeyOf(tag) : null),
             ("network", filter.Network?.Value),
+            (UpdateLabels.MadeFrom, filter.MadeFrom?.Value),
             ("topic", filter.Topic),
             ("centre", filter.Centre?.Value)
         );

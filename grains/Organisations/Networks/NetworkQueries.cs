@@ -346,14 +346,15 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     }
 
     /// <summary>
-    /// The public updates of a network. The nested query looks them up by key and keeps the planner from scanning all
-    /// updates.
+    /// The public updates of a network, without announcements of activities, as in its list of news. The nested query
+    /// looks them up by key and keeps the planner from scanning all updates.
     /// </summary>
     private static Statement SelectPublicUpdates(NetworkId network) =>
         Statement.Of(
             $"""
             SELECT COUNT(p.published) AS number, MIN(p.published) AS first, MAX(p.published) AS last
-            FROM (SELECT (SELECT u.published FROM update_row u WHERE u.id = l.update_id AND u.state = 'published' AND u.audience = 'public') AS published
+            FROM (SELECT (SELECT u.published FROM update_row u WHERE u.id = l.update_id AND u.state = 'published' AND u.audience = 'public'
+                AND u.announced_activity IS NULL) AS published
               FROM update_label l WHERE l.kind = 'network' AND l.value = {network.Value}) p
             """
         );

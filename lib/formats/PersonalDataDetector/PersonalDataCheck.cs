@@ -43,8 +43,19 @@ internal static class PersonalDataCheck
     /// The passages in the text's order, each with its canonical form, which is equal for equal passages.
     /// </summary>
     /// <param name="isNews">True for texts that announce activities: what these are about is nobody's health.</param>
-    public static IEnumerable<(PossibleFinding Passage, string What)> FindPassages(string text, bool isNews = false) =>
-        FindPossibleFindings(text, isNews).OrderBy(it => it.From).Select(it => (it, CanonicalFormOf(text, it)));
+    /// <param name="findsNames">True to include the names that are part of no other passage.</param>
+    public static IEnumerable<(PossibleFinding Passage, string What)> FindPassages(
+        string text,
+        bool isNews = false,
+        bool findsNames = false
+    ) =>
+        FindPossibleFindings(text, isNews, findsNames)
+            .OrderBy(it => it.From)
+            .Select(it => (it, CanonicalFormOf(text, it)));
+
+    /// <summary>All names with their canonical forms, also those within other passages.</summary>
+    public static IEnumerable<(PossibleFinding Passage, string What)> FindNames(string text) =>
+        NamesInMinutes.FindIn(text).Select(it => (it, CanonicalFormOf(text, it)));
 
     /// <summary>
     /// The canonical forms of all telephone numbers and e-mail addresses. Faster than the whole check.
@@ -63,7 +74,7 @@ internal static class PersonalDataCheck
     private static string CanonicalFormOf(string text, PossibleFinding finding) =>
         $"{finding.Kind}\n{finding.CanonicalForm ?? CollapseWhiteSpace(text[finding.From..finding.To])}";
 
-    private static List<PossibleFinding> FindPossibleFindings(string text, bool isNews)
+    private static List<PossibleFinding> FindPossibleFindings(string text, bool isNews, bool findsNames)
     {
         CoveredCharacters certain = new(text.Length);
         List<PossibleFinding> kept =
@@ -84,6 +95,11 @@ internal static class PersonalDataCheck
                 )
                 .Where(all.TryCover)
         );
+        if (findsNames)
+        {
+            kept.AddRange(NamesInMinutes.FindIn(text).Where(all.TryCover));
+        }
+
         return kept;
     }
 

@@ -114,7 +114,10 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     /// </summary>
     public Task Press(string button, params (string Name, object? Value)[] typed) =>
         Press(
-            Page.QuerySelectorAll<IHtmlButtonElement>("button").FirstOrDefault(it => HasLabel(it, button))
+            Page.QuerySelectorAll<IHtmlButtonElement>("button")
+                .Where(it => HasLabel(it, button))
+                .OrderBy(it => typed.Count(field => it.Form?.QuerySelector($"[name='{field.Name}']") is null))
+                .FirstOrDefault()
                 ?? throw new InvalidOperationException($"no button '{button}' in {Text}"),
             typed
         );

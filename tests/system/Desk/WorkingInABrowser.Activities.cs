@@ -28,7 +28,7 @@ public partial class WorkingInABrowser
         await Press(page, "Lagre utkastet");
 
         await Assertions.Expect(page.Locator("[name=partner]:checked")).ToHaveAttributeAsync("value", "usn");
-        await Assertions.Expect(page.Locator("main li", new() { HasText = "Trondheim kommune:" })).ToBeVisibleAsync();
+        await Assertions.Expect(page.Locator(".who li", new() { HasText = "Trondheim kommune" })).ToBeVisibleAsync();
     }
 
     [BrowserFact]
@@ -86,7 +86,8 @@ public partial class WorkingInABrowser
         await page.FillAsync("[name=plasser]", "8");
         await Press(page, "Lagre");
 
-        await Assertions.Expect(page.Locator(".lead")).ToContainTextAsync("Åpen for påmelding · torsdag 2. april");
+        await Assertions.Expect(page.Locator(".top .state")).ToHaveTextAsync("Åpen for påmelding");
+        await Assertions.Expect(page.Locator(".facts")).ToContainTextAsync("Torsdag 2. april");
         await Assertions.Expect(page.Locator("[name=til]")).ToHaveValueAsync("2099-04-02T12:00");
         if (hasScripts)
         {

@@ -1,12 +1,3 @@
-using NetworkBackend.Web.Desk.Activities;
-using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 
 namespace NetworkBackend.Tests.Desk;
@@ -65,6 +56,22 @@ public class ReadingAProgramme
     [InlineData("Onsdag 09.00–11.00 Gruppearbeid"), InlineData("Onsdag kl. 9–11: Gruppearbeid")]
     public void a_date_before_the_time_sets_the_sessions_day(string line) =>
         Assert.Equal(["28.4. 09.00-11.00 Gruppearbeid"], Read(line));
+
+    [Theory]
+    [InlineData("Program\n10.00–11.00 Kaffe"), InlineData("Fagdag om recovery 2027\n\n10.00–11.00 Kaffe")]
+    [InlineData("Fagdag\nTid\tTema\n10.00–11.00\tKaffe"), InlineData("Program for tirsdag:\n- 10.00–11.00 Kaffe")]
+    [InlineData("•\t10.00–11.00 Kaffe"), InlineData("1. 10.00–11.00 Kaffe"), InlineData("* Kl. 10–11: Kaffe")]
+    [InlineData("Dag 1 – tirsdag 27. april\nCa. 10.00–11.00 Kaffe"), InlineData("10.00 11.00 Kaffe")]
+    public void headings_and_bullets_are_skipped(string text) => Assert.Equal(["27.4. 10.00-11.00 Kaffe"], Read(text));
+
+    [Theory]
+    [InlineData("10.00–11.00\tKaffe\tKari\tStua"), InlineData("10:00\t11:00\tKaffe\t\tKari\tStua\t")]
+    public void further_columns_follow_the_title(string text) =>
+        Assert.Equal(["27.4. 10.00-11.00 Kaffe, Kari, Stua"], Read(text));
+
+    [Theory, InlineData("10 på topp"), InlineData("Kaffe kl. 9"), InlineData("Kaffe 09.30")]
+    public void a_first_line_with_a_time_is_not_taken_for_a_heading(string line) =>
+        Assert.Equal(line, ProgrammeParser.Parse($"{line}\n10.00–11.00 Velkommen", starts, ends, default).Wrong);
 
     [Fact]
     public void a_session_without_an_end_lasts_until_the_next_session_or_the_activitys_end() =>

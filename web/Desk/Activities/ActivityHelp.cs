@@ -3,6 +3,7 @@ using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.DoorLinks;
 using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.SignUps;
 using NetworkBackend.Web.Desk.Tasks;
@@ -21,11 +22,11 @@ internal static class ActivityHelp
                 words[
                     $"Velg **{words.Once}** eller **{words.SeveralTimes}**, svar, og trykk **{words.Publish}**.",
                     $"Vel **{words.Once}** eller **{words.SeveralTimes}**, svar, og trykk **{words.Publish}**.",
-                    $"Choose **{words.Once}** or **{words.SeveralTimes}**, answer, and press **{words.Publish}**."],
+                    $"Choose **{words.Once}** or **{words.SeveralTimes}**, fill in the form, and press **{words.Publish}**."],
                 words[
                     $"Pris, program og bilde står under **{words.MoreChoices}**.",
                     $"Pris, program og bilde står under **{words.MoreChoices}**.",
-                    $"The price, programme and picture are under **{words.MoreChoices}**."],
+                    $"The price, programme and photo are under **{words.MoreChoices}**."],
                 words[
                     $"Ingen dato ennå? Velg **{words.SaveActivity}**, og så **{words.FindADate}**.",
                     $"Ingen dato enno? Vel **{words.SaveActivity}**, og så **{words.FindADate}**.",
@@ -34,20 +35,20 @@ internal static class ActivityHelp
                 words[
                     $"Hver dag står under **{words.ChangeShape}**. **{words.OneMoreDate}** legger til en dag.",
                     $"Kvar dag står under **{words.ChangeShape}**. **{words.OneMoreDate}** legg til ein dag.",
-                    $"Each day is under **{words.ChangeShape}**. **{words.OneMoreDate}** adds a day."],
+                    $"The days are listed under **{words.ChangeShape}**. For an extra day, use **{words.OneMoreDate}**."],
                 words[
                     "Gjelder det resten av kurset? Endre neste dag, og kryss av over lista.",
                     "Gjeld det resten av kurset? Endre neste dag, og kryss av over lista.",
-                    "Is it for the rest of the course? Change the next day, and tick the box above the list."]),
-            new(words["Flytte eller avlyse", "Flytte eller avlyse", "Move or cancel"],
+                    "To change the rest of the course, edit the next day and tick the box above the list."]),
+            new(words["Flytte eller avlyse", "Flytte eller avlyse", "Reschedule or cancel"],
                 words[
                     $"Åpne **{words.ChangeShape}**. Gjelder det påmeldte, ser du hvem, før noe skjer.",
                     $"Opne **{words.ChangeShape}**. Gjeld det påmelde, ser du kven, før noko skjer.",
-                    $"Open **{words.ChangeShape}**. If it affects participants, you first see whom."],
+                    $"Open **{words.ChangeShape}**. Before anything is saved, you see which participants are affected."],
                 words[
                     $"De som ikke får e-post, står under **{words.ContactThese}**. Ring, og trykk på **{words.HasBeenTold}**.",
                     $"Dei som ikkje får e-post, står under **{words.ContactThese}**. Ring, og trykk på **{words.HasBeenTold}**.",
-                    $"Those who get no e-mail are under **{words.ContactThese}**. Ring them, and press **{words.HasBeenTold}**."],
+                    $"Anyone we cannot e-mail is listed under **{words.ContactThese}**. Call them, then press **{words.HasBeenTold}**."],
                 words[
                     $"Andre som arrangerer eller låner ut huset, ser endringen under **{words.Waiting}**.",
                     $"Andre som arrangerer eller låner ut huset, ser endringa under **{words.Waiting}**.",
@@ -55,35 +56,35 @@ internal static class ActivityHelp
             new(words[
                 "Se hvem som kommer, og krysse av i døra",
                 "Sjå kven som kjem, og krysse av i døra",
-                "See who is coming, and tick people off at the door"],
+                "See who is coming and check people in"],
                 words[
                     $"**{words.WhoComes}** har lista. Skriv den ut, eller trykk på **{words.TickOff}** når folk kommer.",
                     $"**{words.WhoComes}** har lista. Skriv ho ut, eller trykk på **{words.TickOff}** når folk kjem.",
-                    $"**{words.WhoComes}** has the list. Print it, or press **{words.TickOff}** as people arrive."],
+                    $"The list is under **{words.AttendanceListButton(isOver: false)}**. Print it, or press **{words.TickOff}** as people arrive."],
                 words[
                     $"Tar frivillige imot? **{words.MakeDoorLink}** viser dem bare navnene, uten innlogging.",
                     $"Tek frivillige imot? **{words.MakeDoorLink}** viser dei berre namna, utan innlogging.",
-                    $"Are volunteers at the door? **{words.MakeDoorLink}** shows them only the names, without signing in."],
+                    $"For volunteers at the door, press **{words.MakeDoorLink}**. They see only names, and do not need to sign in."],
                 words[
                     "Står noen der to ganger? Begge påmeldingene gjelder. Spør personen før du melder av den ene.",
                     "Står nokon der to gonger? Begge påmeldingane gjeld. Spør personen før du melder av den eine.",
-                    "Is someone there twice? Both sign-ups count. Ask the person before you cancel either."],
+                    "If someone is listed twice, both sign-ups count. Ask them before you cancel either."],
                 words[
                     $"Har noen mistet lenken sin? Velg **{words.More}** ved navnet, og så **{words.ShowPrivateLink}**.",
                     $"Har nokon mista lenka si? Vel **{words.More}** ved namnet, og så **{words.ShowPrivateLink}**.",
-                    $"Has someone lost their link? Choose **{words.More}** by their name, and then **{words.ShowPrivateLink}**."],
+                    $"If someone has lost their link, open **{words.More}** by their name and press **{words.ShowPrivateLink}**."],
                 words[
                     $"Har andre fått lenken, for eksempel en som har sluttet? Trykk på **{words.MakeNewLink}** samme sted.",
                     $"Har andre fått lenka, til dømes ein som har slutta? Trykk på **{words.MakeNewLink}** same stad.",
-                    $"Do others have the link, such as someone who has left? Press **{words.MakeNewLink}** in the same place."],
+                    $"If their link has reached someone else, such as a former colleague, press **{words.MakeNewLink}** there."],
                 words[
-                    $"**{words.MessageToAll}** står lenger nede på samme side.",
-                    $"**{words.MessageToAll}** står lenger nede på same side.",
-                    $"**{words.MessageToAll}** is further down the same page."]),
+                    $"**{words.MessageToAll}** står på samme side.",
+                    $"**{words.MessageToAll}** står på same side.",
+                    $"**{words.MessageToAll}** is on the same page."]),
             new(words[
                 "Vite hvor lenge navnene blir lagret",
                 "Vite kor lenge namna blir lagra",
-                "Know how long names are kept"],
+                "How long names are kept"],
                 words[
                     "Bare de som arrangerer, ser hvem som kommer.",
                     "Berre dei som arrangerer, ser kven som kjem.",
@@ -92,23 +93,27 @@ internal static class ActivityHelp
                     "Navnene slettes av seg selv, vanligvis 90 dager etter aktiviteten. Påmeldingen sier hvor mange dager det er.",
                     "Namna blir sletta av seg sjølve, vanlegvis 90 dagar etter aktiviteten. Påmeldinga seier kor mange dagar det er.",
                     "Names are erased automatically, usually 90 days after the activity. The sign-up page says how many days."]),
-            new(words["Gjøre ferdig etterpå", "Gjere ferdig etterpå", "Finish off afterwards"],
+            new(words["Gjøre ferdig etterpå", "Gjere ferdig etterpå", "Report on an activity"],
                 words[
-                    $"Trykk på **{words.WasHeld}**. De som var med, kan hente bevis med lenken de fikk da de meldte seg på.",
-                    $"Trykk på **{words.WasHeld}**. Dei som var med, kan hente bevis med lenka dei fekk då dei melde seg på.",
-                    $"Press **{words.WasHeld}**. Those who came can get a certificate with the link from when they signed up."],
+                    $"Svar under **{words.AfterTheActivity}**, og trykk på **{words.PublishReport}**. Alle kan lese rapporten, så skriv ikke navn.",
+                    $"Svar under **{words.AfterTheActivity}**, og trykk på **{words.PublishReport}**. Alle kan lese rapporten, så skriv ikkje namn.",
+                    $"Fill in **{words.AfterTheActivity}** and press **{words.PublishReport}**. Anyone can read the report, so leave out names."],
                 words[
-                    $"Skriv **{words.Minutes}**. Under **{words.Evaluation}** lager du lapper, så folk kan si hva de syntes. Velg så **{words.PublishReport}**.",
-                    $"Skriv **{words.Minutes}**. Under **{words.Evaluation}** lagar du lappar, så folk kan seie kva dei syntest. Vel så **{words.PublishReport}**.",
-                    $"Write the **{words.Minutes}**. Under **{words.Evaluation}** you make slips, so people can say what they thought. Then choose **{words.PublishReport}**."],
+                    "Gjester kan du legge til på lista etterpå. De som var med, kan hente bevis med lenken sin.",
+                    "Gjester kan du leggje til på lista etterpå. Dei som var med, kan hente bevis med lenka si.",
+                    "You can still add guests to the list. Participants can download a certificate with their own link."],
+                words[
+                    $"Under **{words.EvaluationAndGroupWork}** lager du lapper, så folk kan si hva de syntes.",
+                    $"Under **{words.EvaluationAndGroupWork}** lagar du lappar, så folk kan seie kva dei syntest.",
+                    $"To collect feedback, print slips under **{words.EvaluationAndGroupWork}**."],
                 words[
                     $"Skal dere holde det samme igjen? **{words.StartAgain}** tar med alt unntatt de påmeldte.",
                     $"Skal de halde det same igjen? **{words.StartAgain}** tek med alt utanom dei påmelde.",
-                    $"Holding it again? **{words.StartAgain}** copies everything except the people who signed up."]),
+                    $"To run it again, use **{words.StartAgain}**. It copies everything except the participants."]),
             new(words[
                 "La brukere si hva de mener om en tjeneste",
                 "La brukarar seie kva dei meiner om ei teneste",
-                "Let users say what they think of a service"],
+                "Ask users to evaluate a service"],
                 words[
                     $"Velg **{words.UsersEvaluate}** under aktivitetene. Tjenesten får aldri vite hvem som er med.",
                     $"Vel **{words.UsersEvaluate}** under aktivitetane. Tenesta får aldri vite kven som er med.",
@@ -124,15 +129,15 @@ internal static class ActivityHelp
                 words[
                     "Trenger dere en dag til? Sett slutten senere, og skriv dagen i programmet.",
                     "Treng de ein dag til? Set slutten seinare, og skriv dagen i programmet.",
-                    "Do you need another day? Set a later end, and add the day to the programme."],
+                    "For an extra day, set a later end and add the day to the programme."],
                 words[
                     "Fra tre timer før start blir de du legger til i lista, også krysset av.",
                     "Frå tre timar før start blir dei du legg til i lista, òg kryssa av.",
-                    "From three hours before the start, people you add to the list are also ticked off."],
+                    "From three hours before the start, anyone you add to the list is also checked in."],
                 words[
                     $"**{words.AllCertificates}** gir ett ark til hver.",
                     $"**{words.AllCertificates}** gjev eitt ark til kvar.",
-                    $"**{words.AllCertificates}** gives one sheet for each person."]),
+                    $"**{words.AllCertificates}** gives you one sheet per person."]),
         ];
     }
 }

@@ -6,54 +6,93 @@ namespace NetworkBackend.Web.Desk.Activities;
 internal sealed class ActivityMessages : IDeskMessages
 {
     public static DeskMessage Published { get; } =
-        new("aktivitet-publisert", "Aktiviteten er publisert.", "Aktiviteten er publisert.", "The activity is published.");
+        new("aktivitet-publisert", "Aktiviteten er publisert.", "Aktiviteten er publisert.", "Activity published.");
 
-    public static DeskMessage Cancelled { get; } = new("aktivitet-avlyst", "Avlyst.", "Avlyst.", "Cancelled.");
+    public static DeskMessage DraftSaved { get; } = new("aktivitet-utkast", "Lagret.", "Lagra.", "Draft saved.");
+
+    public static DeskMessage ChangesSaved { get; } = new("aktivitet-lagret", "Lagret.", "Lagra.", "Changes saved.");
+
+    public static DeskMessage DatesSaved { get; } =
+        new("aktivitet-datoer", "Datoene er oppdatert.", "Datoane er oppdaterte.", "Dates updated.");
+
+    public static DeskMessage SignUpOpened { get; } =
+        new("aktivitet-apnet", "Påmeldingen er åpen.", "Påmeldinga er open.", "Sign-up is now open.");
+
+    public static DeskMessage ReportSaved { get; } = new(
+        "rapport-utkast",
+        "Utkastet er lagret. Rapporten er ikke publisert.",
+        "Utkastet er lagra. Rapporten er ikkje publisert.",
+        "Draft saved. The report is not public yet.");
+
+    public static DeskMessage ReportPublished { get; } =
+        new("rapport-publisert", "Rapporten er publisert.", "Rapporten er publisert.", "Report published.");
+
+    public static DeskMessage ReportUpdated { get; } =
+        new("rapport-rettet", "Rapporten er oppdatert.", "Rapporten er oppdatert.", "Report updated.");
+
+    public static DeskMessage UpdateDrafted { get; } = new(
+        "rapport-til-sak",
+        "Her er utkastet. Legg til bilder, og publiser når det er klart.",
+        "Her er utkastet. Legg til bilete, og publiser når det er klart.",
+        "Draft created. Add photos, and publish it when you are ready.");
+
+    public static DeskMessage PersonAdded { get; } =
+        new("deltaker-lagt-til", "Personen står på lista.", "Personen står på lista.", "Added to the list.");
+
+    public static DeskMessage PersonRemoved { get; } =
+        new("deltaker-fjernet", "Personen er meldt av.", "Personen er meld av.", "Removed from the list.");
+
+    public static DeskMessage ListUpdated { get; } = new("deltaker-lagret", "Lagret.", "Lagra.", "List updated.");
+
+    public static DeskMessage WordsRemoved { get; } =
+        new("evaluering-ord", "Ordene er fjernet.", "Orda er fjerna.", "Words removed.");
+
+    public static DeskMessage Cancelled { get; } = new("aktivitet-avlyst", "Avlyst.", "Avlyst.", "Activity cancelled.");
 
     public static DeskMessage Postponed { get; } =
-        new("aktivitet-utsatt", "Utsatt, uten ny dato.", "Utsett, utan ny dato.", "Postponed, with no new date.");
+        new("aktivitet-utsatt", "Utsatt, uten ny dato.", "Utsett, utan ny dato.", "Activity postponed. It has no new date yet.");
 
     public static DeskMessage Rescheduled { get; } =
-        new("aktivitet-flyttet", "Flyttet til ny tid.", "Flytta til ny tid.", "Moved to the new time.");
+        new("aktivitet-flyttet", "Flyttet til ny tid.", "Flytta til ny tid.", "Activity rescheduled.");
 
     public static DeskMessage DayCancelled { get; } =
-        new("dag-avlyst", "Én dag er avlyst.", "Éin dag er avlyst.", "One day is cancelled.");
+        new("dag-avlyst", "Én dag er avlyst.", "Éin dag er avlyst.", "That day is cancelled.");
 
     public static DeskMessage Resumed { get; } = new(
         "aktivitet-gjenopptatt",
         "Den blir noe av likevel.",
         "Han blir noko av likevel.",
-        "It takes place after all.");
+        "The activity is back on.");
 
     public static DeskMessage Declined { get; } = new(
         "ikke-arrangor",
         "Dere har svart nei, og står ikke som arrangør.",
         "De har svart nei, og står ikkje som arrangør.",
-        "You have said no, and are not shown as an organiser.");
+        "You declined, and are not listed as an organiser.");
 
     public static DeskMessage DeclinedAsHost { get; } = new(
         "ikke-vert",
         "Dere står ikke som arrangør, og vi ber folk ringe først. Kan de låne huset likevel, sier dere ja her.",
         "De står ikkje som arrangør, og vi ber folk ringje først. Kan dei låne huset likevel, seier de ja her.",
-        "You are not an organiser, and we ask people to ring first. To lend your centre anyway, agree here.");
+        "You are not an organiser, so visitors are asked to call first. You can still agree to host it here.");
 
     public static DeskMessage Copied { get; } = new(
         "ny-av-denne",
         "Her er den nye. Se over teksten, og publiser den når den er klar.",
         "Her er den nye. Sjå over teksten, og publiser han når han er klar.",
-        "Here is the new one. Check the text, and publish it when it is ready.");
+        "Activity copied. Check the text, and publish it when you are ready.");
 
     public static DeskMessage LinkReplaced { get; } = new(
         "lenke-byttet",
         "Lagret. Den gamle lenken til personen virker ikke mer. Får ikke personen e-post herfra, så gi hen en ny.",
         "Lagra. Den gamle lenka til personen verkar ikkje meir. Får ikkje personen e-post herifrå, så gi hen ei ny.",
-        "Saved. The person’s old link no longer works. If they get no e-mail from here, give them a new one.");
+        "Details saved. Their old link no longer works. If they do not get e-mails from here, give them a new link.");
 
     public static DeskMessage MessageSent { get; } = new(
         "beskjed-sendt",
         "Beskjeden er på vei til alle med e-post.",
         "Beskjeden er på veg til alle med e-post.",
-        "The message is on its way to everyone with an e-mail address.");
+        "Message sent to everyone with an e-mail address.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
@@ -61,37 +100,37 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.sign_up_url",
             "Skriv hele nettadressen til påmeldingen.",
             "Skriv heile nettadressa til påmeldinga.",
-            "Enter the whole web address for signing up."),
+            "Enter the full web address of the sign-up page."),
         new(
             "activity.no_such_house",
             "Det senteret er lagt ned. Velg et annet sted.",
             "Det senteret er lagt ned. Vel ein annan stad.",
-            "That centre has closed down. Choose another place."),
+            "That centre has closed permanently. Choose another location."),
         new(
             "activity.partner_declined",
             "En av partnerne har sagt nei til å bli nevnt. Ta bort krysset, eller be dem si ja først.",
             "Ein av partnarane har sagt nei til å bli nemnd. Ta bort krysset, eller be dei seie ja først.",
-            "One of the partners has said no to being named. Untick them, or ask them to agree first."),
+            "One of the partners has declined to be named. Untick them, or ask them to agree first."),
         new(
             "activity.day_was_held",
             "Dager som er holdt, må bli stående. Endre bare dagene som er igjen.",
             "Dagar som er haldne, må bli ståande. Endre berre dagane som er att.",
-            "Days that were held have to stay. Change only the days that remain."),
+            "You cannot change days that have already taken place. Change only the remaining days."),
         new(
             "shape.days",
             "Hver dag må ha sin egen dato, og minst én må bli igjen.",
             "Kvar dag må ha sin eigen dato, og minst éin må bli att.",
-            "Each day needs its own date, and at least one must stay."),
+            "Each day needs a different date, and at least one day must remain."),
         new(
             "shape.attended",
             "De som har vært med, beholder plassen. Skriv flere plasser, eller meld av noen først.",
             "Dei som har vore med, beheld plassen. Skriv fleire plassar, eller meld av nokon først.",
-            "Those who have attended keep their seats. Enter more seats, or cancel some sign-ups first."),
+            "People who have already attended keep their places. Allow more places, or cancel some sign-ups first."),
         new(
             "activity.not_organiser",
             "Senteret deres arrangerer ikke denne aktiviteten. Svar ja på invitasjonen først.",
             "Senteret dykkar arrangerer ikkje denne aktiviteten. Svar ja på invitasjonen først.",
-            "Your centre does not organise this activity. Accept the invitation first."),
+            "Your centre is not an organiser of this activity. Accept the invitation first."),
         new(
             "organiser.has_left",
             "Dere har trukket dere fra aktiviteten. Be dem som arrangerer, om å spørre dere igjen.",
@@ -101,7 +140,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.is_over",
             "Aktiviteten er over og kan ikke endres.",
             "Aktiviteten er over og kan ikkje endrast.",
-            "The activity is over and cannot be changed."),
+            "This activity has ended and can no longer be changed."),
         new(
             "activity.not_proposed",
             "Noen har allerede publisert aktiviteten.",
@@ -114,14 +153,14 @@ internal sealed class ActivityMessages : IDeskMessages
             "This person’s sign-up is cancelled. Sign them up again."),
         new(
             "registration.no_seat",
-            "Personen er meldt av. Legg til personen nederst på siden.",
-            "Personen er meld av. Legg til personen nedst på sida.",
-            "This person’s sign-up is cancelled. Add them at the bottom of the page."),
+            "Personen er meldt av. Legg til personen på nytt.",
+            "Personen er meld av. Legg til personen på nytt.",
+            "This person’s sign-up is cancelled. Add them again."),
         new(
             "registration.nothing_offered",
             "Plassen er ikke tilbudt lenger.",
             "Plassen er ikkje tilboden lenger.",
-            "The seat is no longer on offer."),
+            "That place is no longer on offer."),
         new("evaluation.closed", "Evalueringen er avsluttet.", "Evalueringa er avslutta.", "The evaluation is closed."),
         new(
             "activity.no_time",
@@ -138,7 +177,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.no_reason",
             "Skriv hvorfor. Alle kan lese det.",
             "Skriv kvifor. Alle kan lese det.",
-            "Say why. Anyone can read it."),
+            "Give a reason. It will be public."),
         new("activity.no_message", "Skriv beskjeden først.", "Skriv beskjeden først.", "Write the message first."),
         new(
             "activity.not_begun",
@@ -149,17 +188,17 @@ internal sealed class ActivityMessages : IDeskMessages
             "shape.no_seats",
             "Skriv hvor mange plasser det er i lokalet.",
             "Skriv kor mange plassar det er i lokalet.",
-            "Enter how many seats the room has."),
+            "Enter how many places the room has."),
         new(
             "shape.needs_date",
             "Tiden har allerede vært. Skriv en tid som kommer, og se på årstallet.",
             "Tida har alt vore. Skriv ei tid som kjem, og sjå på årstalet.",
-            "That time has passed. Enter one that is to come, and check the year."),
+            "That time has passed. Enter a future time, and check the year."),
         new(
             "evaluation.code",
             "Koden stemmer ikke. Skriv den som den står på lappen.",
             "Koden stemmer ikkje. Skriv han slik han står på lappen.",
-            "That code is not right. Type it as it is on the slip."),
+            "That code is not valid. Enter it exactly as it appears on the slip."),
         new(
             "evaluation.answered",
             "Du har allerede svart. Takk!",
@@ -174,12 +213,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "evaluation.no_such_words",
             "Ingenting er fjernet. Skriv hele ord, slik de står i svaret.",
             "Ingenting er fjerna. Skriv heile ord, slik dei står i svaret.",
-            "Nothing was removed. Type whole words, as the answer has them."),
+            "Nothing was removed. Enter whole words, exactly as they appear in the answer."),
         new(
             "evaluation.no_such_answer",
             "Noen har endret svaret i mellomtiden. Se hva som står nå, og prøv igjen.",
             "Nokon har endra svaret i mellomtida. Sjå kva som står no, og prøv igjen.",
-            "Somebody has changed the answer meanwhile. See what it says now, and try again."),
+            "Someone has just changed this answer. Read it again, then try once more."),
         new(
             "evaluation.not_begun",
             "Du kan svare når aktiviteten har begynt.",
@@ -189,7 +228,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.has_begun",
             "Aktiviteten har begynt, så det er for sent.",
             "Aktiviteten har byrja, så det er for seint.",
-            "The activity has started, so it is too late."),
+            "This is no longer possible, because the activity has started."),
         new(
             "certificate.after",
             "Beviset kan ikke kreve flere dager enn det er.",
@@ -204,37 +243,37 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.session_outside",
             "Programmet må ligge mellom start og slutt. Endre tidene, eller rett programmet lenger nede.",
             "Programmet må liggje mellom start og slutt. Endre tidene, eller rett programmet lenger nede.",
-            "The programme must be between the start and the end. Change the times, or correct the programme further down."),
+            "The programme must fit between the start and the end. Change the times, or edit the programme below."),
         new(
             "activity.commissioner_organises",
             "Tjenesten som ba om dette, skal ikke se hvem som deltar. Derfor kan den ikke også arrangere.",
             "Tenesta som bad om dette, skal ikkje sjå kven som deltek. Difor kan ho ikkje òg arrangere.",
-            "The service that asked for this must not see who takes part, so it cannot also be an organiser."),
+            "The service being evaluated must not see who takes part, so it cannot be an organiser."),
         new(
             "activity.commissioner_stays",
             "Folk har meldt seg på og lest at denne tjenesten ikke ser hvem som deltar. La den stå.",
             "Folk har meldt seg på og lese at denne tenesta ikkje ser kven som deltek. La ho stå.",
-            "People signed up after reading that this service does not see who takes part. Leave it as it is."),
+            "Participants were promised that this service will not see who takes part, so you cannot remove it."),
         new(
             "seats.shares",
             "Det er holdt av flere plasser enn det er.",
             "Det er halde av fleire plassar enn det er.",
-            "More seats are set aside than there are."),
+            "You have reserved more places than the activity has."),
         new(
             "activity.time_is_public",
             "Folk har fått vite når det er. Flytt den med «Endre eller avlys», så får de beskjed.",
             "Folk har fått vite når det er. Flytt han med «Endre eller avlys», så får dei beskjed.",
-            "People have been told when it is. Use ‘Change or cancel’, and they will hear of the change."),
+            "The time is already public. Use ‘Change or cancel’, so that participants are notified."),
         new(
             "activity.url",
             "Skriv hele nettadressen til møtet.",
             "Skriv heile nettadressa til møtet.",
-            "Enter the whole web address of the meeting."),
+            "Enter the full web address of the meeting."),
         new(
             "seats.fewer",
             "Flere enn det har allerede plass. Gjør det med «Endre eller avlys», så ser du først hvem det gjelder.",
             "Fleire enn det har alt plass. Gjer det med «Endre eller avlys», så ser du først kven det gjeld.",
-            "More people than that already have seats. Use ‘Change or cancel’ to see first who is affected."),
+            "More people than that already have places. Use ‘Change or cancel’ to see who would be affected."),
         new("shape.year", "Se på årstallet.", "Sjå på årstalet.", "Check the year."),
         new(
             "time.skipped_hour",
@@ -250,12 +289,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.needs_times",
             "Skriv først når den begynner og slutter.",
             "Skriv først når han byrjar og sluttar.",
-            "First enter when it starts and ends."),
+            "Enter the start and end times first."),
         new(
             "activity.is_halted",
             "Aktiviteten er utsatt eller avlyst. Velg først hva den skal bli.",
             "Aktiviteten er utsett eller avlyst. Vel først kva han skal bli.",
-            "The activity is postponed or cancelled. First choose what should happen to it."),
+            "This activity is postponed or cancelled. Reschedule or restore it first."),
         new(
             "activity.not_a_centre",
             "Bare sentre arrangerer aktiviteter.",
@@ -265,12 +304,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "shape.date_of_nothing",
             "Ta bort tidspunktet. Det som er utsatt eller avlyst, har ingen dato.",
             "Ta bort tidspunktet. Det som er utsett eller avlyst, har ingen dato.",
-            "Remove the time. Something that is postponed or cancelled has no date."),
+            "Remove the time. A postponed or cancelled activity cannot have a date."),
         new(
             "proceedings.text_redacted",
             "Denne teksten er slettet for godt og kan ikke brukes igjen.",
             "Denne teksten er sletta for godt og kan ikkje brukast att.",
-            "This text is erased for good and cannot be used again."),
+            "This text was permanently erased and cannot be used again."),
         new("proceedings.no_question", "Skriv spørsmålet først.", "Skriv spørsmålet først.", "Write the question first."),
         new(
             "proceedings.not_one_line",

@@ -73,6 +73,12 @@ public abstract class Form
     /// <summary>Other public texts, whose passages need no question.</summary>
     internal IEnumerable<string> KnownPublicTexts { get; init; } = [];
 
+    /// <inheritdoc cref="TextsToPublish.AsksAboutNames"/>
+    internal bool AsksAboutNames { get; init; }
+
+    /// <summary>Stored texts that are not in the form, and become public with it.</summary>
+    internal ImmutableArray<PublicText> AlsoPublishedTexts { get; init; } = [];
+
     /// <summary>The stored files, for <see cref="Materials.FileInputs"/>.</summary>
     internal ImmutableArray<AttachedFile> Files { get; init; } = [];
 

@@ -134,6 +134,11 @@ internal sealed class FormEditor(
             sent.Context.HomePath,
             cancellation
         );
+        texts = texts with
+        {
+            Texts = [.. texts.Texts, .. form.AlsoPublishedTexts],
+            AsksAboutNames = form.AsksAboutNames,
+        };
         return await gate.AskAboutFindings(sent, texts, cancellation);
     }
 

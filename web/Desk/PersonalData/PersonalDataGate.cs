@@ -23,7 +23,10 @@ internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer render
                 [.. form.Texts.Select(it => it.Text)],
                 form.ExistingTexts,
                 confirmed
-            ),
+            )
+            {
+                FindsNames = form.AsksAboutNames,
+            },
             cancellation
         );
         var files = form.FilesNeedingReview.RemoveAll(it =>

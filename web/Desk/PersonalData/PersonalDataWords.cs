@@ -8,38 +8,38 @@ internal static class PersonalDataWords
 {
     extension(DeskWords words)
     {
-        public string MayAllReadThis => words["Kan alle lese dette?", "Kan alle lese dette?", "May everyone read this?"];
+        public string MayAllReadThis => words["Kan alle lese dette?", "Kan alle lese dette?", "Should this be public?"];
         public string LookAtMarked => words[
             "Ingenting nytt er publisert ennå. Se på det som er merket. Andres helse, navn og nummer skal bare stå her hvis de selv har sagt ja til det.",
             "Ingenting nytt er publisert enno. Sjå på det som er merkt. Helsa, namnet og nummeret til andre skal berre stå her om dei sjølve har sagt ja til det.",
-            "Nothing new is published yet. Look at what is marked. Other people’s health, names and numbers belong here only if they have agreed."];
+            "Nothing new has been published yet. Check the highlighted text. Include other people’s names, numbers or health details only if they have agreed."];
         public string LookAtFiles => words[
             "Ingenting nytt er publisert ennå. Les dette om filene først.",
             "Ingenting nytt er publisert enno. Les dette om filene først.",
-            "Nothing new is published yet. Read this about the files first."];
+            "Nothing new has been published yet. Check these files first."];
         public string LookAtMarkedFirst => words[
             "Svaret blir offentlig når det er sendt. Se på det som er merket, før sentrene bruker tid på teksten.",
             "Svaret blir offentleg når det er sendt. Sjå på det som er merkt, før sentera bruker tid på teksten.",
-            "The response becomes public when it is sent. Look at what is marked before the centres spend time on the text."];
+            "The response becomes public once it is sent. Check the highlighted text before the centres spend time on it."];
         public string MayStandPublish => words[
-            "Dette kan stå, publiser", "Dette kan stå, publiser", "This can stay, publish"];
+            "Dette kan stå, publiser", "Dette kan stå, publiser", "Keep it and publish"];
         public string MayStandGoOn => words[
-            "Dette kan stå, gå videre", "Dette kan stå, gå vidare", "This can stay, continue"];
+            "Dette kan stå, gå videre", "Dette kan stå, gå vidare", "Keep it and continue"];
         public string OnlyStaffConfirm => words[
             "Bare en som er logget inn med sitt eget navn, kan si at dette kan stå. Rett teksten, eller be noen på senteret om å gå videre.",
             "Berre ein som er logga inn med sitt eige namn, kan seie at dette kan stå. Rett teksten, eller be nokon på senteret om å gå vidare.",
-            "Only somebody who is signed in under their own name can let this stay. Correct the text, or ask the centre’s staff to continue."];
-        public string CorrectText => words["Rett teksten", "Rett teksten", "Correct the text"];
+            "Only someone signed in under their own name can approve this. Edit the text, or ask the centre’s staff to continue."];
+        public string CorrectText => words["Rett teksten", "Rett teksten", "Edit text"];
 
         /// <summary>The reason for opening a locked text again, which the participants read.</summary>
         public string ReasonForCorrecting => words[
             "Teksten har personopplysninger som skal rettes.",
             "Teksten har personopplysningar som skal rettast.",
-            "The text has personal data that needs correcting."];
+            "The text contains personal data that needs correcting."];
         public string LookBeforeSending => words[
             "Svaret kan ikke sendes før dere har sett på det som er merket over. Hvis dere retter teksten, må de som har signert, signere på nytt.",
             "Svaret kan ikkje sendast før de har sett på det som er merkt over. Om de rettar teksten, må dei som har signert, signere på nytt.",
-            "The response cannot be sent until you have looked at what is marked above. If you correct the text, those who have signed must sign again."];
+            "Check the highlighted text above before you send the response. If you edit it, the centres that have signed must sign again."];
 
         public string LabelOf(FindingKind kind) => kind switch
         {
@@ -49,6 +49,10 @@ internal static class PersonalDataWords
                 "En privat e-postadresse?", "Ei privat e-postadresse?", "A private e-mail address?"],
             FindingKind.TelephoneNumber => words[
                 "Et privat telefonnummer?", "Eit privat telefonnummer?", "A private phone number?"],
+            FindingKind.NameOfAPerson => words[
+                "Navnet på en deltaker? At noen har vært hos dere, er en helseopplysning.",
+                "Namnet på ein deltakar? At nokon har vore hos dykk, er ei helseopplysning.",
+                "A participant’s name? That someone attended is health information."],
             _ => words["En persons helse?", "Helsa til ein person?", "Someone’s health?"],
         };
     }

@@ -15,6 +15,11 @@ internal sealed record TextsToPublish(ImmutableArray<PublicText> Texts, Immutabl
     /// </summary>
     public ImmutableArray<FileNeedingReview> FilesNeedingReview { get; init; } = [];
 
+    /// <summary>
+    /// True for texts that say what happened at an activity: that somebody came is health information.
+    /// </summary>
+    public bool AsksAboutNames { get; init; }
+
     /// <summary>Texts that are in the form.</summary>
     public static TextsToPublish Of(ImmutableArray<string> before, params IEnumerable<string> texts) =>
         new([.. texts.Where(text => text.Length > 0).Select(text => new PublicText(text))], before);

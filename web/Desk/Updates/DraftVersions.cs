@@ -67,6 +67,7 @@ internal sealed class DraftVersions(IGrainFactory grains) : IVersionedTextKind
         {
             ExpectedVersion = update.Version,
             IsPublic = update.PublishAt is not null,
+            AsksAboutNames = update.Source is not null,
             ListVersionsBefore = async (before, limit) =>
                 (await Drafts(before, limit))
                     .OrEmpty()

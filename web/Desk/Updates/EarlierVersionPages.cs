@@ -219,6 +219,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
 
         var current = (await grains.Update(id).Get(request.By, cancellation)).Value;
         var earlier = (await grains.Update(id).Revision(request.By, number, cancellation)).Value;
-        return TextsToPublish.Of([.. TextsOf(current?.Content)], TextsOf(earlier?.Content));
+        var texts = TextsToPublish.Of([.. TextsOf(current?.Content)], TextsOf(earlier?.Content));
+        return texts with { AsksAboutNames = current?.Source is not null };
     }
 }

@@ -41,6 +41,7 @@ internal static class UpdateForm
             IsPublicAfter = it =>
                 !IsNonSavingButton(it) && (isOut || ReadPublication(it, saved) is { IsNow: true } or { At: not null }),
             Files = content.Files,
+            AsksAboutNames = saved?.Source is not null,
         };
         if (saved is not null && !typed.HasField(FormMerge.Base) && !typed.HasField(form.VersionFieldName))
         {

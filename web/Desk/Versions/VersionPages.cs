@@ -178,11 +178,20 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
         new(request.RouteValues["slag"], request.RouteValues["id"], request.RouteValues["del"]);
 
     /// <summary>An earlier version that becomes the current one of something public.</summary>
-    private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation) =>
-        request.RouteNumber("versjon") is { } number && await FindText(request, cancellation) is { IsPublic: true } text
-            ? TextsToPublish.Of(
-                [.. (await text.ReadVersion(text.CurrentVersion))?.Fields.Select(field => field.DisplayValue) ?? []],
-                (await text.ReadVersion(number))?.Fields.Select(field => field.DisplayValue) ?? []
-            )
-            : null;
+    private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation)
+    {
+        if (
+            request.RouteNumber("versjon") is not { } number
+            || await FindText(request, cancellation) is not { IsPublic: true } text
+        )
+        {
+            return null;
+        }
+
+        var texts = TextsToPublish.Of([.. await ReadTexts(text.CurrentVersion)], await ReadTexts(number));
+        return texts with { AsksAboutNames = text.AsksAboutNames };
+
+        async Task<IEnumerable<string>> ReadTexts(long version) =>
+            (await text.ReadVersion(version))?.Fields.Select(field => field.DisplayValue) ?? [];
+    }
 }

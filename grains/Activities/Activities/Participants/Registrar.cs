@@ -140,7 +140,7 @@ internal sealed class Registrar(
         return AuthoriseAndRecordSeatChange(
             command,
             id,
-            (it, isOwn) => it.CancelRegistration(id, isOwn, activity.Now),
+            (it, isOwn) => it.CancelOrUndoRegistration(id, isOwn, activity.Now),
             forgetNotes,
             cancellation
         );
@@ -196,7 +196,8 @@ internal sealed class Registrar(
             var earlier = isForOther
                 ? await lookup.FilterByKeyScopes(command.By, all, cancellation)
                 : (await registrants.FindOwnRegistrations(activity.Id, command.By, cancellation)).Remove(id);
-            Statement[] mail = getsMail ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
+            var confirmsSeat = getsMail && !activity.State.IsOver(activity.Now);
+            Statement[] mail = confirmsSeat ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
             var outcome = await activity.RecordDecision(
                 AnonymiseCommand(command, participant),
                 it => it.Register(command.By, id, requested, earlier, activity.Now, first),

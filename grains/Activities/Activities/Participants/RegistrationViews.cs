@@ -11,6 +11,7 @@ internal static class RegistrationViews
             ActivityViews.Of(activity, registration, who) with
             {
                 DetailsUntil = activity.State.ErasureTimeOf(registration),
+                IsAddedLate = registration.IsAddedLate,
             };
 
         public RegistrationView View(RegistrationId id, Registrant? who = null) =>

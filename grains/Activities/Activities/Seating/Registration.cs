@@ -51,6 +51,10 @@ internal sealed record Registration(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public KeyId? EnteredWith { get; init; }
 
+    /// <summary>True if organisers added it after the last day had begun.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAddedLate { get; init; }
+
     /// <summary>
     /// The days on which they were there, in order, of an activity over several; null if none was recorded.
     /// </summary>

@@ -370,7 +370,9 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             or AttendanceButtons.WithdrawDoorLink => null,
             AttendanceButtons.Erase => SharedMessages.Deleted,
             AttendanceButtons.SendMessage => ActivityMessages.MessageSent,
-            _ => SharedMessages.Saved,
+            AttendanceButtons.Add => ActivityMessages.PersonAdded,
+            AttendanceButtons.Remove => ActivityMessages.PersonRemoved,
+            _ => ActivityMessages.ListUpdated,
         };
         return refusal is null
             ? DeskResponse.Redirect(
@@ -481,7 +483,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             $"{request.Context.Links.Activity(id).AttendanceList}{QueryStringFor(HoursForm.ParseDate(request.Query["dag"].ToString()))}";
         return DeskResponse.Redirect(
             list,
-            corrected.Value!.PrivateCode is null ? SharedMessages.Saved : ActivityMessages.LinkReplaced
+            corrected.Value!.PrivateCode is null ? ActivityMessages.ListUpdated : ActivityMessages.LinkReplaced
         );
     }
 }

@@ -11,31 +11,31 @@ internal static class NotifyingWords
         public string ChangedSinceSignUp => words[
             "Endret etter påmeldingen:",
             "Endra etter påmeldinga:",
-            "Changed since the sign-up:"];
+            "Changed since sign-up:"];
         public string LastChangedOn(string day) => words[
             $"Sist endret {day}. Dette gjelder nå:",
             $"Sist endra {day}. Dette gjeld no:",
-            $"Last changed on {day}. This applies now:"];
+            $"Last changed on {day}. The current details are:"];
         public string ChangeTouchesPeople => words[
             "Endringen gjelder folk som er påmeldt",
             "Endringa gjeld folk som er påmelde",
-            "The change affects people who have signed up"];
+            "This change affects participants"];
         public string NotSavedYetChanges => words[
             "Ingenting er lagret ennå. Dette blir endret for dem:",
             "Ingenting er lagra enno. Dette blir endra for dei:",
-            "Nothing is saved yet. This changes for them:"];
-        public string TheseGetMail => words["Disse får e-post:", "Desse får e-post:", "These people get an e-mail:"];
-        public string SaveAndTell => words["Lagre og gi beskjed", "Lagre og gi beskjed", "Save and tell them"];
+            "Nothing is saved yet. What changes for them:"];
+        public string TheseGetMail => words["Disse får e-post:", "Desse får e-post:", "We will e-mail:"];
+        public string SaveAndTell => words["Lagre og gi beskjed", "Lagre og gi beskjed", "Save and notify"];
         public string OnlyNewSpelling => words[
             "Samme sted, bare rettet",
             "Same stad, berre retta",
-            "Same place, only corrected"];
-        public string BackToTheForm => words["Tilbake til skjemaet", "Tilbake til skjemaet", "Back to the form"];
-        public string ContactThese => words["Ta kontakt med disse", "Ta kontakt med desse", "Contact these people"];
+            "Same location, just a correction"];
+        public string BackToTheForm => words["Tilbake til skjemaet", "Tilbake til skjemaet", "Back to editing"];
+        public string ContactThese => words["Ta kontakt med disse", "Ta kontakt med desse", "People to contact"];
         public string RingAboutChange => words[
             "Får ikke e-post. Ring og si fra.",
             "Får ikkje e-post. Ring og sei frå.",
-            "Gets no e-mail. Ring and tell them."];
+            "Cannot be reached by e-mail. Please call them."];
         public string MayBeDuplicate => words[
             "Kan være påmeldt flere ganger. Snakk med personen før dere melder av noen: hvem som helst kan skrive et navn.",
             "Kan vere påmeld fleire gonger. Snakk med personen før de melder av nokon: kven som helst kan skrive eit namn.",
@@ -43,35 +43,35 @@ internal static class NotifyingWords
         public string WasRepeatWithoutSeat => words[
             "Denne påmeldingen ble før regnet som en gjentakelse, og teller nå for seg. Si fra om personen har plass eller venter.",
             "Denne påmeldinga vart før rekna som ei gjentaking, og tel no for seg. Sei frå om personen har plass eller ventar.",
-            "This sign-up used to count as a repeat, and now counts on its own. Tell them whether they have a seat or are waiting."];
-        public string HasBeenTold => words["Har fått beskjed", "Har fått beskjed", "Has been told"];
-        public string EntryStays => words["Avklart, den skal stå", "Avklart, ho skal stå", "Settled, it stays"];
+            "This sign-up was treated as a duplicate, but now counts separately. Let them know whether they have a place or are on the waiting list."];
+        public string HasBeenTold => words["Har fått beskjed", "Har fått beskjed", "Mark as notified"];
+        public string EntryStays => words["Avklart, den skal stå", "Avklart, ho skal stå", "Keep this sign-up"];
         public string ActivityOfOthers => words[
             "En aktivitet som andre arrangerer hos dere",
             "Ein aktivitet som andre arrangerer hos dykk",
-            "An activity that others organise at your centre"];
+            "Another organiser’s activity at your centre"];
         public string OrganiserRingsTheRest => words[
             "Arrangøren får i oppgave å ringe dem som ikke får e-post.",
             "Arrangøren får i oppgåve å ringje dei som ikkje får e-post.",
-            "The organiser gets a task to ring those who get no e-mail."];
+            "The organiser will be asked to call anyone we cannot e-mail."];
         public string ActivityIsNotCancelled => words[
             "På en stengt eller avlyst dag ber vi de påmeldte ringe først. Blir aktiviteten ikke noe av, må arrangøren avlyse den også.",
             "På ein stengd eller avlyst dag ber vi dei påmelde ringje først. Blir ikkje aktiviteten noko av, må arrangøren avlyse han òg.",
-            "On a closed or cancelled day, we ask those who signed up to ring first. If the activity is off, its organiser must cancel it too."];
+            "On a closed or cancelled day, participants are asked to call first. If the activity is off, its organiser must also cancel it."];
 
         public string SignUpHasClosed => words["Påmeldingen er stengt", "Påmeldinga er stengd", "Sign-up has closed"];
         public string SignUpDayHasPassed => words[
             "Siste dag for påmelding har vært. Se på årstallet, og velg i dag eller senere.",
             "Siste dag for påmelding har vore. Sjå på årstalet, og vel i dag eller seinare.",
-            "The last day for signing up has passed. Check the year, and choose today or later."];
+            "That sign-up deadline has passed. Check the year, and choose today or later."];
         public string EnterScheduleAgain => words[
             "Legg inn tid og sted på nytt",
             "Legg inn tid og stad på nytt",
-            "Enter the time and place again"];
+            "Re-enter time and location"];
         public string ScheduleWasLost => words[
             "En endring gikk tapt ved en teknisk feil. Skriv både tid og sted, også det som er som før.",
             "Ei endring gjekk tapt ved ein teknisk feil. Skriv både tid og stad, også det som er som før.",
-            "A change was lost in a technical fault. Enter both the time and the place, even if one is as before."];
+            "A technical fault lost a recent change. Enter both the time and the location, even if one of them is unchanged."];
 
         /// <summary>For example "4 får e-post. 2 må ringes."; empty for nobody.</summary>
         public string MailsAndCalls(int mails, int calls)

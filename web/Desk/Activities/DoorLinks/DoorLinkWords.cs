@@ -7,30 +7,30 @@ internal static class DoorLinkWords
 {
     extension(DeskWords words)
     {
-        public string HelpAtTheDoor => words["Hjelp i døra", "Hjelp i døra", "Help at the door"];
+        public string HelpAtTheDoor => words["Hjelp i døra", "Hjelp i døra", "Volunteers at the door"];
         public string DoorLinkMeans => words[
             "Gi en lenke til dem som tar imot folk. Med den ser de navnene, og krysser av hvem som har møtt. De ser ikke noe annet, og trenger ikke å logge inn.",
             "Gi ei lenke til dei som tek imot folk. Med lenka ser dei namna, og kryssar av kven som har møtt. Dei ser ikkje noko anna, og treng ikkje å logge inn.",
-            "Give a link to those who welcome people. It lets them see the names and tick off who has arrived. They see nothing else, and need not sign in."];
-        public string MakeDoorLink => words["Lag en lenke", "Lag ei lenke", "Make a link"];
+            "A link lets volunteers see names and check people in. They see nothing else, and do not need to sign in."];
+        public string MakeDoorLink => words["Lag en lenke", "Lag ei lenke", "Create link"];
         public string GiveDoorLink => words[
             "Gi lenken bare til dem som tar imot folk. Flere kan bruke den samtidig. Navnene kommer tre timer før aktiviteten.",
             "Gi lenka berre til dei som tek imot folk. Fleire kan bruke ho samtidig. Namna kjem tre timar før aktiviteten.",
-            "Give the link only to those who welcome people. Several can use it at once. The names appear three hours before the activity."];
+            "Share this link only with the volunteers at the door. Several can use it at once. Names appear three hours before the start."];
         public string DoorLinkWaits => words[
             "Den virker igjen når aktiviteten får ny dato.",
             "Ho verkar igjen når aktiviteten får ny dato.",
-            "It works again when the activity has a new date."];
+            "It will work again once the activity has a new date."];
         public string ReplaceDoorLink => words[
             "Lag en ny, så den gamle ikke virker",
             "Lag ei ny, så den gamle ikkje verkar",
-            "Make a new one, so the old one stops working"];
-        public string WithdrawDoorLink => words["Trekk tilbake lenken", "Trekk tilbake lenka", "Withdraw the link"];
+            "Replace link"];
+        public string WithdrawDoorLink => words["Trekk tilbake lenken", "Trekk tilbake lenka", "Revoke link"];
         public string TickOffHere => words[
             "Her krysser du av dem som kommer.",
             "Her kryssar du av dei som kjem.",
-            "Tick people off here as they arrive."];
-        public string OpenTheList => words["Åpne lista", "Opne lista", "Open the list"];
+            "Check people in here as they arrive."];
+        public string OpenTheList => words["Åpne lista", "Opne lista", "Open list"];
         public string ListComesLater => words[
             "Lista kommer her tre timer før aktiviteten begynner.",
             "Lista kjem her tre timar før aktiviteten byrjar.",
@@ -38,7 +38,7 @@ internal static class DoorLinkWords
         public string AskWhoGaveTheLink => words[
             "Spør den som ga deg lenken. Du kan ikke legge til noen selv.",
             "Spør den som gav deg lenka. Du kan ikkje leggje til nokon sjølv.",
-            "Ask the person who gave you the link. You cannot add anyone yourself."];
+            "You cannot add people here. Ask whoever gave you the link."];
         public string TakingBack => words["Angrer", "Angrar", "Undoing"];
         public string DoorLinkEnded => words[
             "Lenken virker ikke lenger", "Lenka verkar ikkje lenger", "This link no longer works"];

@@ -1,6 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Networks;
+using NetworkBackend.Proceedings;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.Copies;
 using NetworkBackend.Web.Desk.Activities.Locations;
@@ -10,12 +11,10 @@ using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
-using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Versions;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -40,6 +39,9 @@ public sealed record ActivityFormModel(
 
     /// <summary>Its days, once it is public.</summary>
     public ImmutableArray<Occurrence> Days { get; init; } = [];
+
+    /// <summary>The form of its report; null until that is due.</summary>
+    public Form<PartText>? Report { get; init; }
 }
 
 /// <summary>Creates and edits activities, and changes their format or schedule.</summary>
@@ -47,7 +49,8 @@ internal sealed class ActivityEditPages(
     IGrainFactory grains,
     PageRenderer renderer,
     FormEditor editor,
-    ActivityWriter writer
+    ActivityWriter writer,
+    ReportWriter reports
 ) : IDeskSection
 {
     private static readonly ImmutableArray<string> buttons =
@@ -69,8 +72,7 @@ internal sealed class ActivityEditPages(
         new("unclearPage", "GET", DeskLinks.Routes.UnclearActivities, Role.Reader, ShowUnclearActivities),
         new("activityPage", "GET", ActivityLinks.Route, Role.Reader, Show),
         new("saveActivity", "POST", ActivityLinks.Route, Role.Editor, Save) { AllowedButtonValues = buttons },
-        new("moveActivity", "POST", ActivityLinks.Route.ChangeState, Role.Editor, Resolving(FindOwnActivity, ChangeState))
-            { FindPublicTexts = ProceedingsPages.TextsPublishedWithReport, AllowedButtonValues = ActivityButtons.StepButtons },
+        new("moveActivity", "POST", ActivityLinks.Route.ChangeState, Role.Editor, TakeStep) { AllowedButtonValues = ActivityButtons.StepButtons },
         new("startAgain", "POST", ActivityLinks.Route.ProposeAgain, Role.Editor, Resolving(FindOwnActivity, ProposeAgain)),
         new("changeDates", "POST", ActivityLinks.Route.DatePoll, Role.Editor, Resolving(FindOwnActivity, ChangeDatePoll))
             { AllowedButtonValues = [ActivityButtons.ProposeDate, ActivityButtons.AnswerDates] },
@@ -94,6 +96,26 @@ internal sealed class ActivityEditPages(
                 PendingStep.ApplyTo(request),
                 cancellation
             );
+
+    private Task<DeskResponse> TakeStep(DeskRequest request, CancellationToken cancellation)
+    {
+        var handler = ReportForm.IsSentWith(request)
+            ? editor.SaveHandler<ReportFormPage, ReportFormModel>(LoadReportModel, reports.Save)
+            : Resolving(FindOwnActivity, ChangeState);
+        return handler(request, cancellation);
+    }
+
+    /// <summary>Also if the report is no longer due, so that the grain can say why.</summary>
+    private async Task<ReportFormModel?> LoadReportModel(DeskRequest request, CancellationToken cancellation)
+    {
+        if (await LoadFormModel(request, cancellation) is not { Activity: { } activity } page)
+        {
+            return null;
+        }
+
+        var form = page.Report ?? await ReportForm.Load(request, activity, cancellation);
+        return new(page with { Report = form }, form);
+    }
 
     /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
     private async Task<DeskResponse> ShowNew(DeskRequest request, CancellationToken cancellation) =>
@@ -130,11 +152,13 @@ internal sealed class ActivityEditPages(
         var form = ActivityForm.Build(typed, activity, networks).AddFields(picture);
         var isCourse =
             request.Query.ContainsKey("ganger") || CourseDates.DateInputNumbers.Any(it => typed.HasField($"dato-{it}"));
+        var hasReport = activity is not null && ReportForm.IsDue(activity, request.Context.Site.Now);
         return new(activity, form, [.. ActivityRepetition.OtherOwnCentres(request)], isCourse)
         {
             IsOpenedFromTask = request.Query.ContainsKey("rett"),
             NetworkOptions = networks,
             Days = days,
+            Report = hasReport ? await ReportForm.Load(request, activity!, cancellation) : null,
         };
     }
 
@@ -147,10 +171,7 @@ internal sealed class ActivityEditPages(
     private static ActivityStep RequestedStep(DeskRequest request) =>
         request.PressedButton == ActivityButtons.Open ? ActivityStep.Open : ActivityStep.Confirm;
 
-    /// <summary>
-    /// Confirms the activity, opens registration, overrules a closing, records that it was held, or publishes its
-    /// report.
-    /// </summary>
+    /// <summary>Confirms the activity, opens registration, or overrules a closing.</summary>
     private async Task<DeskResponse> ChangeState(
         DeskRequest request,
         ActivityView activity,
@@ -168,7 +189,6 @@ internal sealed class ActivityEditPages(
         var grain = grains.Activity(activity.Id);
         var moved = request.PressedButton switch
         {
-            ActivityButtons.MarkHeld or ActivityButtons.SaveCount => await RecordAsHeld(request, grain, cancellation),
             ActivityButtons.GoAhead
             or ActivityButtons.Undo when HoursForm.ParseDate(request.ReadLine("dag")) is { } day => await grain.GoOn(
                 request.CreateCommand(),
@@ -176,7 +196,6 @@ internal sealed class ActivityEditPages(
                 goesOn: request.PressedButton == ActivityButtons.GoAhead,
                 cancellation
             ),
-            ActivityButtons.PublishReport => await grain.Report(request.CreateCommand(), null, cancellation),
             ActivityButtons.Open or ActivityButtons.Confirm => await grain.Change(
                 request.CreateCommand(),
                 null,
@@ -189,36 +208,15 @@ internal sealed class ActivityEditPages(
             _ => request.Context.Words.UnknownButton,
         };
         await grains.Mailer.LookNow(cancellation);
+        var done = request.PressedButton switch
+        {
+            ActivityButtons.Open => ActivityMessages.SignUpOpened,
+            ActivityButtons.Confirm => ActivityMessages.Published,
+            _ => ActivityMessages.ChangesSaved,
+        };
         return moved.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), done)
             : await Show(request.WithError(moved.Refusal), cancellation);
-    }
-
-    private static async Task<Outcome<ActivityView>> RecordAsHeld(
-        DeskRequest request,
-        IActivityGrain activity,
-        CancellationToken cancellation
-    )
-    {
-        if (!HeadCountFields.AreCountsValid(request))
-        {
-            return DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople);
-        }
-
-        var counted = HeadCountFields.Read(request);
-        if (request.PressedButton == ActivityButtons.SaveCount)
-        {
-            return await activity.HoldCounted(request.CreateCommand(), basedOn: null, counted, cancellation);
-        }
-
-        // Empty fields must not remove a count that a colleague has just entered.
-        var isEmpty = counted is { Physical: null, Digital: null };
-        return await activity.HoldAndAsk(
-            request.CreateCommand(),
-            basedOn: null,
-            isEmpty ? null : counted,
-            cancellation
-        );
     }
 
     private async Task<DeskResponse?> AskIfHostAgreed(
@@ -252,7 +250,7 @@ internal sealed class ActivityEditPages(
         );
         var changed = await Change();
         return changed.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), ActivityMessages.DatesSaved)
             : await Show(request.WithError(changed.Refusal), cancellation);
 
         async Task<Outcome<ActivityView>> Change()

@@ -18,13 +18,13 @@ internal static class ActivityFormWords
         public string LaterDaysFollow => words[
             "Når jeg endrer en dag, skal dagene etter endres på samme måte",
             "Når eg endrar ein dag, skal dagane etter endrast på same måten",
-            "When I change a day, change the later days in the same way"];
+            "Apply my change to all later days too"];
         public string DateOfDay => words["Dato", "Dato", "Date"];
         public string DaysThatAreOver => words["Dager som har vært", "Dagar som har vore", "Past days"];
         public string HoursOfAddedDay => words[
             "Uten klokkeslett blir det som siste gang",
             "Utan klokkeslett blir det som siste gongen",
-            "Leave the hours empty to use those of the last session"];
+            "Leave the times empty to copy those of the last session"];
         public string UnnumberedDay => words["Samling", "Samling", "Session"];
         public string HowToRemoveDay => words[
             "Tøm datoen for å ta bort en dag.",
@@ -33,30 +33,30 @@ internal static class ActivityFormWords
         public string HowToCancelDay => words[
             $"Skal dagen utgå, så la den stå og trykk «{words.CallItOff}».",
             $"Skal dagen gå ut, så la han stå og trykk «{words.CallItOff}».",
-            $"To cancel the day, leave it as it was and press ‘{words.CallItOff}’."];
+            $"To cancel this day, leave it unchanged and press ‘{words.CallItOff}’."];
         public string MeetsOnHolidays(string days) => words[
             $"Dere møtes når mange har fri eller holder stengt: {days}.",
             $"De møtest når mange har fri eller held stengt: {days}.",
-            $"You will meet on a holiday: {days}."];
+            $"Some sessions fall on a holiday: {days}."];
         public string SkipHolidays =>
             words["Nei, hopp over fridagene", "Nei, hopp over fridagane", "No, skip the holidays"];
         public string EmptyEndFollows => words[
             "Tom slutt betyr to timer",
             "Tom slutt tyder to timar",
-            "An empty end means two hours"];
+            "If I leave the end empty, make it two hours long"];
         public string UnchangedEndFollows => words[
             "Flytt slutten med, hvis jeg ikke endrer den",
             "Flytt slutten med, om eg ikkje endrar han",
-            "Move the end too, unless I change it"];
+            "Move the end along with the start, unless I change it"];
         public string OrSecondDate => words[
             "Eller velg datoene selv: 2. gang",
             "Eller vel datoane sjølv: 2. gong",
-            "Or choose the dates yourself: session 2"];
-        public string OneMoreDate => words["Én dato til", "Éin dato til", "One more date"];
+            "Or pick each date yourself: session 2"];
+        public string OneMoreDate => words["Én dato til", "Éin dato til", "Add another date"];
         public string AtAnotherCentre => words["Hos et annet senter", "Hos eit anna senter", "At another centre"];
         public string InACentresHouse => words["Hos et senter", "Hos eit senter", "At a centre"];
         public string WhoseHouse => words["Hvilket senter?", "Kva senter?", "Which centre?"];
-        public string HouseSaidNo => words["har sagt nei", "har sagt nei", "has said no"];
+        public string HouseSaidNo => words["har sagt nei", "har sagt nei", "declined"];
         public string CanPeopleJoinOnline => words[
             "Kan folk være med på nett?",
             "Kan folk vere med på nett?",
@@ -74,15 +74,15 @@ internal static class ActivityFormWords
         public string WithWhom => words[
             "Arrangerer dere sammen med noen?",
             "Arrangerer de saman med nokon?",
-            "Are you organising it with anyone?"];
+            "Invite co-organisers"];
         public string OnlyNameMembers => words[
             "De som ikke er sentre, skal bare nevnes som samarbeidspartnere",
             "Dei som ikkje er senter, skal berre nemnast som samarbeidspartnarar",
-            "Those that are not centres should only be named as partners"];
+            "List organisations that are not centres as partners only"];
         public string NameOnlyLabel(string member) => words[
             $"{member} skal bare nevnes som samarbeidspartner",
             $"{member} skal berre nemnast som samarbeidspartnar",
-            $"{member} should only be named as a partner"];
+            $"List {member} as a partner only"];
         public string SayWhen => words[
             "Skriv når den begynner og slutter.",
             "Skriv når han byrjar og sluttar.",
@@ -90,12 +90,12 @@ internal static class ActivityFormWords
         public string SayDateAndHours => words[
             "Skriv dato og klokkeslett.",
             "Skriv dato og klokkeslett.",
-            "Enter the date and the hours."];
+            "Enter the date and times."];
         public string DaysChangedMeanwhile => words[
             "Ingenting er lagret, for lista over dager er endret. Se over den, og skriv den nye tiden igjen.",
             "Ingenting er lagra, for lista over dagar er endra. Sjå over ho, og skriv den nye tida igjen.",
-            "Nothing is saved, because the list of days has changed. Check it, and enter the new time again."];
-        public string SayWhere => words["Velg hvor det er.", "Vel kvar det er.", "Choose where it is."];
+            "Nothing was saved, because someone has changed the list of days. Check it, and enter the new time again."];
+        public string SayWhere => words["Velg hvor det er.", "Vel kvar det er.", "Choose a location."];
         public string SayTown => words[
             "Hvilken by eller kommune er det i? Skriv den sist, slik: Biblioteket, Hamar.",
             "Kva by eller kommune er det i? Skriv namnet sist, slik: Biblioteket, Hamar.",
@@ -111,11 +111,11 @@ internal static class ActivityFormWords
         public string OnlineNeedsLink => words[
             "På nett kan ikke folk bare komme, for de trenger lenken. Velg «Meld deg på».",
             "På nett kan ikkje folk berre kome, for dei treng lenka. Vel «Meld deg på».",
-            "People cannot just come online, because they need the link. Choose ‘Sign up’."];
+            "An online activity cannot be a drop-in, because people need the link. Choose ‘Sign up’."];
         public string WalkInHasSignUp => words[
             "«Bare kom» har ingen påmelding. Velg «Meld deg på», eller tøm feltene under.",
             "«Berre kom» har inga påmelding. Vel «Meld deg på», eller tøm felta under.",
-            "‘Just come’ has no sign-up. Choose ‘Sign up’, or empty the fields below it."];
+            "‘Drop in’ has no sign-up. Choose ‘Sign up’, or clear the fields below it."];
         public string SignUpStaysOpen => words[
             "Noen har allerede meldt seg på. Påmeldingene gjelder fortsatt, og andre kan også melde seg på.",
             "Nokon har alt meldt seg på. Påmeldingane gjeld framleis, og andre kan òg melde seg på.",
@@ -123,16 +123,16 @@ internal static class ActivityFormWords
         public string PublishedMeanwhile => words[
             "Aktiviteten er publisert i mellomtiden, med et annet tidspunkt. Lagrer du nå, flytter du den.",
             "Aktiviteten er publisert i mellomtida, med eit anna tidspunkt. Lagrar du no, flyttar du han.",
-            "The activity has been published in the meantime, with another time. If you save now, you move it."];
+            "Someone has just published this activity with a different time. Saving now will reschedule it."];
         public string IsThisMeant => words["Stemmer dette?", "Stemmer dette?", "Is this right?"];
-        public string YesItIsMeant => words["Ja, det stemmer", "Ja, det stemmer", "Yes, it is right"];
+        public string YesItIsMeant => words["Ja, det stemmer", "Ja, det stemmer", "Yes, continue"];
         public string TimeIsOver => words[
             "Starten har allerede vært, så ingen kan melde seg på.",
             "Starten har alt vore, så ingen kan melde seg på.",
-            "The start has already passed, so nobody can sign up."];
+            "The start time has already passed, so nobody can sign up."];
         public string TownIsUnknown(string place) => words[
             $"Vi kjenner ingen norsk by i «{place}». Folk som søker på sted, finner ikke aktiviteten.",
             $"Vi kjenner ingen norsk by i «{place}». Folk som søkjer på stad, finn ikkje aktiviteten.",
-            $"We know no Norwegian town in ‘{place}’. People who search by place will not find the activity."];
+            $"We do not recognise a Norwegian town in ‘{place}’, so people who search by location will not find the activity."];
     }
 }

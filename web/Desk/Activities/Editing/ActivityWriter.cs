@@ -14,14 +14,38 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
     /// <summary>The button that says that something unusual is meant.</summary>
     public const string IsMeant = "stemmer";
 
+    public const string SessionOutside = "activity.session_outside";
+
     public async Task<Outcome<DeskResponse>> ValidateAndSave(
         SubmittedEdit edit,
         ActivityFormModel model,
         CancellationToken cancellation
     )
     {
-        var request = edit.MergedRequest;
         SubmittedActivityForm typed = new(edit, model);
+        var saved = await AskOrSave(edit, model, typed, cancellation);
+        if (saved.Refusal?.Code != SessionOutside || typed.Schedule.FindLineOutsideTimes() is not { } line)
+        {
+            return saved;
+        }
+
+        var words = edit.MergedRequest.Context.Words;
+        return DeskWords.InvalidInputRefusal(
+            $"{words.RefusalMessageFor(SessionOutside)} {words.LineOutsideActivity(line)}"
+        );
+    }
+
+    public static bool IsPostponedOrCancelled(ActivityView activity) =>
+        activity.State is ActivityState.Postponed or ActivityState.Cancelled;
+
+    private async Task<Outcome<DeskResponse>> AskOrSave(
+        SubmittedEdit edit,
+        ActivityFormModel model,
+        SubmittedActivityForm typed,
+        CancellationToken cancellation
+    )
+    {
+        var request = edit.MergedRequest;
         ActivityFormValidator mistakes = new(typed);
         var place = await mistakes.FindPlaceDoubt(cancellation);
         if (mistakes.DescribeErrors(place) is { Length: > 0 } wrong)
@@ -54,9 +78,6 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
 
         return await SaveChanges(edit, activity, typed, cancellation);
     }
-
-    public static bool IsPostponedOrCancelled(ActivityView activity) =>
-        activity.State is ActivityState.Postponed or ActivityState.Cancelled;
 
     private async Task<Outcome<DeskResponse>> SaveChanges(
         SubmittedEdit edit,

@@ -68,13 +68,14 @@ internal static class SaveResult
         {
             (ActivityState.Cancelled, ActivityButtons.Cancel) => ActivityMessages.Cancelled,
             (ActivityState.Postponed, ActivityButtons.Postpone) => ActivityMessages.Postponed,
-            (ActivityState.Cancelled or ActivityState.Postponed, _) => SharedMessages.Saved,
+            (ActivityState.Cancelled or ActivityState.Postponed, _) => ActivityMessages.ChangesSaved,
             (_, ActivityButtons.Cancel) when day is not null && !saved.Days.Contains(day.Value) =>
                 ActivityMessages.DayCancelled,
             (_, ActivityButtons.Postpone) => ActivityMessages.Rescheduled,
             (_, ActivityButtons.Resume) => ActivityMessages.Resumed,
             _ when ActivityForm.IsPublishRequest(request) => ActivityMessages.Published,
-            _ => SharedMessages.Saved,
+            (ActivityState.Proposed, _) => ActivityMessages.DraftSaved,
+            _ => ActivityMessages.ChangesSaved,
         };
     }
 }

@@ -98,7 +98,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                 cancellation
             );
             return shortened.Succeeded
-                ? DeskResponse.Redirect(request.Path, SharedMessages.Saved)
+                ? DeskResponse.Redirect(request.Path, ActivityMessages.WordsRemoved)
                 : await RenderOrganiserPage(request.WithError(shortened.Refusal), activity, [], cancellation);
         }
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Evaluations;
@@ -70,7 +69,7 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
         };
         var proposed = await grains.Activity(id).Propose(request.CreateCommand(), interview, cancellation);
         return proposed.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Activity(id), SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Activity(id), ActivityMessages.DraftSaved)
             : await Show(request.WithError(proposed.Refusal), cancellation);
     }
 }

@@ -12,15 +12,15 @@ internal static class ServiceEvaluationWords
         public string UsersEvaluateLead => words[
             "Brukerne snakker sammen i en gruppe, og dere leder samtalen.",
             "Brukarane snakkar saman i ei gruppe, og de leier samtalen.",
-            "The users talk in a group, and you lead the conversation."];
+            "Users share their experiences in a group discussion that you lead."];
         public string OnlyInvited => words[
             "Bare de som får lenka, finner samtalen.",
             "Berre dei som får lenkja, finn samtalen.",
-            "Only those who get the link can find the conversation."];
+            "Only people with the link can find the discussion."];
         public string ServiceSeesNobody => words[
             "Tjenesten får aldri vite hvem som deltar.",
             "Tenesta får aldri vite kven som deltek.",
-            "The service is never told who takes part."];
+            "The service never learns who takes part."];
         public string ReportAfterwards => words[
             "Skriv en sak med rapporten etterpå, og velg «Rapport» under «Er dette noe folk kan bruke lenge?». Når den er publisert, gir dere anbefalinger nederst på siden.",
             "Skriv ei sak med rapporten etterpå, og vel «Rapport» under «Er dette noko folk kan bruke lenge?». Når ho er publisert, gir de tilrådingar nedst på sida.",
@@ -29,18 +29,18 @@ internal static class ServiceEvaluationWords
         public string FiveAnswers => words[
             "Svar på spørreskjema vises først når minst fem har svart.",
             "Svar på spørjeskjema blir viste først når minst fem har svara.",
-            "Answers to a questionnaire are shown only when at least five have replied."];
+            "Questionnaire results are shown only once at least five people have responded."];
         public string WhichServiceAsked => words[
-            "Hvilken tjeneste gjelder det?", "Kva teneste gjeld det?", "Which service is it about?"];
+            "Hvilken tjeneste gjelder det?", "Kva teneste gjeld det?", "Which service will be evaluated?"];
         public string ServiceIsMissing => words[
             "Står ikke tjenesten her? Be dem som driver nettstedet, legge den til.",
             "Står ikkje tenesta her? Be dei som driv nettstaden, leggje ho til.",
-            "Is the service missing? Ask those who run the site to add it."];
-        public string BeginEvaluation => words["Lag samtalen", "Lag samtalen", "Create the conversation"];
-        public string GroupInterview => words["Gruppesamtale om", "Gruppesamtale om", "Group conversation about"];
+            "If the service is not listed, ask the operator to add it."];
+        public string BeginEvaluation => words["Lag samtalen", "Lag samtalen", "Create discussion"];
+        public string GroupInterview => words["Gruppesamtale om", "Gruppesamtale om", "Group discussion about"];
         public string GroupInterviewSummary => words[
             "Hva er bra, og hva bør bli bedre? Fortell det til andre som har brukt tjenesten.",
             "Kva er bra, og kva bør bli betre? Fortel det til andre som har brukt tenesta.",
-            "What is good, and what should be better? Tell others who have used the service."];
+            "What works well, and what could be better? Talk it over with others who have used the service."];
     }
 }

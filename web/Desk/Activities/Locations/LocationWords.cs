@@ -10,7 +10,7 @@ internal static class LocationWords
         public string UnclearMeans => words[
             "Åpne hver av disse. Si hvor det er, med by, og hvordan folk blir med. Til da kan de være vanskelige å finne.",
             "Opne kvar av desse. Sei kvar det er, med by, og korleis folk blir med. Til då kan dei vere vanskelege å finne.",
-            "Open each of these. Say where it is, with the town, and how people join. Until then they may be hard to find."];
+            "Open each one, and add its location, its town and how people join. Until then, they may be hard to find."];
         public string NotChosenYet => words["Ikke valgt", "Ikkje valt", "Not chosen"];
         public string InOurHouse => words["Hos oss", "Hos oss", "At our centre"];
         public string AtCentreLabel(string centre) => words[$"Hos {centre}", $"Hos {centre}", $"At {centre}"];
@@ -19,19 +19,19 @@ internal static class LocationWords
         public string RoomOrAddress => words[
             "Rom, eller adresse og by",
             "Rom, eller adresse og by",
-            "A room, or an address and town"];
+            "Room, or address and town"];
         public string SignUpUntil => words[
             "Siste dag for påmelding. Tomt betyr til det begynner",
             "Siste dag for påmelding. Tomt tyder til det byrjar",
-            "Last day to sign up. Empty means until it starts"];
+            "Sign-up deadline (leave empty to stay open until the start)"];
         public string SignUpOnOtherSite => words[
             "Nettadresse, hvis påmeldingen er et annet sted",
             "Nettadresse, om påmeldinga er ein annan stad",
-            "Web address, if people sign up somewhere else"];
+            "Sign-up page on another site (optional)"];
         public string SayWhereAndWho => words[
             "Si hvor det er, og hvem som kan komme",
             "Sei kvar det er, og kven som kan kome",
-            "Say where it is, and who can come"];
-        public string NothingIsUnclear => words["Alt er avklart.", "Alt er avklart.", "Everything is settled."];
+            "Add missing locations and joining details"];
+        public string NothingIsUnclear => words["Alt er avklart.", "Alt er avklart.", "Nothing is missing."];
     }
 }

@@ -14,10 +14,9 @@ internal static class HeadCountFields
 
     public static Field ToField(ActivityView activity, AttendanceMode mode, DeskWords words)
     {
-        var counted = activity.Counted?.Of(mode);
-        return mode == AttendanceMode.Physical
-            ? Field.Number(words.HeadCountInPerson, Physical, counted, min: 0, MostPeople)
-            : Field.Number(words.HeadCountOnline, Digital, counted, min: 0, MostPeople);
+        var label = activity.Pools.Length == 1 ? words.HowManyCame : words.HeadCountLabel(mode);
+        var name = mode == AttendanceMode.Physical ? Physical : Digital;
+        return Field.Number(label, name, activity.Counted?.Of(mode), min: 0, MostPeople);
     }
 
     public static bool AreCountsValid(DeskRequest request) =>

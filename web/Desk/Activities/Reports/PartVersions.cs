@@ -36,6 +36,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
         )
         {
             IsPublic = standing.IsReported,
+            AsksAboutNames = true,
             ListVersionsBefore = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, current.Version);

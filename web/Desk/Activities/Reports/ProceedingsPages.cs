@@ -4,10 +4,8 @@ using NetworkBackend.Proceedings;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Versions;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Reports;
@@ -69,36 +67,6 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         return PartId.TryFrom(id, out var part) ? part : PartId.Minutes;
     }
 
-    /// <summary>
-    /// The minutes and the group work, which are stored, and become public with the activity's report.
-    /// </summary>
-    public static async Task<TextsToPublish?> TextsPublishedWithReport(
-        DeskRequest request,
-        CancellationToken cancellation
-    )
-    {
-        if (request.PressedButton != ActivityButtons.PublishReport || request.RouteId<ActivityId>() is not { } id)
-        {
-            return null;
-        }
-
-        var proceedings = request.Context.Grains.Proceedings(id);
-        var parts = (await proceedings.GroupWork(request.By, cancellation))
-            .OrEmpty()
-            .Select(it => it.Id)
-            .Prepend(PartId.Minutes);
-        var found = await Task.WhenAll(parts.Select(it => proceedings.Get(request.By, it, null, cancellation)));
-        var texts = found
-            .Select(it => it.Value)
-            .OfType<PartView>()
-            .Select(part => new PublicText(
-                $"{part.Part.Title}\n\n{part.Text}",
-                part.Part.Title,
-                request.Context.Links.Activity(id).GroupNotes(ToUrlName(part.Part.Id))
-            ));
-        return new([.. texts], ExistingTexts: []);
-    }
-
     private async Task<ProceedingsFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
         if (
@@ -124,6 +92,7 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
             VersionFieldName = "fra-versjon",
             VersionHistoryKey = new(PartVersions.Name, id.Value, ToUrlName(part)),
             IsPublic = activity.State == ActivityState.Reported,
+            AsksAboutNames = true,
         };
         form.AddText(PartTextFields.Title, usualTitle.Length > 0 ? words.Title : words.Question, "tittel-tekst")
             .AddText(PartTextFields.Text, words.Text, "tekst-tekst", it => it with { Type = InputType.Editor });
@@ -151,7 +120,7 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
             var saved = await grains
                 .Proceedings(activity)
                 .Write(request.CreateCommand(), found.EditedPartId, (int)edit.ExpectedVersion, text, cancellation);
-            return saved.Select(_ => DeskResponse.Redirect(request.Path, SharedMessages.Saved));
+            return saved.Select(_ => DeskResponse.Redirect(request.Path, ActivityMessages.ChangesSaved));
         }
 
         var drafted = await grains
@@ -163,6 +132,8 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
                 text,
                 cancellation
             );
-        return drafted.Select(it => DeskResponse.Redirect(request.Context.Links.Update(it.Id), SharedMessages.Saved));
+        return drafted.Select(it =>
+            DeskResponse.Redirect(request.Context.Links.Update(it.Id), ActivityMessages.UpdateDrafted)
+        );
     }
 }

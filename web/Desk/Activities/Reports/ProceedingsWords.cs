@@ -1,3 +1,4 @@
+using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities.Reports;
@@ -7,32 +8,54 @@ internal static class ProceedingsWords
 {
     extension(DeskWords words)
     {
+        public string AfterTheActivity => words["Etter aktiviteten", "Etter aktiviteten", "After the activity"];
+        public string ReportingMeans => words[
+            "Alle kan lese rapporten, med gruppearbeid og resultatet av evalueringen. Skriv ikke navn på deltakere. Bilder legger du i en sak etterpå.",
+            "Alle kan lese rapporten, med gruppearbeid og resultatet av evalueringa. Skriv ikkje namn på deltakarar. Bilete legg du i ei sak etterpå.",
+            "Anyone can read the report, with any group work and evaluation results. Do not name participants. Photos go in an update afterwards."];
+        public string PublishedReport => words["Rapporten", "Rapporten", "Published report"];
+        public string PublishedReportMeans => words[
+            "Alle kan lese dette på nettstedet. Skriv ikke navn på deltakere.",
+            "Alle kan lese dette på nettstaden. Skriv ikkje namn på deltakarar.",
+            "Anyone can read this on the site. Do not name participants."];
+        public string HowManyCame => words["Hvor mange kom?", "Kor mange kom?", "How many came?"];
+        public string HeadCountLabel(AttendanceMode mode) => mode == AttendanceMode.Physical
+            ? words["Hvor mange møtte opp?", "Kor mange møtte opp?", "How many came in person?"]
+            : words["Hvor mange var med på nett?", "Kor mange var med på nett?", "How many joined online?"];
+        public string WhatHappened => words["Hva skjedde?", "Kva skjedde?", "What happened?"];
+        public string UpdateReport => words["Oppdater rapporten", "Oppdater rapporten", "Update report"];
+        public string PhotosInTheNews => words["Sak med bilder", "Sak med bilete", "Share it with photos"];
+        public string NewsFromReportMeans => words[
+            "Du får et utkast med teksten fra rapporten. Rapporten lenker til saken når den er publisert.",
+            "Du får eit utkast med teksten frå rapporten. Rapporten lenkjer til saka når ho er publisert.",
+            "Start an update from the report’s text. Once you publish the update, the report links to it."];
+        public string MakeNewsWithPhotos => words[
+            "Lag en sak med bilder", "Lag ei sak med bilete", "Create an update with photos"];
+        public string ContinueNewsDraft => words["Fortsett på saken", "Hald fram med saka", "Continue your draft"];
         public string Table => words["Bord", "Bord", "Table"];
         public string Question => words["Spørsmål", "Spørsmål", "Question"];
         public string GroupWork => words["Gruppearbeid", "Gruppearbeid", "Group work"];
         public string GroupWorkLead => words[
             "Lag et spørsmål, og skriv ned hva hvert bord sier. Det virker på telefon.",
             "Lag eit spørsmål, og skriv ned kva kvart bord seier. Det verkar på telefon.",
-            "Add a question, and write down what each table says. It works on a phone."];
+            "Add a question, then note what each table says."];
         public string ParticipantsReadThis => words[
             "Når aktiviteten har begynt, kan alle som har plass, lese det dere lagrer her. Alle andre kan lese det når rapporten er publisert.",
             "Når aktiviteten har byrja, kan alle som har plass, lese det de lagrar her. Alle andre kan lese det når rapporten er publisert.",
-            "Once the activity has started, everyone with a seat can read what you save here. Everyone else can when the report is published."];
+            "Participants can read this once the activity has started, and anyone can once the report is published."];
         public string EverybodyReadsThis => words[
             "Rapporten er publisert. Alle kan lese det dere lagrer her.",
             "Rapporten er publisert. Alle kan lese det de lagrar her.",
-            "The report is published. Anyone can read what you save here."];
-        public string NoHealthDetails => words[
-            "Skriv ikke hvem som sa noe om helsen sin eller livet sitt.",
-            "Skriv ikkje kven som sa noko om helsa si eller livet sitt.",
-            "Do not write who said something about their health or their life."];
-        public string NewQuestion => words["Nytt spørsmål", "Nytt spørsmål", "New question"];
-        public string NewTable => words["Nytt bord", "Nytt bord", "New table"];
+            "The report is published, so anyone can read what you save here."];
+        public string NameNoParticipants => words[
+            "Skriv ikke navn på deltakere.", "Skriv ikkje namn på deltakarar.", "Do not name participants."];
+        public string NewQuestion => words["Nytt spørsmål", "Nytt spørsmål", "Add question"];
+        public string NewTable => words["Nytt bord", "Nytt bord", "Add table"];
         public string MakeUpdateOfIt => words[
-            "Lag en sak av teksten", "Lag ei sak av teksten", "Make an update from the text"];
+            "Lag en sak av teksten", "Lag ei sak av teksten", "Create an update from this"];
         public string GroupWorkFollows => words[
             "Saken blir et utkast med referatet og gruppearbeidet. Blir det for langt, får den bare referatet.",
             "Saka blir eit utkast med referatet og gruppearbeidet. Blir det for langt, får ho berre referatet.",
-            "The update will be a draft with the minutes and the group work. If that is too long, it gets only the minutes."];
+            "The draft will include the minutes and the group work, or just the minutes if both would be too long."];
     }
 }

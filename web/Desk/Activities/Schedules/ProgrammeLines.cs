@@ -142,7 +142,7 @@ internal static class ProgrammeLines
     private static string FormatLine(ShownSession session, InterfaceWords words) =>
         FormatLine(NorwegianDates.ToLocal(session.Starts), NorwegianDates.ToLocal(session.Ends), session.Title, words);
 
-    private static string FormatLine(DateTime from, DateTime to, string title, InterfaceWords words)
+    public static string FormatLine(DateTime from, DateTime to, string title, InterfaceWords words)
     {
         var clocks = new[] { from, to }
             .Distinct()

@@ -7,7 +7,7 @@ namespace NetworkBackend.Web.Desk.Activities.Schedules;
 /// <summary>
 /// Reads a programme as people write it, or paste it from Word, Excel or an e-mail: <c>Kl. 10–11: Velkommen</c>,
 /// <c>10:00 Velkommen</c>, and dates such as <c>Onsdag</c>, <c>28. april</c>, <c>28.4.</c> or <c>Dag 2</c>, on a line
-/// of their own or before a time.
+/// of their own or before a time. Bullets and headings are skipped, and further columns follow the title.
 /// </summary>
 internal static partial class ProgrammeParser
 {
@@ -43,19 +43,23 @@ internal static partial class ProgrammeParser
     {
         List<(DateTime Starts, DateTime? Ends, string Title)> sessions = [];
         var day = starts.Date;
-        foreach (var line in text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+        var lines = text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        foreach (var (index, line) in lines.Index())
         {
-            var rest = line;
-            if (
-                LeadingDatePattern().Match(line) is { Success: true, Length: > 0 } date
+            var rest = DecorationPattern().Replace(line, "");
+
+            // Twice for "Dag 1 – søndag 31. januar".
+            while (
+                LeadingDatePattern().Match(rest) is { Success: true, Length: > 0 } date
                 && ParseDay(date, day, starts, ends, moved) is { } on
             )
             {
                 day = on;
-                rest = line[date.Length..];
+                rest = rest[date.Length..].TrimStart('-', '–', '—', ' ');
             }
 
-            if (rest.Length == 0)
+            var isHeading = index == 0 && lines.Length > 1 && !BeginsOrHasTimePattern().IsMatch(rest);
+            if (rest.Length == 0 || isHeading || HeaderRowPattern().IsMatch(rest))
             {
                 continue;
             }
@@ -64,7 +68,7 @@ internal static partial class ProgrammeParser
                 TimesAndTitlePattern().Match(rest) is not { Success: true } found
                 || ParseTime(found, "from") is not { } from
                 || (found.Groups["to"].Success && ParseTime(found, "to") is null)
-                || found.Groups["title"].Value.Trim() is not { Length: > 0 and <= LongestTitle } title
+                || JoinCells(found.Groups["title"].Value) is not { Length: > 0 and <= LongestTitle } title
             )
             {
                 return ([], line);
@@ -84,6 +88,12 @@ internal static partial class ProgrammeParser
                 .Select(it => (DateTime?)it.Starts)
                 .Min()
             ?? (ends.Date == from.Date && ends > from ? ends : from);
+    }
+
+    private static string JoinCells(string row)
+    {
+        var cells = row.Split('\t', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return string.Concat(string.Join(", ", cells).Select(it => char.IsControl(it) ? ' ' : it)).Trim();
     }
 
     private static DateTime? ParseDay(Match date, DateTime current, DateTime starts, DateTime ends, TimeSpan moved)
@@ -150,6 +160,24 @@ internal static partial class ProgrammeParser
 
     private const string DayAndMonth = $"(?:{NorwegianDate}|{EnglishDate}|{NumericDate})";
 
+    /// <summary>A bullet, a list's number before a time, and the word "Program" before a date or nothing.</summary>
+    [GeneratedRegex(
+        @"^(?:[-*•·◦▪‣–—#\uF0B7\uF0A7]+\s*|o\t|\d{1,2}[.)]\s+(?=(?:kl\.?\s*)?\d{1,2}[.:]\d\d\b(?!\.)))?(?:program(?:me)?\b(?:\s+for\b)?[\s:]*)?",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex DecorationPattern();
+
+    /// <summary>A first line with a time is meant as a session, and must not be skipped as a heading.</summary>
+    [GeneratedRegex(@"^\d|\d[.:]\d\d|\bkl(?:okk[ae]n?|\.)?\s*\d", RegexOptions.IgnoreCase)]
+    private static partial Regex BeginsOrHasTimePattern();
+
+    /// <summary>The first row of a table, such as "Tid, Tema, Ved".</summary>
+    [GeneratedRegex(
+        @"^(?:tid(?:spunkt)?|klokke(?:slett)?|kl\.?|når|fr[aå]|start|dato|time|from|date)\s*\t\D*$",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex HeaderRowPattern();
+
     /// <summary>A date at the beginning of a line.</summary>
     [GeneratedRegex(
         @"^(?:da[gy]\s+(?<number>[1-9]\d?)\b|(?<weekday>(?:man|mån|tirs|tys|ons|tors|fre|lør|laur|søn|sun)dag"
@@ -166,7 +194,7 @@ internal static partial class ProgrammeParser
     /// A time or two, and the title. A single time needs minutes or "kl.", because a title can begin with a number.
     /// </summary>
     [GeneratedRegex(
-        @"^(?:(?:kl\.?|klokk[ae]n?)\s*)?(?:(?<from>\d{1,2}(?:[.:]?[0-5]\d)?)(?:\s*(?:[-–—]|\b(?:til|to)\b)\s*(?:kl\.?\s*)?(?<to>\d{1,2}(?:[.:]?[0-5]\d)?)|\s*\t\s*(?<to>\d{1,2}[.:][0-5]\d))|(?<from>\d{1,2}[.:][0-5]\d)|(?<=kl\.?\s*)(?<from>\d{1,2}))(?:\s*[:;,–-]\s*|\s+)(?<title>.*\p{L}.*)$",
+        @"^(?:ca\.?\s*)?(?:(?:kl\.?|klokk[ae]n?)\s*)?(?:(?<from>\d{1,2}(?:[.:]?[0-5]\d)?)(?:\s*(?:[-–—]|\b(?:til|to)\b)\s*(?:kl\.?\s*)?(?<to>\d{1,2}(?:[.:]?[0-5]\d)?)|\s+(?<to>\d{1,2}[.:][0-5]\d))|(?<from>\d{1,2}[.:][0-5]\d)|(?<=kl\.?\s*)(?<from>\d{1,2}))(?:\s*[:;,–-]\s*|\s+)(?<title>.*\p{L}.*)$",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
     )]
     private static partial Regex TimesAndTitlePattern();

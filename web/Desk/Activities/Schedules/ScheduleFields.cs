@@ -164,6 +164,16 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
         );
     }
 
+    /// <summary>The first line of the programme that is before the start or after the end; null for none.</summary>
+    public string? FindLineOutsideTimes()
+    {
+        var sessions = ReadProgramme().Sessions ?? [];
+        var outside = sessions.FirstOrDefault(it => it.Starts.Local < Start || it.Ends.Local > End);
+        return outside is { Starts.Local: { } from, Ends.Local: { } to }
+            ? ProgrammeLines.FormatLine(from, to, outside.Title, request.Context.Words)
+            : null;
+    }
+
     /// <summary>As an input has it, without seconds.</summary>
     private static DateTime? ToLocalMinute(DateTimeOffset? at) =>
         at is { } time ? NorwegianDates.ToLocal(time.AddTicks(-(time.Ticks % TimeSpan.TicksPerMinute))) : null;

@@ -34,7 +34,7 @@ public class AnsweringQuestions(RunningGateway gateway)
         using var ola = await SignUp("Ola", ("mat", "glutenfritt"));
         using var again = await SignUp("Ola", ("mat", "Nøtteallergi"));
         string[] Summary() =>
-            [.. organiser.Page.QuerySelectorAll("main > ul:not(.tasks) > li").Select(it => it.TextContent)];
+            [.. organiser.Page.QuerySelectorAll(".attendance .needs li").Select(it => it.TextContent)];
         await organiser.Open($"{path}/folk");
         Assert.Equal(["Mat: Glutenfritt (2) · Nøtteallergi", "Overnatting: 2 personer, 2 har ikke svart"], Summary());
         Assert.Contains(

@@ -191,11 +191,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         organiser.Shows($"({other})");
         await organiser.Press("Velg torsdag 19. februar 2099 kl. 18");
 
-        Assert.Contains(
-            "torsdag 19. februar 2099 kl. 18",
-            organiser.Page.QuerySelector(".lead")!.TextContent,
-            StringComparison.Ordinal
-        );
+        Assert.Matches(@"Torsdag 19\. februar 2099\D*18", organiser.Page.QuerySelector(".facts")!.TextContent);
     }
 
     [Fact]
@@ -221,15 +217,11 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         await organiser.Open(path);
         await organiser.PublishActivity(("fra", "2026-01-10T18:00"), ("til", "2026-01-10T20:00"));
         await organiser.Press("Ja, det stemmer");
-        organiser.Shows("0 kommer");
-        await organiser.Press("Aktiviteten er gjennomført");
-        organiser.Shows("0 var påmeldt");
+        organiser.Shows("0 påmeldt");
         await organiser.Follow("Hvem kom?");
         Assert.Equal("Hvem kom?", organiser.Page.QuerySelector("h1")!.TextContent);
-        await organiser.Open($"{path}/referat");
-        await organiser.Press("Lagre", ("tittel-tekst", "Referat"), ("tekst-tekst", "Vi snakket om håp."));
         await organiser.Open(path);
-        await organiser.Press("Publiser rapporten");
+        await organiser.Press("Publiser rapporten", ("tekst-tekst", "Vi snakket om håp."));
 
         await organiser.Open($"/aktiviteter/{path.Split('/')[^1]}");
         organiser.Shows("Last ned rapporten");
@@ -299,7 +291,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
 
         Assert.Contains(
             "20. februar 2099",
-            organiser.Page.QuerySelector(".lead")!.TextContent,
+            organiser.Page.QuerySelector(".facts")!.TextContent,
             StringComparison.Ordinal
         );
         Assert.Equal("10.00–11.00 Velkommen", organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim());

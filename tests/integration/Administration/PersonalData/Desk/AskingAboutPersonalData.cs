@@ -139,17 +139,13 @@ public class AskingAboutPersonalData(RunningGateway gateway)
         await organiser.PublishActivity(("om", "Vi drikker kaffe."));
         await organiser.Press("Ja, det stemmer");
         var path = organiser.Path;
-        await organiser.Press("Aktiviteten er gjennomført");
-        await organiser.Open($"{path}/referat");
-        await organiser.Press("Lagre", ("tekst-tekst", Diagnosis));
-        await organiser.Open(path);
+        await organiser.Press("Lagre utkastet", ("tekst-tekst", Diagnosis));
+        organiser.ShowsNo(Question);
 
         await organiser.Press("Publiser rapporten");
         organiser.Shows(Question);
-        await organiser.Follow("Rett teksten");
-        await organiser.Press("Lagre", ("tekst-tekst", "Vi drakk kaffe."));
-        await organiser.Open(path);
-        await organiser.Press("Publiser rapporten");
+        await organiser.Press("Rett teksten");
+        await organiser.Press("Publiser rapporten", ("tekst-tekst", "Vi drakk kaffe."));
         organiser.ShowsNo(Question);
         await organiser.Open($"{path}/referat");
         await organiser.Press("Lagre", ("tekst-tekst", Diagnosis));

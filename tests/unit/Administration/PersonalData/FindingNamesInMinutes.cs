@@ -1,0 +1,86 @@
+using System.Text.RegularExpressions;
+using NetworkBackend.Shared.PersonalData;
+
+namespace NetworkBackend.Tests.PersonalData;
+
+/// <summary>Thirty invented minutes, in Bokmål and then Nynorsk. Brackets mark the people that they name.</summary>
+public partial class FindingNamesInMinutes
+{
+    private static readonly string[] minutes =
+    [
+        "Til stede: [Torunn Vikesland] og [Geir Aslaksen].\nVi ble enige om å møtes igjen i mars.",
+        "**Til stede:** [Kari], [Ola], [Amina] og [Per]\n\nSak 1: Turen til Sjusjøen er flyttet.",
+        "## Deltakere\n\n- [Liv Berg]\n- [Hamid Rahimi]\n- [Tone]\n\n## Saker\n\nVi planla sommerfesten.",
+        "Tilstede: [anne], [jon] og [siri]\nReferent: [Marit Holm]",
+        "Møte i brukerrådet 4. mars. Til stede var [Eva Lund], [Knut] og [Zahra]. Vi gikk gjennom budsjettet.",
+        "Deltakere: 14 personer fra tre sentre.\n\nVi snakket om bolig og arbeid.",
+        "Vi var tolv rundt bålet. Suppa var god, og alle kom seg hjem før det ble mørkt.",
+        "Etter lunsj fortalte [Solveig Nygård] om tiden uten bolig. Mange kjente seg igjen.",
+        "[Bjørn Tveit] ønsket velkommen. Så tok [Ingrid] over og ledet gruppene.",
+        "Til stede:\n[Nils Moen]\n[Åse Strand]\n[Yusuf]\n\nMøtet begynte klokka seks.",
+        "Til stede: [Per Olsen] (leder), [Randi Vik] (referent)\nForfall: [Trond]",
+        "Samlingen var på Sagatun Brukerstyrt Senter. NAV Hamar og Mental Helse hadde stand.",
+        "Vi så filmen Veien Hjem og gikk tur langs Mjøsa. Neste gang drar vi til Domkirkeodden.",
+        "Deltagere: [K. Hansen], [M. Lie] og [T. Ås]",
+        "Takk til [Oddny Brattli] for vaflene, og til [Wiktor Kowalczyk] som kjørte bussen.",
+        "[Gunnhild Rønningen] leste dikt. Etterpå sang vi sammen.",
+        "Frammøtte: [Line]; [Stian]; [Mona]. Ingen saker til eventuelt.",
+        "Gruppe 1 ([Hege], [Tor] og [Ali]) ønsket lengre åpningstid. Gruppe 2 ville ha flere turer.",
+        "Til stades: [Sigrid Hovland] og [Olav Myklebust].\nMe vart samde om å møtast att i mai.",
+        "**Deltakarar**\n\n1. [Brita Sæle]\n2. [Jostein]\n3. [Fatima Noor]\n\nSak 1: Haustturen",
+        "Til stades var [Gro], [Håvard] og [Eli]. Me drøfta opningstidene.",
+        "Me var ni stykke på tur til Skåla. Vêret var godt, og ingen datt.",
+        "Etter kaffien fortalde [Ragnhild Fjørtoft] om vegen tilbake til arbeid.",
+        "Deltakarar: 20 personar.\n\nHelse Førde og Sunnfjord kommune orienterte om tilbodet.",
+        "Til stades på møtet: [Arne Kvamme], [Turid],\n[Leif Øen] og [Sunniva]\n\nSakene vart utsette.",
+        "[Kjersti Aarset] opna samlinga. Ordførar [Jan Erik Dale] helsa frå kommunen.",
+        "Desse var med: [Aud], [Magne] og [Samira]. Me laga middag saman.",
+        "Tilstades: [Oddvar] / [Guri] / [Njål]\nMeldt forfall: [Vigdis Eide]",
+        "Kurset Mitt Liv held fram til våren. Me møtest på Gamle Posten i Volda.",
+        "Referat frå dialogmøtet\n\nTil stades:\n\n* [Tordis Haugen], brukarrepresentant\n* [Dawit Tesfay]\n\nMe snakka om pårørande.",
+    ];
+
+    [Fact]
+    public void only_the_known_names_are_missed()
+    {
+        var missed = minutes.SelectMany(it => NamesIn(it).Where(name => !FindIn(it).Any(name.Overlaps)));
+
+        Assert.Equal(
+            "Ingrid, Gunnhild Rønningen, Hege, Tor, Ali, Aud, Magne, Samira",
+            string.Join(", ", missed.Select(it => it.Text))
+        );
+    }
+
+    [Fact]
+    public void only_the_known_false_alarms_are_raised()
+    {
+        var alarms = minutes.SelectMany(it => FindIn(it).Where(found => !NamesIn(it).Any(found.Overlaps)));
+
+        Assert.Equal("Mitt Liv, brukarrepresentant", string.Join(", ", alarms.Select(it => it.Text)));
+    }
+
+    [Fact]
+    public void other_texts_are_not_searched_for_names() =>
+        Assert.Empty(PersonalDataCheck.FindPassages("Til stede: Kari Hansen og Ola", isNews: true));
+
+    private static IEnumerable<Passage> FindIn(string marked)
+    {
+        var text = marked.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
+        var found = PersonalDataCheck.FindPassages(text, isNews: true, findsNames: true);
+        return found.Select(it => new Passage(it.Passage.From, text[it.Passage.From..it.Passage.To]));
+    }
+
+    /// <summary>The positions are those in the text without brackets.</summary>
+    private static IEnumerable<Passage> NamesIn(string marked) =>
+        MarkedName()
+            .Matches(marked)
+            .Select((name, earlier) => new Passage(name.Index - (2 * earlier), name.Value[1..^1]));
+
+    [GeneratedRegex(@"\[.*?\]")]
+    private static partial Regex MarkedName();
+
+    private sealed record Passage(int From, string Text)
+    {
+        public bool Overlaps(Passage other) => From < other.From + other.Text.Length && other.From < From + Text.Length;
+    }
+}

@@ -1,0 +1,80 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Proceedings;
+using NetworkBackend.Web.Activities;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.PersonalData;
+
+namespace NetworkBackend.Web.Desk.Activities.Reports;
+
+/// <summary>The fields of an activity's report: the head count, and the minutes.</summary>
+internal static class ReportForm
+{
+    public const string Text = "tekst-tekst";
+
+    /// <summary>True from the start of the last day on, unless the activity is postponed or cancelled.</summary>
+    public static bool IsDue(ActivityView activity, DateTimeOffset now) =>
+        activity.State switch
+        {
+            ActivityState.Held or ActivityState.Reported => true,
+            ActivityState.Confirmed or ActivityState.Open or ActivityState.Full => activity.LastStart <= now,
+            _ => false,
+        };
+
+    public static bool IsSentWith(DeskRequest request) =>
+        request.HasField(Text)
+        || request.PressedButton
+            is ActivityButtons.MarkHeld
+                or ActivityButtons.SaveCount
+                or ActivityButtons.PublishReport;
+
+    public static async Task<Form<PartText>> Load(
+        DeskRequest request,
+        ActivityView activity,
+        CancellationToken cancellation
+    )
+    {
+        var words = request.Context.Words;
+        var proceedings = request.Context.Grains.Proceedings(activity.Id);
+        var minutes = (await proceedings.Get(request.By, PartId.Minutes, version: null, cancellation)).Value;
+        var isPublic = activity.State == ActivityState.Reported;
+        var publishes = !isPublic && request.PressedButton == ActivityButtons.PublishReport;
+        Form<PartText> form = new(new PartText(minutes?.Part.Title ?? words.Minutes, minutes?.Text ?? ""))
+        {
+            StoredVersion = minutes?.Part.Version ?? 0,
+            VersionFieldName = "fra-versjon",
+            VersionHistoryKey = new(PartVersions.Name, activity.Id.Value, ProceedingsPages.ToUrlName(PartId.Minutes)),
+            IsPublic = isPublic,
+            IsPublicAfter = _ => isPublic || publishes,
+            AsksAboutNames = true,
+            AlsoPublishedTexts = publishes ? await ReadOtherTexts(request, activity.Id, minutes, cancellation) : [],
+        };
+        return form.AddFields(activity.Pools.Select(pool => HeadCountFields.ToField(activity, pool.Mode, words)))
+            .AddText(PartTextFields.Text, words.WhatHappened, Text, it => it with { Type = InputType.Editor });
+    }
+
+    /// <summary>The title of the minutes and the group work, which have pages of their own.</summary>
+    private static async Task<ImmutableArray<PublicText>> ReadOtherTexts(
+        DeskRequest request,
+        ActivityId id,
+        PartView? minutes,
+        CancellationToken cancellation
+    )
+    {
+        var parts = await request.Context.Grains.Proceedings(id).ReadGroupWork(request.By, cancellation);
+        if (minutes is not null)
+        {
+            parts = parts.Insert(0, minutes with { Text = "" });
+        }
+
+        var links = request.Context.Links.Activity(id);
+        return
+        [
+            .. parts.Select(it => new PublicText(
+                $"{it.Part.Title}\n\n{it.Text}",
+                it.Part.Title,
+                links.GroupNotes(ProceedingsPages.ToUrlName(it.Part.Id))
+            )),
+        ];
+    }
+}

@@ -1,0 +1,107 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Proceedings;
+using NetworkBackend.Web.Desk.Activities.Editing;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Offerings;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Activities.Reports;
+
+/// <summary>The organisers' page, when the form of its report is the one that was sent.</summary>
+public sealed record ReportFormModel(ActivityFormModel Page, Form<PartText> Form) : IFormModel<PartText>;
+
+/// <summary>Saves the minutes, marks the activity as held with its head count, and publishes the report.</summary>
+/// <remarks>
+/// Publishing comes last, so an interruption leaves a draft, and the same form can be sent again.
+/// </remarks>
+internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
+{
+    public async Task<Outcome<DeskResponse>> Save(
+        SubmittedEdit edit,
+        ReportFormModel model,
+        CancellationToken cancellation
+    )
+    {
+        var request = edit.MergedRequest;
+        var activity = model.Page.Activity!;
+        if (!HeadCountFields.AreCountsValid(request))
+        {
+            return DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople);
+        }
+
+        // Not the caller's token after the first step: a browser that leaves must not stop the form halfway.
+        var refusal = await SaveMinutes(edit, model, cancellation)
+            ?? await MarkAsHeld(request, activity)
+            ?? await PublishIfAsked(request, activity.Id);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        await grains.Mailer.LookNow(cancellation);
+        return DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), SuccessMessageFor(request, activity));
+    }
+
+    private static DeskMessage SuccessMessageFor(DeskRequest request, ActivityView before) =>
+        (request.PressedButton, before.State) switch
+        {
+            (ActivityButtons.PublishReport, _) => ActivityMessages.ReportPublished,
+            (_, ActivityState.Reported) => ActivityMessages.ReportUpdated,
+            _ => ActivityMessages.ReportSaved,
+        };
+
+    private async Task<Refusal?> SaveMinutes(SubmittedEdit edit, ReportFormModel model, CancellationToken cancellation)
+    {
+        var request = edit.MergedRequest;
+        var hasConflicts = !request.Context.MergeConflicts.IsEmpty;
+        if (!hasConflicts && !request.ErasesEarlierVersions && !model.Form[ReportForm.Text].IsChangedIn(request))
+        {
+            return null;
+        }
+
+        var text = model.Form.ApplySubmittedChanges(request) with { ErasesEarlier = request.ErasesEarlierVersions };
+        var written = await grains
+            .Proceedings(model.Page.Activity!.Id)
+            .Write(request.CreateCommand(), PartId.Minutes, (int)edit.ExpectedVersion, text, cancellation);
+        return written.Refusal;
+    }
+
+    private async Task<Refusal?> MarkAsHeld(DeskRequest request, ActivityView activity)
+    {
+        var counted = HeadCountFields.Read(request);
+        var isUncounted = counted is { Physical: null, Digital: null } && activity.Counted is null;
+
+        // Notes that are taken during an activity must not end it, which would thank its participants.
+        var isTakingNotes =
+            isUncounted
+            && !activity.IsOver(request.Context.Site.Now)
+            && request.PressedButton != ActivityButtons.PublishReport
+            && request.ReadTextOrNull(ReportForm.Text) is not null;
+        if (isTakingNotes)
+        {
+            return null;
+        }
+
+        var held = await grains
+            .Activity(activity.Id)
+            .HoldAndAsk(
+                request.CreateCommand("held"),
+                basedOn: null,
+                isUncounted ? null : counted,
+                CancellationToken.None
+            );
+        return held.Refusal;
+    }
+
+    private async Task<Refusal?> PublishIfAsked(DeskRequest request, ActivityId id)
+    {
+        if (request.PressedButton != ActivityButtons.PublishReport)
+        {
+            return null;
+        }
+
+        var reported = await grains.Activity(id).Report(request.CreateCommand("report"), null, CancellationToken.None);
+        return reported.Refusal;
+    }
+}
