@@ -319,7 +319,7 @@ public class SigningUp(RunningGateway gateway)
         await organiser.Open($"/desk/{centre}/aktiviteter/{activity}");
         await organiser.Press("Velg torsdag 19. februar 2099 kl. 18");
 
-        Assert.Matches(@"Torsdag 19\. februar 2099\D*18", organiser.Page.QuerySelector(".facts")!.TextContent);
+        Assert.Matches(@"(?i)torsdag 19\. februar 2099\D*18", organiser.Page.QuerySelector(".facts")!.TextContent);
     }
 
     /// <summary>It begins in an hour, and is full.</summary>

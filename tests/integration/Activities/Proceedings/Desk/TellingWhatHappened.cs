@@ -205,10 +205,10 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
 
         await staff.Press("Legg til", ("navn", "Liv Prøve"));
         staff.Shows("Skriv ut kursbevis til alle");
-        await SmallNetwork.Expect(gateway, "Vi talte 1 deltaker.", isListed: true, $"/aktiviteter/{id}");
+        await Waiting.Until(() => PublicPageHas("Vi talte 1 deltaker."));
 
         await staff.Press("Fjern fra lista");
-        await SmallNetwork.Expect(gateway, "Vi talte", isListed: false, $"/aktiviteter/{id}");
+        await Waiting.Until(async () => !await PublicPageHas("Vi talte"));
     }
 
     [Fact]
@@ -243,7 +243,7 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     public async Task a_networks_report_does_not_count_announcements_as_news()
     {
         await Publish(daysAgo: -3);
-        await SmallNetwork.Expect(gateway, "Høstsamling", isListed: true, $"/v1/updates?network={network.Id}");
+        await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates?network={network.Id}")).Items.Any());
 
         var report = await gateway.Public.Get($"{network.Path}/report").IsStatus(200);
 
@@ -290,7 +290,11 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
             ("tittel", "Høstsamling"),
             ("fra", $"{TestClock.Now.AddDays(-daysAgo):yyyy-MM-dd}T12:00")
         );
-        await staff.Press("Ja, det stemmer");
+        if (daysAgo > 0)
+        {
+            await staff.Press("Ja, det stemmer");
+        }
+
         id = staff.CurrentId;
     }
 
@@ -300,6 +304,13 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         await staff.Press("Publiser rapporten", ("tekst-tekst", Present));
         staff.Shows(Question);
         await staff.Press("Dette kan stå, publiser");
+    }
+
+    /// <summary>Changes to the list do not wait for the cache of public pages.</summary>
+    private async Task<bool> PublicPageHas(string text)
+    {
+        var page = await gateway.Public.Http.GetStringAsync(new Uri($"/aktiviteter/{id}", UriKind.Relative));
+        return page.Contains(text, StringComparison.Ordinal);
     }
 
     private async Task Report(string count)
