@@ -30,17 +30,7 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
     {
         options.EnsureDatabaseExists();
         secrets.DemandJournalKey();
-        var copy = Path.Combine(folder, DataFiles.Sqlite);
-        await PrivateFile.Open(copy, FileMode.CreateNew).DisposeAsync();
-        await using (var database = CreateDatabaseClient(options with { IsReadOnly = true }))
-        {
-            using PreparedConnection connection = new(
-                database.ConnectionString,
-                SqliteDialect.ConnectionPragmas(options with { IsReadOnly = true })
-            );
-            connection.Execute(Statement.Of($"VACUUM INTO {copy}"));
-        }
-
+        await CopyWithoutRemains(options.DataFolder, Path.Combine(folder, DataFiles.Sqlite));
         await using var copied = CreateDatabaseClient(options with { IsReadOnly = true, DataFolder = folder });
         return (
             await copied.Read(new Statement($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation)
@@ -73,7 +63,9 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         {
             var file = Path.Combine(scratch, DataFiles.Sqlite);
             var name = Guid.NewGuid().ToString("N");
-            await CopyFile(Path.Combine(backup, DataFiles.Sqlite), file, cancellation);
+
+            // Not byte for byte, because the backups of earlier releases have remains.
+            await CopyWithoutRemains(backup, file);
             arrival.CopyAnchors(scratch);
             if (arrival.JournalKey is { } key)
             {
@@ -103,11 +95,18 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         }
     }
 
-    private static async Task CopyFile(string from, string to, CancellationToken cancellation)
+    /// <summary>
+    /// Without <c>secure_delete</c>, the first page of a growing table keeps a copy of the rows that move out of it,
+    /// and no later erasure would reach that copy.
+    /// </summary>
+    private async Task CopyWithoutRemains(string fromFolder, string toFile)
     {
-        await using var source = File.OpenRead(from);
-        await using var target = PrivateFile.Open(to, FileMode.CreateNew);
-        await source.CopyToAsync(target, cancellation);
+        await PrivateFile.Open(toFile, FileMode.CreateNew).DisposeAsync();
+        var source = options with { IsReadOnly = true, DataFolder = fromFolder };
+        await using var database = CreateDatabaseClient(source);
+        var settings = $"{SqliteDialect.ConnectionPragmas(source)} PRAGMA secure_delete = ON;";
+        using PreparedConnection connection = new(database.UnpooledConnectionString, settings);
+        connection.Execute(Statement.Of($"VACUUM INTO {toFile}"));
     }
 
     private async Task WriteRestoreName(string folder, string name)

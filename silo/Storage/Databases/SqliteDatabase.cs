@@ -50,7 +50,7 @@ internal sealed partial class SqliteDatabase : IDatabase
     /// The connection string for the connections of this class. The driver's pool keeps the settings of a closed
     /// connection, so a writer could get a read-only one.
     /// </summary>
-    private string UnpooledConnectionString =>
+    public string UnpooledConnectionString =>
         new SqliteConnectionStringBuilder(ConnectionString) { Pooling = false }.ToString();
 
     public string Dialect => "sqlite";
