@@ -36,9 +36,14 @@ public sealed partial record Authority(OrganisationId Organisation, Role Role);
 
 /// <summary>A person's role in an organisation, and which of their credentials count there.</summary>
 /// <param name="Generation">The number that new credentials carry. It rises whenever the earlier sign-ins end.</param>
-/// <param name="OldestGeneration">API keys and door links with a lower number have ended.</param>
+/// <param name="OldestGeneration">API keys with a lower number have ended.</param>
 [GenerateSerializer, Immutable, Alias("person-access")]
-public sealed partial record PersonAccess(Role Role, int Generation, int OldestGeneration);
+public sealed partial record PersonAccess(Role Role, int Generation, int OldestGeneration)
+{
+    /// <summary>How often an editor's or leader's role was lowered to a reader's. Each time ends door links.</summary>
+    [Id(0)]
+    public int Demotions { get; init; }
+}
 
 /// <summary>A person's account in one organisation.</summary>
 [GenerateSerializer, Immutable, Alias("staff-account")]

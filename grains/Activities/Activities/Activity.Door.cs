@@ -22,6 +22,10 @@ internal sealed record DoorLinkKey(
     int? Generation = null
 )
 {
+    /// <summary>The person's <see cref="PersonAccess.Demotions"/>; null in links of earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Demotions { get; init; }
+
     /// <summary>Whoever made the link, for the audit log.</summary>
     [JsonIgnore]
     public string MakerId => Person?.Value ?? Key?.Value ?? "an operator";
@@ -33,6 +37,13 @@ internal sealed record DoorLinkKey(
         {
             Generation = Generation ?? 0,
         };
+
+    /// <summary>True while its maker has been an editor or leader without a break. A returned role is a new one.</summary>
+    public bool IsBackedBy(PersonAccess maker)
+    {
+        var hasEnded = (Generation ?? 0) < maker.Generation || Demotions < maker.Demotions;
+        return maker.Role >= Role.Editor && !hasEnded;
+    }
 }
 
 /// <summary>The link with which volunteers record attendance.</summary>
@@ -56,7 +67,7 @@ internal sealed partial record Activity
     public bool IsCheckInOpen(DateTimeOffset now) =>
         Halt == ActivityHaltState.None && Schedule.HasBegun(now + DoorsOpenBefore) && !(DoorLinkExpiresAt <= now);
 
-    public Decision<ActivityEvent> MakeDoorLink(Caller by, string id, DateTimeOffset now)
+    public Decision<ActivityEvent> MakeDoorLink(Caller by, string id, DateTimeOffset now, int? demotions = null)
     {
         var refusal = CheckIsOrganiser(by)
             ?? (DoorLinkExpiresAt <= now ? ActivityRefusals.IsOver : null)
@@ -66,9 +77,8 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        return new DoorLinkMade(
-            new DoorLinkKey(id, by.Person, by.Organisation, by.Person is null ? by.Key : null, by.Generation)
-        );
+        DoorLinkKey link = new(id, by.Person, by.Organisation, by.Person is null ? by.Key : null, by.Generation);
+        return new DoorLinkMade(link with { Demotions = demotions });
     }
 
     public Decision<ActivityEvent> WithdrawDoorLink(Caller by)

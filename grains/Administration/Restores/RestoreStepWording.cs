@@ -29,6 +29,11 @@ internal static class RestoreStepWording
                 "Innloggingar frå ei tidlegare rolle",
                 "Sign-ins from an earlier role"
             ],
+            "door-links-ended" => say[
+                "Lenker til døra fra en tidligere rolle",
+                "Lenker til døra frå ei tidlegare rolle",
+                "Door links from an earlier role"
+            ],
             "signed-out-everywhere" => say[
                 "Kolleger som ble logget ut overalt",
                 "Kollegaer som vart logga ut overalt",

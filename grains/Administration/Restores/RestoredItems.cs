@@ -73,6 +73,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
         step.Kind switch
         {
             "role-removed"
+            or "door-links-ended"
             or "consent-ended"
             or "invitation-ended"
             or "organiser-left"

@@ -12,12 +12,15 @@ namespace NetworkBackend.Persons;
 internal sealed record CredentialGenerations(OrganisationId Organisation)
 {
     /// <summary>
-    /// The generation of new credentials. Sessions, passkeys and sign-in links count only in this one.
+    /// The generation of new credentials. Sessions, passkeys, sign-in links and door links count only in this one.
     /// </summary>
     public int Current { get; init; }
 
-    /// <summary>The oldest generation whose API keys and door links count.</summary>
+    /// <summary>The oldest generation whose API keys count.</summary>
     public int Oldest { get; init; }
+
+    /// <inheritdoc cref="PersonAccess.Demotions"/>
+    public int Demotions { get; init; }
 
     /// <summary>The session that ended all others. It outlasts its generation and its sign-in address.</summary>
     public KeyId? KeptSession { get; init; }

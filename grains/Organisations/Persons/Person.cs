@@ -41,7 +41,7 @@ internal sealed record SignInAddressConfirmed(SignInAddress Address) : PersonEve
 
 internal sealed record SignInAddressRevoked(OrganisationId Organisation) : PersonEvent;
 
-/// <summary>Keeps the sessions, passkeys and sign-in links of an ended role from returning with it.</summary>
+/// <summary>Keeps the sessions, passkeys, sign-in links and door links of an ended role from returning.</summary>
 /// <remarks>Recorded when the role returns, so that it also covers roles that ended in earlier releases.</remarks>
 internal sealed record SignInsEnded(OrganisationId Organisation) : PersonEvent;
 
@@ -82,7 +82,7 @@ internal sealed record Person
     public PersonAccess AccessTo(OrganisationId organisation)
     {
         var generations = CredentialGenerationsAt(organisation);
-        return new(RoleFor(organisation), generations.Current, generations.Oldest);
+        return new(RoleFor(organisation), generations.Current, generations.Oldest) { Demotions = generations.Demotions };
     }
 
     /// <summary>The access that a key in the person's name gives.</summary>
@@ -382,6 +382,7 @@ internal sealed record Person
             {
                 Authorities = [.. AuthoritiesOutside(granted.Organisation), new(granted.Organisation, granted.Role)],
                 FormerOrganisations = FormerOrganisations.Remove(granted.Organisation),
+                Generations = GenerationsAfter(granted),
             },
             AuthorityRevoked revoked => this with
             {
@@ -419,6 +420,13 @@ internal sealed record Person
 
     private CredentialGenerations CredentialGenerationsAt(OrganisationId organisation) =>
         Generations.FirstOrDefault(it => it.Organisation == organisation) ?? new(organisation);
+
+    private ImmutableArray<CredentialGenerations> GenerationsAfter(AuthorityGranted granted)
+    {
+        var isDemotion = granted.Role < Role.Editor && RoleFor(granted.Organisation) >= Role.Editor;
+        var before = CredentialGenerationsAt(granted.Organisation);
+        return isDemotion ? GenerationsWith(before with { Demotions = before.Demotions + 1 }) : Generations;
+    }
 
     private ImmutableArray<CredentialGenerations> GenerationsWith(CredentialGenerations changed) =>
         Generations.RemoveAll(it => it.Organisation == changed.Organisation).Add(changed);

@@ -10,7 +10,7 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
 
     public ImmutableArray<string> Tables { get; } = ["authority_row"];
 
-    public int SnapshotFormatVersion => 5;
+    public int SnapshotFormatVersion => 6;
 
     public Person With(Person state, PersonEvent change) => state.With(change);
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using NetworkBackend.Attention;
 using NetworkBackend.Keys;
 using NetworkBackend.Shared.Removals;
@@ -15,6 +16,7 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
     private const string AddressEnded = "sign-in-address-ended";
     private const string EarlierSignInsEnded = "sign-ins-ended";
     private const string SignedOut = "signed-out-everywhere";
+    private const string DoorLinksEnded = "door-links-ended";
 
     public IEnumerable<Removal> RemovalsIn(Transition<Person, PersonEvent> change)
     {
@@ -35,6 +37,7 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
             .. change
                 .Events.OfType<SignedOutEverywhere>()
                 .Select(it => new Removal(SignedOut, $"{it.Organisation},{it.KeptSession}")),
+            .. ReversedDemotions(change),
         ];
     }
 
@@ -52,8 +55,32 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
             AddressEnded => EndSignInAddress(state, new SignInAddressId(removal.Subject)),
             EarlierSignInsEnded when state.IsRegistered => new SignInsEnded(new OrganisationId(removal.Subject)),
             SignedOut when state.IsRegistered => RepeatSignOutEverywhere(removal, new PersonId(context.ResourceId)),
+            DoorLinksEnded => RepeatDemotion(state, removal),
             _ => Decision.AlreadySo,
         };
+
+    /// <summary>A restore repeats no lowered role that was given back, but its door links must still end.</summary>
+    private static IEnumerable<Removal> ReversedDemotions(Transition<Person, PersonEvent> change) =>
+        from authority in change.After.Authorities
+        let before = change.Before.AccessTo(authority.Organisation)
+        where before is { Role: < Role.Editor, Demotions: > 0 } && authority.Role >= Role.Editor
+        select new Removal(DoorLinksEnded, FormattableString.Invariant($"{authority.Organisation},{before.Demotions}"));
+
+    private static Decision<PersonEvent> RepeatDemotion(Person person, Removal removal)
+    {
+        OrganisationId organisation = new(removal.SubjectParts[0]);
+        var demotions = int.Parse(removal.SubjectParts[1], CultureInfo.InvariantCulture);
+        var access = person.AccessTo(organisation);
+        if (access.Role < Role.Editor || access.Demotions >= demotions)
+        {
+            return Decision.AlreadySo;
+        }
+
+        return ImmutableArray.Create<PersonEvent>(
+            new AuthorityGranted(organisation, Role.Reader),
+            new AuthorityGranted(organisation, access.Role)
+        );
+    }
 
     /// <summary>
     /// A role includes the lower ones, so a former leader who returns as a reader gets only that back.

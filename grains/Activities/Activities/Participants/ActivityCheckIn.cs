@@ -19,9 +19,10 @@ internal sealed class ActivityCheckIn(
         var id = RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 16);
         var by = command.By;
         var generation = await grains.GenerationForNewCredential(by, by.Person, by.Organisation, cancellation);
+        var access = await FindStaffAccess(by, cancellation);
         var outcome = await activity.RecordDecision(
             command,
-            it => it.MakeDoorLink(by with { Generation = generation }, id, activity.Now),
+            it => it.MakeDoorLink(by with { Generation = generation }, id, activity.Now, access?.Demotions),
             AppendExtras.None,
             cancellation
         );
@@ -104,8 +105,8 @@ internal sealed class ActivityCheckIn(
     }
 
     /// <summary>
-    /// False after the day that follows the activity, and when its maker is no longer an organiser or was signed out
-    /// everywhere.
+    /// False after the day that follows the activity, and once its maker has lost the right to make it or was signed
+    /// out everywhere.
     /// </summary>
     private async Task<bool> IsLinkValid(DoorLinkKey door, CancellationToken cancellation)
     {
@@ -117,8 +118,19 @@ internal sealed class ActivityCheckIn(
             return false;
         }
 
+        if (await FindStaffAccess(door.MakerAsCaller, cancellation) is { } access)
+        {
+            return door.IsBackedBy(access);
+        }
+
         return await grains.KeyQueries.RoleNow(door.MakerAsCaller, cancellation) >= Role.Editor;
     }
+
+    /// <summary>Null for operators and programs.</summary>
+    private async Task<PersonAccess?> FindStaffAccess(Caller by, CancellationToken cancellation) =>
+        by is { Person: { } person, Organisation: { } organisation }
+            ? await grains.Person(person).AccessTo(organisation, cancellation)
+            : null;
 
     private async Task<ImmutableArray<DoorPerson>> LoadCheckInList(Caller organiser, CancellationToken cancellation)
     {

@@ -8,6 +8,28 @@ public class TickingOffWithALink
     private static readonly Caller organiser = Editor(Sagatun) with { Person = new("per-00000009") };
     private static readonly Activity come = Opened.Come(1).After(it => it.MakeDoorLink(organiser, "one", Noon));
 
+    [Theory]
+    [InlineData(Role.Editor, 2, 1, true)]
+    [InlineData(Role.Leader, 2, 1, true)]
+    [InlineData(Role.Reader, 2, 1, false)]
+    [InlineData(Role.Editor, 3, 1, false)]
+    [InlineData(Role.Editor, 2, 2, false)]
+    public void a_link_works_only_in_the_unbroken_role_in_which_it_was_made(
+        Role role,
+        int generation,
+        int demotions,
+        bool works
+    )
+    {
+        var link = Opened.After(it => it.MakeDoorLink(organiser with { Generation = 2 }, "one", Noon, demotions: 1)).Door!;
+
+        Assert.Equal(works, link.IsBackedBy(new(role, generation, OldestGeneration: 0) { Demotions = demotions }));
+    }
+
+    [Fact]
+    public void a_link_of_an_earlier_release_outlasts_the_demotions_before_the_upgrade() =>
+        Assert.True(come.Door!.IsBackedBy(new(Role.Editor, Generation: 0, OldestGeneration: 0) { Demotions = 1 }));
+
     [Fact]
     public void the_check_in_link_records_attendance_and_can_undo_the_check_in()
     {

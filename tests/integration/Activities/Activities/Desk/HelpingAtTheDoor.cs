@@ -104,6 +104,8 @@ public class HelpingAtTheDoor(RunningGateway gateway)
             .GetString();
         await gateway.Operator.Delete($"/v1/centres/{centre}/staff/{maker}").IsStatus(204);
         await Expect(volunteer, (third, 404));
+        await gateway.Operator.Put($"/v1/centres/{centre}/staff/{maker}", new { role = "editor" }).IsStatus(200);
+        await Expect(volunteer, (third, 404));
     }
 
     [Fact]

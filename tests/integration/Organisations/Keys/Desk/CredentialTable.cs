@@ -59,6 +59,13 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
         await server().Operator.Put(role, new { role = "leader" }).IsStatus(200);
     }
 
+    public async Task LowerAndReturnRole()
+    {
+        var role = $"/v1/centres/{staff.Centre}/staff/{staff.Person}";
+        await server().Operator.Put(role, new { role = "reader" }).IsStatus(200);
+        await server().Operator.Put(role, new { role = "leader" }).IsStatus(200);
+    }
+
     /// <summary>Tries each credential, which uses up the links, and returns the names of those that work.</summary>
     public async Task<List<string>> Working()
     {

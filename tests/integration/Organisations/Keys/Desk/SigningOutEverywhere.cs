@@ -123,6 +123,16 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         Assert.True(await returned.IsSignedIn(returned.Phone));
     }
 
+    [Fact, Trait("Size", "rest")]
+    public async Task a_time_as_a_reader_ends_only_the_door_links_made_before_it()
+    {
+        using var kari = await CredentialTable.Make(() => gateway);
+
+        await kari.LowerAndReturnRole();
+
+        Assert.Equal(kari.Names.Where(OutlastsDemotion), await kari.Working());
+    }
+
     [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task a_restore_reactivates_no_revoked_credential(DatabaseKind kind)
     {
@@ -130,19 +140,24 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         using var byHerself = await CredentialTable.Make(() => server.Gateway);
         using var byLeader = await CredentialTable.Make(() => server.Gateway);
         using var returned = await CredentialTable.Make(() => server.Gateway);
+        using var demoted = await CredentialTable.Make(() => server.Gateway);
         await server.BackUp();
         await byHerself.SignOutEverywhere(byHerself.Browser("mail"));
         using var leader = await Visitor.For(server.Gateway, byLeader.Staff.Centre, "leader");
         await byLeader.SignOutEverywhere(leader);
         await returned.EndAndReturnRole();
+        await demoted.LowerAndReturnRole();
 
         await server.Restore();
 
         Assert.Equal(["session of mail", OperatorsIdentity], await byHerself.Working());
         Assert.Equal([OperatorsIdentity], await byLeader.Working());
         Assert.Equal(returned.Names.Where(ReturnsWithRole), await returned.Working());
+        Assert.Equal(demoted.Names.Where(OutlastsDemotion), await demoted.Working());
     }
 
+    private static bool OutlastsDemotion(string credential) => credential.Split(' ')[0] != "door";
+
     private static bool ReturnsWithRole(string credential) =>
-        credential.Split(' ')[0] is "key" or "key's" or "door" or "identity";
+        credential.Split(' ')[0] is "key" or "key's" or "identity";
 }
