@@ -4,11 +4,16 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.SitePages;
 
-/// <summary>Names a new page after its centre and its title.</summary>
+/// <summary>Chooses the id of a new page, which is also its address.</summary>
+/// <remarks>
+/// An id stays in the public log of changes, and a centre's title may name a visitor. So only the pages of the whole
+/// network are named after their titles.
+/// </remarks>
 internal static class NewPageIds
 {
     private const int Longest = 64;
     private const int SuffixLength = 6;
+    private const int OpaqueLength = 10;
 
     /// <summary>Possible ids, the best first. None for a title without letters or digits.</summary>
     /// <param name="digest">A text that only this submission has, so that sending it again finds the same page.</param>
@@ -20,12 +25,9 @@ internal static class NewPageIds
             yield break;
         }
 
-        var name = centre is { } owner ? PageId.PrefixOf(owner) + slug : slug;
-        string[] names =
-        [
-            Truncate(name, Longest),
-            $"{Truncate(name, Longest - SuffixLength - 1)}-{digest[..SuffixLength]}",
-        ];
+        string[] names = centre is { } owner
+            ? [PageId.PrefixOf(owner) + digest[..OpaqueLength]]
+            : [Truncate(slug, Longest), $"{Truncate(slug, Longest - SuffixLength - 1)}-{digest[..SuffixLength]}"];
         foreach (var candidate in names)
         {
             if (candidate != DeskLinks.New && PageId.TryFrom(candidate, out var id))

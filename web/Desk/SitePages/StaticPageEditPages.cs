@@ -179,7 +179,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
                 ? await grains.Page(id).Remove(request.CreateCommand(), cancellation)
                 : request.Context.Words.UnknownButton;
         return removed.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.SitePages, SharedMessages.Deleted)
+            ? DeskResponse.Redirect(request.Context.Links.SitePages, SitePageMessages.PageRemoved)
             : await List(request.WithError(removed.Refusal), cancellation);
     }
 }

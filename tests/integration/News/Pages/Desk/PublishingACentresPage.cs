@@ -29,6 +29,18 @@ public class PublishingACentresPage(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task the_address_has_no_word_of_the_title()
+    {
+        var centre = await gateway.Centre();
+        using var editor = await Visitor.For(gateway, centre);
+
+        var page = await Publish(editor, centre, "Torunn Vikesland forteller", "Jeg har gått her i tre år.");
+
+        Assert.Matches($"^{centre}-[0-9a-f]{{10}}$", page);
+        editor.Shows("Torunn Vikesland forteller");
+    }
+
+    [Fact]
     public async Task the_page_leaves_search_and_sitemap_when_the_centre_closes()
     {
         var centre = await gateway.Centre();
