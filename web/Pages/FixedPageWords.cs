@@ -17,6 +17,10 @@ internal static class FixedPageWords
 
             At du kommer til et senter, kan si noe om helsen din. Vi lagrer det bare fordi du selv har meldt deg på, og så lenge du vil. Du kan melde deg av eller be oss slette det når som helst. I loven heter det samtykke (personvernforordningen artikkel 6 nr. 1 a og artikkel 9 nr. 2 a).
 
+            ## Rapporter fra aktiviteter
+
+            Arrangørene kan publisere en rapport med referat og gruppearbeid. Den kan alle lese. Der skal det stå hvor mange som kom, men ikke hvem. Står navnet ditt der, kan du be senteret om å slette det.
+
             ## Når du jobber på et senter
 
             Vi lagrer navnet ditt, e-postadressen og hva du gjør her. Senteret må vite hvem som har skrevet og bestemt hva (artikkel 6 nr. 1 f). Når du slutter, blir navnet og adressen slettet etter 30 dager.
@@ -44,6 +48,10 @@ internal static class FixedPageWords
 
             At du kjem til eit senter, kan seie noko om helsa di. Vi lagrar det berre fordi du sjølv har meldt deg på, og så lenge du vil. Du kan melde deg av eller be oss slette det når som helst. I lova heiter det samtykke (personvernforordninga artikkel 6 nr. 1 a og artikkel 9 nr. 2 a).
 
+            ## Rapportar frå aktivitetar
+
+            Arrangørane kan publisere ein rapport med referat og gruppearbeid. Han kan alle lese. Der skal det stå kor mange som kom, men ikkje kven. Står namnet ditt der, kan du be senteret om å slette det.
+
             ## Når du jobbar på eit senter
 
             Vi lagrar namnet ditt, e-postadressa og kva du gjer her. Senteret må vite kven som har skrive og bestemt kva (artikkel 6 nr. 1 f). Når du sluttar, blir namnet og adressa sletta etter 30 dagar.
@@ -70,6 +78,10 @@ internal static class FixedPageWords
             We store your name, your e-mail address or phone number, the language that you signed up in, and what you write to us. The organisers can see these details, and so can the site’s operator. Helpers at the door see only your name. If someone else signed you up, they see the details they gave, whether you have a place, and whether you attended. Anyone who gets your link can open your page. It is erased afterwards, usually after 90 days.
 
             Visiting a centre may reveal something about your health. We store it only because you signed up, and only for as long as you wish. You can cancel, or ask us to erase it, at any time. The law calls this consent (GDPR Article 6(1)(a) and Article 9(2)(a)).
+
+            ## Activity reports
+
+            The organisers may publish a report with the minutes and group work, which anyone can read. It should say how many people came, but not who they were. If it names you, you can ask the centre to erase your name.
 
             ## When you work at a centre
 

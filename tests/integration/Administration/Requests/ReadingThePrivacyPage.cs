@@ -21,4 +21,15 @@ public class ReadingThePrivacyPage(RunningGateway gateway)
             Assert.Contains(it, page, StringComparison.Ordinal)
         );
     }
+
+    [Theory]
+    [InlineData("/personvern", "referat og gruppearbeid. Den kan alle lese.")]
+    [InlineData("/nn/personvern", "referat og gruppearbeid. Han kan alle lese.")]
+    [InlineData("/en/personvern", "the minutes and group work, which anyone can read.")]
+    public async Task the_privacy_page_says_that_reports_are_public(string path, string sentence)
+    {
+        var page = await gateway.Public.Get(path, ("Accept", "text/html")).IsStatus(200);
+
+        Assert.Contains(sentence, Encoding.UTF8.GetString(page.Body), StringComparison.Ordinal);
+    }
 }
