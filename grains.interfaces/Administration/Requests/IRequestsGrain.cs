@@ -10,7 +10,8 @@ public interface IRequestsGrain : IGrainWithStringKey
 {
     /// <summary>
     /// Finds people. For a centre: by parts of the name in any order, or by a complete e-mail address or telephone
-    /// number. For the installation only by the latter, in any way of writing it.
+    /// number. For the installation only by the latter, in any way of writing it. For a centre, it also finds the texts
+    /// that mention them, and that its leaders may correct or erase.
     /// </summary>
     /// <param name="command">Its id must not be derived from the words, because it is stored.</param>
     /// <param name="words">The name, address or number.</param>

@@ -31,7 +31,12 @@ public sealed partial record FoundPerson(string Name, string? Email, string? Pho
 /// <param name="People">By name.</param>
 /// <param name="HasMore">True if there are more than the result can have.</param>
 [GenerateSerializer, Immutable, Alias("found-people")]
-public sealed partial record FoundPeople(ImmutableArray<FoundPerson> People, bool HasMore);
+public sealed partial record FoundPeople(ImmutableArray<FoundPerson> People, bool HasMore)
+{
+    /// <summary>The texts that mention them; null for the installation, whose search covers no texts.</summary>
+    [Id(0)]
+    public FoundTexts? Texts { get; init; }
+}
 
 /// <summary>A registration with everything that organisers may see.</summary>
 [GenerateSerializer, Immutable, Alias("stored-registration")]

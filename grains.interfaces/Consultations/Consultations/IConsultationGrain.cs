@@ -163,6 +163,10 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     [Alias("parts")]
     Task<ImmutableArray<TextPart>> Parts(Caller by, string words, CancellationToken cancellation);
 
+    /// <summary>The parts that the caller may search, with their texts.</summary>
+    [Alias("searchable-parts")]
+    Task<ImmutableArray<SearchablePart>> SearchableParts(Caller by, CancellationToken cancellation);
+
     /// <summary>Returns the current version of a section.</summary>
     [Alias("section")]
     Task<Outcome<SectionView>> Section(Caller by, int number, CancellationToken cancellation);

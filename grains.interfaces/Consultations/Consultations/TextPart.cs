@@ -56,3 +56,9 @@ public sealed partial record TextPart(TextPartKind Kind, int? Number = null, Org
     [Id(2)]
     public ResponseRedaction? Erasure { get; init; }
 }
+
+/// <summary>A part of a joint text with its words.</summary>
+/// <param name="Part">The part.</param>
+/// <param name="Texts">Its titles and bodies. Erased ones are empty.</param>
+[GenerateSerializer, Immutable, Alias("searchable-part")]
+public sealed partial record SearchablePart(TextPart Part, ImmutableArray<string> Texts);

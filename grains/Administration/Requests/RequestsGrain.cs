@@ -1,10 +1,11 @@
 using NetworkBackend.Persons;
+using NetworkBackend.Requests.Hits;
 
 namespace NetworkBackend.Requests;
 
 /// <summary>Finds, shows and erases a person's data on request, and records that for the audit log.</summary>
 [GrainType("request")]
-internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, StoredPeople people)
+internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, StoredPeople people, TextFinder finder)
     : EventSourcedGrain<RequestLog, RequestEvent>(journal),
         IRequestsGrain
 {
@@ -42,8 +43,12 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             }
         }
 
+        var texts = AskedOrganisation is { } organisation
+            ? await finder.Find(command.By, organisation, words, cancellation)
+            : null;
+        FoundPeople result = new([.. found.Take(MaxResults)], found.Count > MaxResults) { Texts = texts };
         var outcome = await Record(command, _ => new PeopleSearched(found.Count), cancellation);
-        return outcome.Select(_ => new FoundPeople([.. found.Take(MaxResults)], found.Count > MaxResults));
+        return outcome.Select(_ => result);
     }
 
     public async Task<Outcome<StoredData>> Show(Command command, DataSubject subject, CancellationToken cancellation)

@@ -11,6 +11,9 @@ internal sealed partial class ConsultationGrain
     public async Task<ImmutableArray<TextPart>> Parts(Caller by, string words, CancellationToken cancellation) =>
         CheckCanRead(by) is null ? await textParts.FindPartsWithWords(by, words, cancellation) : [];
 
+    public async Task<ImmutableArray<SearchablePart>> SearchableParts(Caller by, CancellationToken cancellation) =>
+        CheckCanRead(by) is null ? [.. await textParts.ReadParts(by, cancellation)] : [];
+
     public async Task<Outcome<ResponseView>> Redact(
         Command command,
         ResponseRedaction redaction,

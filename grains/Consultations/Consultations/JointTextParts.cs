@@ -43,13 +43,14 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
         return [.. found.OrderBy(it => it.Kind).ThenBy(it => it.Number)];
     }
 
-    private static bool ContainsAllWords(string[] searched, string words) =>
+    private static bool ContainsAllWords(ImmutableArray<string> searched, string words) =>
         words
             .NormalizeLeniently()
             .Split([' ', '-'], StringSplitOptions.RemoveEmptyEntries)
             .All(word => searched.Any(text => text.Contains(word, StringComparison.OrdinalIgnoreCase)));
 
-    private async Task<List<SearchablePart>> ReadParts(Caller by, CancellationToken cancellation)
+    /// <inheritdoc cref="IConsultationGrain.SearchableParts"/>
+    public async Task<List<SearchablePart>> ReadParts(Caller by, CancellationToken cancellation)
     {
         var state = journal.LastCommit.State;
         List<SearchablePart> read = [DescriptionPart(state.Profile)];
@@ -70,7 +71,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
                 IsEmpty = written.All(string.IsNullOrWhiteSpace),
                 Erasure = inventory.RedactionFor(part.Key, part.Last(it => it.SectionTitle is null), by),
             };
-            read.Add(new SearchablePart(view, written));
+            read.Add(new SearchablePart(view, [.. written]));
         }
 
         return read;
@@ -136,6 +137,4 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
             ? line.String
             : $"{line.SubstringByTextElements(0, ExcerptLength)}…";
     }
-
-    private sealed record SearchablePart(TextPart Part, string[] Texts);
 }

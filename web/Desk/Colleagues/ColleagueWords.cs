@@ -7,6 +7,11 @@ internal static class ColleagueWords
 {
     extension(DeskWords words)
     {
+        public string KeysOutlastLeader => words[
+            "Nøkler som lederen har laget til programmer, virker fortsatt. Bytt eller fjern dem som lederen kan ha en kopi av.",
+            "Nøklar som leiaren har laga til program, verkar framleis. Byt eller fjern dei som leiaren kan ha ein kopi av.",
+            "API keys that this leader created for apps will keep working. Replace or revoke any that they may have a copy of."];
+
         public string RegisterAnew => words[
             "Jobber kollegaen også på et annet senter? Legg til kollegaen her likevel.",
             "Jobbar kollegaen òg på eit anna senter? Legg til kollegaen her likevel.",

@@ -2,7 +2,6 @@ using NetworkBackend.Activities;
 using NetworkBackend.Persons;
 using NetworkBackend.Requests;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Requests;
@@ -104,7 +103,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
         }
 
         return left.Value is { Person: null, Registrations.IsEmpty: true }
-            ? DeskResponse.Redirect(request.Context.Links.PersonRequests, SharedMessages.Deleted)
+            ? DeskResponse.Redirect(request.Context.Links.PersonRequests, RequestMessages.PersonErased)
             : await RenderSearchPage(request.WithError(request.Context.Words.SomethingIsLeft), null);
     }
 

@@ -14,23 +14,52 @@ internal static class RequestHelp
             new(words[
                 "Svare når noen spør hva dere har om dem",
                 "Svare når nokon spør kva de har om dei",
-                "Answer when someone asks what you hold about them"],
+                "Tell someone what you hold about them"],
                 words[
-                    $"Søk etter navnet, og velg **{words.ShowEverything}**. Skriv ut siden, eller lagre den som PDF, og gi den til personen.",
-                    $"Søk etter namnet, og vel **{words.ShowEverything}**. Skriv ut sida, eller lagre ho som PDF, og gi ho til personen.",
-                    $"Search for the name, and choose **{words.ShowEverything}**. Print the page or save it as a PDF, and give it to them."],
+                    "Svar innen en måned. Vær sikker på at det er rett person: Spør etter e-postadressen eller telefonnummeret fra påmeldingen.",
+                    "Svar innan ein månad. Ver sikker på at det er rett person: Spør etter e-postadressa eller telefonnummeret frå påmeldinga.",
+                    "Reply within a month. Check who is asking: ask for the e-mail address or phone number that they signed up with."],
                 words[
-                    "Vær sikker på at det er rett person. Flere kan hete det samme.",
-                    "Ver sikker på at det er rett person. Fleire kan heite det same.",
-                    "Make sure that it is the right person. Several people can have the same name."],
+                    "Søk etter hele navnet. Søk også etter fornavnet, etternavnet, e-postadressen og telefonnummeret hver for seg.",
+                    "Søk etter heile namnet. Søk òg etter førenamnet, etternamnet, e-postadressa og telefonnummeret kvar for seg.",
+                    "Search for their full name. Then try their first name, surname, e-mail address and phone number separately."],
                 words[
-                    $"Søk også etter navnet under **{words.News}** og **{words.JointTexts}**, og på nettstedet. Gi personen det du finner.",
-                    $"Søk òg etter namnet under **{words.News}** og **{words.JointTexts}**, og på nettstaden. Gi personen det du finn.",
-                    $"Also search for the name under **{words.News}** and **{words.JointTexts}**, and on the site. Give them what you find."],
+                    $"Velg **{words.ShowEverything}** for å se påmeldinger og tilgang. Skriv ut siden, eller lagre den som PDF, og gi den til personen.",
+                    $"Vel **{words.ShowEverything}** for å sjå påmeldingar og tilgang. Skriv ut sida, eller lagre ho som PDF, og gi ho til personen.",
+                    $"Choose **{words.ShowEverything}** to see their sign-ups and access. Print the page or save it as a PDF, and give it to them."],
                 words[
-                    $"**{words.EraseAll}** sletter påmeldinger og tilgang for godt. Tekster og referater må dere rette selv. Slett også tidligere versjoner.",
-                    $"**{words.EraseAll}** slettar påmeldingar og tilgang for godt. Tekstar og referat må de rette sjølve. Slett òg tidlegare versjonar.",
-                    $"**{words.EraseAll}** erases sign-ups and access for good. Correct texts and minutes yourselves, and erase their earlier versions."]),
+                    $"Kopier det som handler om personen under **{words.TextsHeading}**. Ta bort det som handler om andre.",
+                    $"Kopier det som handlar om personen under **{words.TextsHeading}**. Ta bort det som handlar om andre.",
+                    $"Copy the passages about them from the results under **{words.TextsHeading}**. Leave out anything about other people."],
+                words[
+                    "Se gjennom bildene selv. Søket ser ikke hvem som er på dem.",
+                    "Sjå gjennom bileta sjølv. Søket ser ikkje kven som er på dei.",
+                    "Look through your photos yourself. The search cannot tell who is in them."]),
+            new(words["Slette det dere har om noen", "Slette det de har om nokon", "Erase what you hold about someone"],
+                words[
+                    $"Søk, velg **{words.ShowEverything}**, og så **{words.EraseAll}**. Det sletter påmeldinger og tilgang for godt.",
+                    $"Søk, vel **{words.ShowEverything}**, og så **{words.EraseAll}**. Det slettar påmeldingar og tilgang for godt.",
+                    $"Search, choose **{words.ShowEverything}**, and then **{words.EraseAll}**. This permanently erases their sign-ups and access."],
+                words[
+                    $"Åpne hvert treff under **{words.TextsHeading}**. Fjern navnet, og kryss av for **{words.EraseOld}**. Uten krysset står navnet igjen i en tidligere versjon.",
+                    $"Opne kvart treff under **{words.TextsHeading}**. Fjern namnet, og kryss av for **{words.EraseOld}**. Utan krysset står namnet att i ein tidlegare versjon.",
+                    $"Open each result under **{words.TextsHeading}**. Remove the name, and tick **{words.EraseOld}**. Otherwise the name stays in an earlier version."],
+                words[
+                    "I en felles tekst er det senteret som leder arbeidet, som sletter. Er teksten sendt, må dere også be mottakeren om å slette den.",
+                    "I ein felles tekst er det senteret som leier arbeidet, som slettar. Er teksten send, må de òg be mottakaren om å slette han.",
+                    "Only the lead centre can erase parts of a joint text. If the text has been sent, also ask the recipient to erase their copy."],
+                words[
+                    "Er saken hentet fra nettstedet deres, må navnet bort der også, både i teksten og i adressen.",
+                    "Er saka henta frå nettstaden dykkar, må namnet bort der òg, både i teksten og i adressa.",
+                    "If an update was imported from your website, remove the name there too, from both the text and the URL."],
+                words[
+                    "Søk igjen til du ikke finner noe.",
+                    "Søk igjen til du ikkje finn noko.",
+                    "Search again until nothing is found."],
+                words[
+                    "Si fra til personen om det som blir igjen: sikkerhetskopier en tid, kopier som andre har tatt, og loggen over steder, stikkord og titler på felles tekster.",
+                    "Sei frå til personen om det som blir att: tryggingskopiar ei tid, kopiar som andre har teke, og loggen over stader, stikkord og titlar på felles tekstar.",
+                    "Tell them what remains: backups for a while, copies that others have made, and the log of locations, tags and titles of joint texts."]),
         ];
     }
 }

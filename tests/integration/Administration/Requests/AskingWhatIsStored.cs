@@ -19,7 +19,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
         await SignUp(centre, $"{first} {last}", "quokka@example.org", null);
         using var leader = await Visitor.For(gateway, centre, "leader");
         await leader.Follow("Innsyn og sletting");
-        leader.Shows("Navn i tekster finner du ikke her");
+        leader.Shows("Dette finner du ikke her");
 
         await leader.Press("Søk", ("sok", $"{last.ToUpperInvariant()} {first[..5]}"));
         leader.Shows("2 påmeldinger");
@@ -124,6 +124,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
         visitor.Shows("Vi fant ingen");
         await visitor.Press("Søk", ("sok", $"quokkasen {name}"));
         visitor.Shows("+47 987 65 432");
+        Assert.Null(visitor.Page.QuerySelector("#tekster"));
         await visitor.Press("Søk", ("sok", "0047 98765432"));
         visitor.Shows(name);
 
@@ -169,6 +170,20 @@ public class AskingWhatIsStored(RunningGateway gateway)
         await leader.Press("Vis alt");
         await leader.Press("Slett alt for godt");
         Assert.Empty(await Traces(name));
+    }
+
+    [Theory, InlineData("leader", 1), InlineData("editor", 0)]
+    public async Task only_the_page_that_removes_a_leader_links_to_the_api_keys(string role, int links)
+    {
+        var centre = await gateway.Centre();
+        var person = (await gateway.Operator.Post("/v1/persons", new { name = "Gudrun" })).Text("id");
+        await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role }).IsStatus(200);
+        using var leader = await Visitor.For(gateway, centre, "leader");
+
+        await leader.Open($"/desk/{centre}/kolleger/{person}/fjern");
+
+        leader.Shows("Gudrun");
+        Assert.Equal(links, leader.Page.QuerySelectorAll($"main a[href='/desk/{centre}/programmer']").Length);
     }
 
     [Fact]

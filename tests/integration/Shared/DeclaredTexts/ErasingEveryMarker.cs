@@ -12,7 +12,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.DeclaredTexts;
 
 /// <summary>
-/// A new text fails here until it is erased with what docs/privacy/requests.md says, or "What stays" lists it.
+/// A new text fails here until the search for a person finds it and it can be erased, or "What stays" lists it.
 /// </summary>
 [Trait("Size", "rest")]
 public class ErasingEveryMarker
@@ -49,6 +49,22 @@ public class ErasingEveryMarker
         ],
         ["reasons for erasures"] = ["CommandText.redactionReason"],
     };
+
+    /// <summary>The erasable texts that the search among texts leaves out, by how their places begin, and why.</summary>
+    private static readonly Dictionary<string, string> unsearched = new()
+    {
+        ["RegistrantDetails."] = "A sign-up is found and erased as a person's data.",
+        ["SignUpAnswers."] = "They belong to a sign-up.",
+        ["PersonDetails."] = "A colleague is found and erased as a person's data.",
+        ["KeyRequest.label"] = "It is shown and erased with the key's holder.",
+        ["address for tasks"] = "It is shown and erased with the colleague.",
+        ["unsaved text"] = "It is private to the colleague, and is shown and erased with them.",
+        ["addition to an erased update"] = "It is unsaved text, which goes with the update.",
+        [MarkedStory.HiddenAnswer] = "Nobody may read it. Erasing all answers of the evaluation erases it.",
+    };
+
+    /// <summary>The organisations for which the story writes.</summary>
+    private static readonly OrganisationId[] authors = [new("sagatun"), new("merket"), new("merket-kommune")];
 
     [Fact]
     public void the_fields_exempt_from_erasure_are_exactly_those_listed_in_the_manual()
@@ -105,6 +121,44 @@ public class ErasingEveryMarker
                 markers.FoundIn(files.Select(it => (it, File.ReadAllText(it, Encoding.Latin1))))
             );
         }
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task the_search_finds_every_marker_and_following_its_hits_erases_it(DatabaseKind kind)
+    {
+        await using var database = await DemoDatabase.Fresh(kind);
+        Markers markers = new();
+        SetClock clock = new(TestClock.Now);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
+        await new MarkedStory(markers, clock).Write(silo);
+        HitFollower[] leaders = [.. authors.Select(it => new HitFollower(silo.Grains, it))];
+
+        List<(string Place, string Word, HitFollower Leader)> found = [];
+        foreach (var (place, word) in markers.All)
+        {
+            foreach (var leader in leaders)
+            {
+                if (await leader.SeesInAHit(word))
+                {
+                    found.Add((place, word, leader));
+                    break;
+                }
+            }
+        }
+
+        var missed = markers.All.Except(found.Select(it => (it.Place, it.Word))).Select(it => it.Place);
+        IsEmpty("Missed by the search", missed.Where(it => !IsUnsearched(it)));
+        IsEmpty("Found, but listed as an exception", found.Select(it => it.Place).Where(IsUnsearched));
+        foreach (var (_, word, leader) in found)
+        {
+            await leader.EraseAllHits(word);
+        }
+
+        var left = markers.FoundIn(await EveryTable.Contents(silo.Get<IDatabase>()));
+        IsEmpty("In tables after following every hit", left.Where(it => !IsUnsearched(it)));
+
+        static bool IsUnsearched(string place) =>
+            unsearched.Keys.Any(it => place.StartsWith(it, StringComparison.Ordinal));
     }
 
     /// <summary>Without the backup, and without the files of a PostgreSQL server that is somebody else's.</summary>

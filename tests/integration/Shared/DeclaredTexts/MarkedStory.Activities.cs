@@ -9,6 +9,8 @@ namespace NetworkBackend.Tests.DeclaredTexts;
 /// <summary>Activities with participants, minutes and an evaluation.</summary>
 internal sealed partial class MarkedStory
 {
+    public const string HiddenAnswer = "answer to a question that too few have answered";
+
     /// <summary>It is corrected only after it was held.</summary>
     private async Task<Func<Task>> Course()
     {
@@ -63,7 +65,7 @@ internal sealed partial class MarkedStory
                 evaluation.Answer(
                     By(Caller.Public),
                     code,
-                    index == 0 ? [Answer("best"), Answer("better")] : [Answer("best")],
+                    index == 0 ? [Answer("best"), new("better", null, markers.For(HiddenAnswer))] : [Answer("best")],
                     default
                 )
             );

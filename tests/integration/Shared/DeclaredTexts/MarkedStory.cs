@@ -286,7 +286,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
 
     private static Command By(Caller? by = null) => new(by ?? leader, Guid.NewGuid().ToString(), "");
 
-    private static async Task<T> Done<T>(Task<Outcome<T>> command)
+    public static async Task<T> Done<T>(Task<Outcome<T>> command)
     {
         var outcome = await command;
         return outcome.Succeeded

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using NetworkBackend.DeclaredTexts;
 
 namespace NetworkBackend.Tests.DeclaredTexts;
@@ -20,6 +21,8 @@ internal sealed class Markers
         let text = (TextField)property.GetValue(null)!
         where IsOwn(text)
         select (PlaceOf(text), text);
+
+    public IEnumerable<(string Place, string Word)> All => _written;
 
     public IEnumerable<string> Places => _written.Select(it => it.Place);
 
@@ -44,6 +47,10 @@ internal sealed class Markers
         _written.Add((place, word));
         return word;
     }
+
+    /// <summary>The text as somebody corrects it who removes every marker.</summary>
+    public static string RemoveFrom(string text) =>
+        Regex.Replace(text, $"Zq[a-z]{{3}}{Ending}", "rettet", RegexOptions.IgnoreCase);
 
     public IEnumerable<string> FoundIn(IEnumerable<(string Name, string Text)> contents) =>
         from content in contents

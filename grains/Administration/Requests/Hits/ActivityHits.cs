@@ -1,0 +1,115 @@
+using NetworkBackend.Activities;
+using NetworkBackend.DeclaredTexts;
+
+namespace NetworkBackend.Requests.Hits;
+
+/// <summary>Finds a name in the descriptions, reasons and messages of an organisation's activities.</summary>
+internal static class ActivityHits
+{
+    private const string Stream = "activity/a:";
+
+    public static async IAsyncEnumerable<TextHit> InActivities(TextSearch search)
+    {
+        var all = await ListActivities(search);
+        var stored = await search.FindStoredTexts(Stream, all);
+        var inDescriptions = await search.QueryIdsWithTermInJson(
+            $"""
+            SELECT a.id AS id, a.facts AS json FROM activity_label l CROSS JOIN activity_row a
+            WHERE l.kind = 'any.party' AND l.value = {search.Organisation.Value} AND a.id = l.activity
+            """
+        );
+        foreach (var id in all.Intersect(inDescriptions.Concat(stored.Select(it => it.Key))))
+        {
+            if (await ReadIfOrganiser(search, id) is not { } activity)
+            {
+                continue;
+            }
+
+            foreach (var hit in await InActivity(search, activity, [.. stored[id]]))
+            {
+                yield return hit;
+            }
+        }
+    }
+
+    /// <summary>The ids of the activities that the organisation organises or is invited to, latest first.</summary>
+    public static Task<ImmutableArray<string>> ListActivities(TextSearch search) =>
+        search.QueryIds(
+            $"""
+            SELECT activity AS id FROM activity_label WHERE kind = 'any.party' AND value = {search.Organisation.Value}
+            ORDER BY dated DESC, activity DESC
+            """
+        );
+
+    /// <summary>Null for an organisation that is only invited, and can correct nothing.</summary>
+    public static async Task<ActivityView?> ReadIfOrganiser(TextSearch search, string id)
+    {
+        var grain = search.Grains.Activity(new(id));
+        var standing = await grain.Standing(search.By, search.Cancellation);
+        return standing.Value is { NotArranging: null } ? (await grain.Get(search.By, search.Cancellation)).Value : null;
+    }
+
+    private static async Task<List<TextHit>> InActivity(TextSearch search, ActivityView activity, StoredText[] stored)
+    {
+        var seen = await search.Grains.Activity(activity.Id).Get(Caller.Public, search.Cancellation);
+        TextHit place = new(TextHitKind.Activity, activity.Id.Value, activity.Profile.Title, Excerpts: []);
+        Passages descriptions = new(PassagesIn(activity))
+        {
+            Earlier = Passages.InEventTexts(stored),
+            Public = seen.Succeeded ? PassagesIn(seen.Value) : [],
+        };
+        StoredText[] messages = [.. stored.Where(it => it.Title.Length == 0 && it.Body != activity.Reason)];
+        return [.. search.HitsIn(place, descriptions), .. await InMessages(search, activity, messages), .. OrganisationHits.InRemovals(search, place.Item, place.Title, activity.Removals)];
+    }
+
+    /// <summary>
+    /// Any organiser can erase messages and earlier reasons, but no page shows them, except reasons in the report. So
+    /// a hit has only the words that are public, or that the organisation wrote.
+    /// </summary>
+    private static async Task<IEnumerable<TextHit>> InMessages(
+        TextSearch search,
+        ActivityView activity,
+        StoredText[] messages
+    )
+    {
+        if (messages.Length == 0)
+        {
+            return [];
+        }
+
+        var publicReasons = await ReadReasonsInPublicReport(search, activity);
+        List<string> readable = [.. publicReasons];
+        foreach (var message in messages)
+        {
+            var ownEvents = await search.QueryIds(
+                $"""
+                SELECT stream AS id FROM journal WHERE stream = {Stream + activity.Id}
+                  AND organisation = {search.Organisation.Value} AND payload LIKE {$"%{message.Hash}%"} LIMIT 1
+                """
+            );
+            readable.AddRange(ownEvents.IsEmpty ? [] : [message.Body]);
+        }
+
+        TextHit place = new(TextHitKind.ActivityMessage, activity.Id.Value, activity.Profile.Title, Excerpts: []);
+        Passages passages = new(readable.Intersect(messages.Select(it => it.Body))) { Public = publicReasons };
+        return search.HitsIn(place, passages).DefaultIfEmpty(place);
+    }
+
+    private static async Task<string[]> ReadReasonsInPublicReport(TextSearch search, ActivityView activity)
+    {
+        if (activity.State != ActivityState.Reported)
+        {
+            return [];
+        }
+
+        var account = await search.Grains.Activity(activity.Id).Account(Caller.Public, search.Cancellation);
+        return [.. (account.Value?.Shapes ?? []).Select(it => it.Reason).OfType<string>()];
+    }
+
+    private static IEnumerable<string> PassagesIn(ActivityView activity) =>
+        [
+            .. ActivityProfileFields.All.Values(activity.Profile),
+            .. activity.Programme.SelectMany(it => ShownSessionFields.All.Values(it)),
+            .. new[] { activity.Welcome, activity.Meeting, activity.Reason }.OfType<string>(),
+        ];
+}

@@ -1,0 +1,69 @@
+using NetworkBackend.Consultations;
+
+namespace NetworkBackend.Requests.Hits;
+
+/// <summary>Finds a name in the parts that the search of joint texts covers.</summary>
+internal static class JointTextHits
+{
+    private const int SearchedAtOnce = 8;
+
+    public static async IAsyncEnumerable<TextHit> InJointTexts(TextSearch search)
+    {
+        var own = await search.QueryIds(
+            $"""
+            SELECT consultation AS id FROM consultation_party WHERE centre = {search.Organisation.Value}
+            ORDER BY deadline DESC, consultation DESC
+            """
+        );
+        foreach (var some in own.Chunk(SearchedAtOnce))
+        {
+            var hits = await Task.WhenAll(some.Select(id => InJointText(search, new ConsultationId(id))));
+            foreach (var hit in hits.SelectMany(it => it))
+            {
+                yield return hit;
+            }
+        }
+    }
+
+    private static async Task<IEnumerable<TextHit>> InJointText(TextSearch search, ConsultationId id)
+    {
+        var grain = search.Grains.Consultation(id);
+        var parts = await grain.SearchableParts(search.By, search.Cancellation);
+        var found = parts.RemoveAll(it => !it.Texts.Any(search.Term.IsIn));
+        if (found.IsEmpty || (await grain.Get(search.By, search.Cancellation)).Value is not { } consultation)
+        {
+            return [];
+        }
+
+        var lead = (await grain.Response(search.By, search.Cancellation)).Value?.Lead ?? consultation.Owner;
+        var isListed = (await grain.Get(Caller.Public, search.Cancellation)).Succeeded;
+        var submission = (await grain.Submission(Caller.Public, search.Cancellation)).Value;
+        return found.SelectMany(part =>
+        {
+            var author = part.Part.Kind == TextPartKind.Description ? consultation.Owner : lead;
+            TextHit place = new(TextHitKind.JointText, id.Value, consultation.Profile.Title, Excerpts: [])
+            {
+                JointTextPart = part.Part,
+                OrganisationToAsk = author == search.Organisation ? null : author,
+            };
+            return search.HitsIn(place, new Passages(part.Texts) { Public = PublicTextsOf(part, isListed, submission) });
+        });
+    }
+
+    /// <param name="submission">As the public sees it; null until the text is sent.</param>
+    private static IEnumerable<string> PublicTextsOf(SearchablePart part, bool isListed, SubmissionView? submission) =>
+        part.Part.Kind switch
+        {
+            TextPartKind.Description when isListed => part.Texts,
+            _ when submission is null => [],
+            TextPartKind.Section or TextPartKind.Statement => part.Texts,
+            TextPartKind.Contact when !submission.IsFileErased => part.Texts,
+            TextPartKind.Receipt =>
+            [
+                submission.Channel,
+                submission.Reference ?? "",
+                .. submission.Outcome.SelectMany(it => new[] { it.Asked, it.Note ?? "" }),
+            ],
+            _ => [],
+        };
+}

@@ -1,0 +1,83 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Proceedings;
+
+namespace NetworkBackend.Requests.Hits;
+
+/// <summary>Finds a name in what an activity leaves behind: minutes, group work and its evaluation.</summary>
+internal static class ProceedingsHits
+{
+    public static async IAsyncEnumerable<TextHit> InMinutesAndGroupWork(TextSearch search)
+    {
+        foreach (var rows in await search.FindStoredTexts("proceedings/a:", await ActivityHits.ListActivities(search)))
+        {
+            if (await ActivityHits.ReadIfOrganiser(search, rows.Key) is not { } activity)
+            {
+                continue;
+            }
+
+            var versions = await search.Query(
+                $"SELECT data FROM proceedings_part WHERE activity = {rows.Key} ORDER BY part, version",
+                row => JournalJson.Read<ProceedingsPart>(row.Text("data"))
+            );
+            var matching = versions.Where(version => rows.Any(it => it.Hash == version.Stored));
+            foreach (var part in matching.GroupBy(it => it.Id, it => (int?)it.Version))
+            {
+                foreach (var hit in await InPart(search, activity, part.Key, [.. part]))
+                {
+                    yield return hit;
+                }
+            }
+        }
+    }
+
+    /// <summary>Only the answers that the results show. A hit in a hidden one would say who gave it.</summary>
+    public static async IAsyncEnumerable<TextHit> InEvaluations(TextSearch search)
+    {
+        foreach (var rows in await search.FindStoredTexts("evaluation/a:", await ActivityHits.ListActivities(search)))
+        {
+            if (await ActivityHits.ReadIfOrganiser(search, rows.Key) is not { } activity)
+            {
+                continue;
+            }
+
+            var results = await search.Grains.Evaluation(activity.Id).Results(search.By, search.Cancellation);
+            var answers = (results.Value?.Questions ?? []).SelectMany(it => it.Texts);
+            TextHit place = new(TextHitKind.EvaluationAnswer, rows.Key, activity.Profile.Title, Excerpts: []);
+            foreach (var hit in search.HitsIn(place, new Passages(answers)))
+            {
+                yield return hit;
+            }
+        }
+    }
+
+    private static async Task<IEnumerable<TextHit>> InPart(
+        TextSearch search,
+        ActivityView activity,
+        PartId part,
+        int?[] matchingVersions
+    )
+    {
+        Passages passages = new(await Read(search.By, [null]))
+        {
+            Earlier = await Read(search.By, matchingVersions),
+            Public = await Read(Caller.Public, matchingVersions),
+        };
+        TextHit place = new(TextHitKind.Proceedings, activity.Id.Value, activity.Profile.Title, Excerpts: [])
+        {
+            ProceedingsPart = part,
+        };
+        return search.HitsIn(place, passages);
+
+        async Task<List<string>> Read(Caller by, int?[] versions)
+        {
+            List<string> texts = [];
+            foreach (var version in versions)
+            {
+                var found = await search.Grains.Proceedings(activity.Id).Get(by, part, version, search.Cancellation);
+                texts.AddRange(found.Succeeded ? [Passages.Join(found.Value.Part.Title, found.Value.Text)] : []);
+            }
+
+            return texts;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Pages;
+
+namespace NetworkBackend.Requests.Hits;
+
+/// <summary>Finds a name in what the site shows permanently: offerings, static pages and help words.</summary>
+internal static class SiteHits
+{
+    public static async IAsyncEnumerable<TextHit> InOfferings(TextSearch search)
+    {
+        var own = search.Organisation.Value;
+        var all = await search.QueryIds($"SELECT id FROM offering_row WHERE owner = {own} ORDER BY id");
+        var stored = await search.FindStoredTexts("offering/v:", all);
+        var inTownOrTags = await search.QueryIdsWithTermInJson(
+            $"SELECT id, facts AS json FROM offering_row WHERE owner = {own}"
+        );
+        foreach (var id in stored.Select(it => it.Key).Union(inTownOrTags))
+        {
+            var grain = search.Grains.Offering(new(id));
+            if ((await grain.Get(search.By, search.Cancellation)).Value is not { } offering)
+            {
+                continue;
+            }
+
+            var seen = await grain.Get(Caller.Public, search.Cancellation);
+            var title = offering.Facts.Texts.FirstOrDefault()?.Title ?? "";
+            Passages passages = new(OfferingFactsFields.All.Values(offering.Facts))
+            {
+                Public = seen.Succeeded ? OfferingFactsFields.All.Values(seen.Value.Facts) : [],
+            };
+            foreach (var hit in search.HitsIn(new(TextHitKind.Offering, id, title, Excerpts: []), passages))
+            {
+                yield return hit;
+            }
+        }
+    }
+
+    /// <summary>The coordinators of the national network edit the shared pages, and those of every centre.</summary>
+    public static async IAsyncEnumerable<TextHit> InPages(TextSearch search)
+    {
+        var mayEditAll = await search.Grains.PageQueries.MayEditAll(search.By, search.Cancellation);
+        var editable = await search.QueryIds(
+            $"SELECT DISTINCT page_id AS id FROM page_text WHERE {mayEditAll} OR centre = {search.Organisation.Value}"
+        );
+        foreach (var rows in await search.FindStoredTexts("page/g:", editable))
+        {
+            if ((await search.Grains.Page(new PageId(rows.Key)).Get(search.Cancellation)).Value is not { } page)
+            {
+                continue;
+            }
+
+            TextHit place = new(TextHitKind.Page, rows.Key, page.Texts.FirstOrDefault()?.Title ?? "", Excerpts: []);
+            Passages passages = new(Passages.In(page.Texts))
+            {
+                Earlier = rows.Select(it => Passages.Join(it.Title, it.Body)),
+                Public = Passages.In(page.Texts),
+            };
+            foreach (var hit in search.HitsIn(place, passages))
+            {
+                yield return hit;
+            }
+        }
+    }
+
+    /// <summary>Every centre edits the one list.</summary>
+    public static async IAsyncEnumerable<TextHit> InHelpWords(TextSearch search)
+    {
+        if (!(await search.Grains.Centre(search.Organisation).Get(search.Cancellation)).Succeeded)
+        {
+            yield break;
+        }
+
+        var list = await search.Grains.HelpWords.Get(search.Cancellation);
+        var texts = (list.Value?.Entries ?? []).SelectMany(it => HelpEntryFields.All.Values(it));
+        foreach (var hit in search.HitsInPublic(new(TextHitKind.HelpWords, Item: "", Title: "", Excerpts: []), texts))
+        {
+            yield return hit;
+        }
+    }
+}

@@ -1,0 +1,60 @@
+namespace NetworkBackend.Requests.Hits;
+
+/// <summary>Finds a name in every text that an organisation's leaders may correct or erase.</summary>
+/// <remarks>
+/// <para>Each kind of text is searched in two steps. The stored texts say which items have the name. The grain of each
+/// such item is then asked twice, as the leader and as the public, so that its own rules decide what a hit shows and
+/// whether it is public. A new kind of text fails <c>ErasingEveryMarker</c> until it is searched here.</para>
+/// <para>Rejected alternative: An index of all texts. It would be one more copy to erase, for a question that a centre
+/// gets a few times a year.</para>
+/// </remarks>
+internal sealed class TextFinder(IGrainFactory grains, IReadModel readModel) : ISingleton
+{
+    private static readonly Func<TextSearch, IAsyncEnumerable<TextHit>>[] kinds =
+    [
+        UpdateHits.InOwnUpdates,
+        UpdateHits.InOwnAnswers,
+        RecommendationHits.InRecommendations,
+        MediaHits.InPictureDescriptions,
+        MediaHits.InFiles,
+        ActivityHits.InActivities,
+        ProceedingsHits.InMinutesAndGroupWork,
+        ProceedingsHits.InEvaluations,
+        JointTextHits.InJointTexts,
+        SiteHits.InOfferings,
+        SiteHits.InPages,
+        SiteHits.InHelpWords,
+        OrganisationHits.InCentreProfile,
+        OrganisationHits.InMemberProfile,
+        OrganisationHits.InNetworks,
+        OrganisationHits.InRemovalReasons,
+    ];
+
+    /// <param name="by">A leader of the organisation, or an operator, who then finds what its leaders would.</param>
+    public async Task<FoundTexts> Find(
+        Caller by,
+        OrganisationId organisation,
+        string words,
+        CancellationToken cancellation
+    )
+    {
+        TextSearchTerm term = new(words);
+        if (term.IsEmpty)
+        {
+            return new(Hits: [], HasMore: false);
+        }
+
+        var leader = by with { Organisation = organisation, Role = Role.Leader };
+        TextSearch search = new(term, leader, grains, readModel, cancellation);
+        List<TextHit> hits = [];
+        var hasMore = false;
+        foreach (var findHits in kinds)
+        {
+            var found = await findHits(search).Take(TextSearch.MostHitsOfAKind + 1).ToListAsync(cancellation);
+            hits.AddRange(found.Take(TextSearch.MostHitsOfAKind));
+            hasMore |= found.Count > TextSearch.MostHitsOfAKind;
+        }
+
+        return new([.. hits.OrderByDescending(it => it.IsPublic)], hasMore);
+    }
+}

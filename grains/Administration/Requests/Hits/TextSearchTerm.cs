@@ -1,0 +1,109 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using NetworkBackend.Search;
+using NetworkBackend.Shared.Search.Words;
+
+namespace NetworkBackend.Requests.Hits;
+
+/// <summary>Finds a name, an e-mail address or a telephone number in running text.</summary>
+/// <remarks>
+/// A text has a name if it has each of the name's words, in any order and whatever their case and accents. A word also
+/// matches the beginning of a longer one, so that "Kari" finds "Karis".
+/// </remarks>
+internal sealed class TextSearchTerm
+{
+    /// <summary>Shorter beginnings of words would match too much.</summary>
+    private const int ShortestBeginning = 3;
+
+    /// <summary>As in the search of news. A longer text is no name.</summary>
+    private const int MostWords = 10;
+
+    private const string BetweenDigits = @"[\s().\-\u2010-\u2013]{0,3}";
+
+    private readonly string[] _words = [];
+    private readonly Regex? _contact;
+
+    public TextSearchTerm(string typed)
+    {
+        var trimmed = typed.Trim();
+        if (trimmed.Contains('@', StringComparison.Ordinal))
+        {
+            _contact = new(Regex.Escape(trimmed), RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
+        }
+        else if (!trimmed.Any(char.IsLetter) && PersonSearchTerm.PhoneNumbersIn(trimmed) is [var number])
+        {
+            var digits = string.Join(BetweenDigits, number.AsEnumerable());
+            _contact = new($@"(?<!\d)(?:00)?(?:47)?{digits}(?!\d)", RegexOptions.CultureInvariant);
+        }
+        else
+        {
+            var singleWords = SearchWords.Split(trimmed).Where(it => it.Parts == 0).Select(it => it.Word);
+            string[] typedWords = [.. singleWords.Distinct().Take(MostWords)];
+            _words = [.. typedWords.Select(WithoutAccents).Distinct()];
+            WordsForNewsSearch = typedWords.All(it => it.Length >= ShortestBeginning) ? string.Join(' ', typedWords) : null;
+        }
+    }
+
+    /// <summary>
+    /// The words of the name, without operators. Null where the search of news would miss matches: for addresses,
+    /// numbers, and names as short as "Bo".
+    /// </summary>
+    public string? WordsForNewsSearch { get; }
+
+    /// <summary>True if there is nothing to look for.</summary>
+    public bool IsEmpty => _contact is null && _words.Length == 0;
+
+    public bool IsIn(string text)
+    {
+        if (_contact is not null)
+        {
+            return _contact.IsMatch(text);
+        }
+
+        List<string> missing = [.. _words];
+        foreach (var found in SearchWords.Split(text))
+        {
+            var word = WithoutAccents(found.Word);
+            missing.RemoveAll(wanted => Fits(word, wanted));
+            if (missing.Count == 0)
+            {
+                return !IsEmpty;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>The matches of any of the words, in order and without overlap.</summary>
+    public ImmutableArray<TextMark> MatchesIn(string text)
+    {
+        if (_contact is not null)
+        {
+            return [.. _contact.Matches(text).Select(it => new TextMark(it.Index, it.Length))];
+        }
+
+        List<TextMark> marks = [];
+        foreach (var found in SearchWords.Split(text))
+        {
+            // A word with hyphens comes after its parts, which may have matched already.
+            var overlaps = marks is [.., var last] && found.Start < last.Start + last.Length;
+            var word = WithoutAccents(found.Word);
+            if (!overlaps && _words.Any(wanted => Fits(word, wanted)))
+            {
+                marks.Add(new TextMark(found.Start, found.Length));
+            }
+        }
+
+        return [.. marks];
+    }
+
+    private static bool Fits(string word, string wanted) =>
+        wanted.Length >= ShortestBeginning
+            ? word.StartsWith(wanted, StringComparison.Ordinal)
+            : word == wanted || word == $"{wanted}s";
+
+    private static string WithoutAccents(string word) =>
+        Ascii.IsValid(word) || word.All(it => char.IsAscii(it) || it is 'æ' or 'ø' or 'å')
+            ? word
+            : PersonSearchTerm.NormaliseName(word);
+}

@@ -1,0 +1,220 @@
+using System.Text.Json;
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Requests.Hits;
+
+/// <summary>Finds a name in news: in every state and version, and in the answers to invitations.</summary>
+internal static class UpdateHits
+{
+    private const string Stream = "update/u:";
+    private const int PageSize = 1000;
+
+    /// <summary>Comments, reasons and the links of imported posts.</summary>
+    private const string WithoutTerms = "title = '' OR COALESCE(terms, '') = ''";
+
+    /// <summary>The search of news does not look at those, nor at the addresses of links and films.</summary>
+    private const string Unsearched = $"{WithoutTerms} OR body LIKE '%](%' OR body LIKE '{Attachments.Pattern}'";
+
+    public static async IAsyncEnumerable<TextHit> InOwnUpdates(TextSearch search)
+    {
+        foreach (var id in await FindCandidates(search))
+        {
+            foreach (var hit in await InUpdate(search, new UpdateId(id)))
+            {
+                yield return hit;
+            }
+        }
+    }
+
+    /// <summary>What the organisation wrote when others invited it to co-publish.</summary>
+    public static async IAsyncEnumerable<TextHit> InOwnAnswers(TextSearch search)
+    {
+        var own = search.Organisation.Value;
+        var invitations = await search.QueryIds(
+            $"""
+            SELECT u.id AS id FROM update_label l CROSS JOIN update_row u
+            WHERE l.kind = 'party' AND l.value = {own} AND u.id = l.update_id AND u.owner <> {own}
+            """
+        );
+        foreach (var rows in await search.FindStoredTexts(Stream, invitations, WithoutTerms))
+        {
+            var update = await search.Grains.Update(new(rows.Key)).Get(search.By, search.Cancellation);
+            foreach (var hit in update.Succeeded ? InAnswers(search, update.Value) : [])
+            {
+                yield return hit;
+            }
+        }
+    }
+
+    /// <summary>The ids of the updates that may have the term, newest first.</summary>
+    private static async Task<IEnumerable<string>> FindCandidates(TextSearch search)
+    {
+        var own = search.Organisation.Value;
+        var updates = await search.Query(
+            $"""
+            SELECT id, state IN ('merged', 'withdrawn') OR announced_activity IS NOT NULL OR announced_text IS NOT NULL AS unlisted
+            FROM update_row WHERE owner = {own} ORDER BY dated DESC, id DESC
+            """,
+            row => (Id: row.Text("id"), IsUnlisted: row.Bool("unlisted"))
+        );
+
+        // What the search of news leaves out is read here.
+        var usesSearchOfNews = search.Term.WordsForNewsSearch is not null;
+        var bySearchable = updates.ToLookup(it => usesSearchOfNews && !it.IsUnlisted, it => it.Id);
+        var inSearchable = await search.FindStoredTexts(Stream, bySearchable[true], Unsearched);
+        var inOthers = await search.FindStoredTexts(Stream, bySearchable[false]);
+        HashSet<string> found =
+        [
+            .. await AskSearchOfNews(search),
+            .. inSearchable.Concat(inOthers).Select(it => it.Key),
+            .. await search.QueryIdsWithTermInJson(
+                $"SELECT id, tags AS json FROM update_row WHERE owner = {own} AND tags <> '[]'"
+            ),
+        ];
+        return updates.Select(it => it.Id).Where(found.Contains);
+    }
+
+    private static async Task<List<string>> AskSearchOfNews(TextSearch search)
+    {
+        List<string> ids = [];
+        if (search.Term.WordsForNewsSearch is not { } name)
+        {
+            return ids;
+        }
+
+        StaffUpdateFilter filter = new(search.Organisation, Status: null, name, Update: null);
+        var queries = search.Grains.StaffUpdateQueries;
+        UpdateCursor? before = null;
+        do
+        {
+            var page = await queries.List(search.By, filter, before, PageSize, search.Cancellation);
+            ids.AddRange(page.Select(it => it.Id.Value));
+            before = page.Length == PageSize ? page[^1].Place : null;
+        } while (before is not null);
+
+        return ids;
+    }
+
+    private static async Task<IEnumerable<TextHit>> InUpdate(TextSearch search, UpdateId id)
+    {
+        var grain = search.Grains.Update(id);
+        var update = (await grain.Get(search.By, search.Cancellation)).Value
+            ?? (await grain.GetDeleted(search.By, search.Cancellation)).Value?.Update;
+        if (update is null)
+        {
+            return [];
+        }
+
+        var stored = await search.FindStoredTexts(Stream, [id.Value]);
+        string[] current = [.. PassagesIn(update)];
+        string[] earlier = [.. stored[id.Value].SelectMany(PassagesIn).Except(current)];
+        Passages passages = new(current)
+        {
+            Earlier = earlier,
+            Public = await ReadPublicPassages(search, update, withEarlier: earlier.Any(search.Term.IsIn)),
+        };
+        return
+        [
+            .. search.HitsIn(await PlaceOf(search, update), passages),
+            .. InAnswers(search, update),
+            .. OrganisationHits.InRemovals(search, id.Value, TitleOf(update), update.Removals),
+        ];
+    }
+
+    private static async Task<List<string>> ReadPublicPassages(TextSearch search, UpdateView update, bool withEarlier)
+    {
+        var grain = search.Grains.Update(update.Id);
+        var seen = await grain.Get(Caller.Public, search.Cancellation);
+        if (!seen.Succeeded)
+        {
+            return [];
+        }
+
+        List<string> passages = [.. PassagesIn(seen.Value)];
+        for (var number = 1; withEarlier && number < update.Revision; number++)
+        {
+            var revision = await grain.Revision(Caller.Public, number, search.Cancellation);
+            passages.AddRange(revision.Succeeded ? PassagesIn(revision.Value.Content) : []);
+        }
+
+        return passages;
+    }
+
+    /// <summary>A copy is corrected where it comes from.</summary>
+    private static async Task<TextHit> PlaceOf(TextSearch search, UpdateView update)
+    {
+        var announced = await search.Grains.UpdateQueries.Announced(update.Id, search.Cancellation);
+        var source = announced?.Activity?.Value ?? announced?.Consultation?.Value;
+        var (kind, item) = update switch
+        {
+            _ when source is not null => (TextHitKind.Announcement, source),
+            { MergedInto: { } original } => (TextHitKind.MergedUpdate, original.Value),
+            { State: UpdateState.Published } => (TextHitKind.Update, update.Id.Value),
+            { State: UpdateState.Withdrawn or UpdateState.Deleted } => (TextHitKind.RemovedUpdate, update.Id.Value),
+            _ => (TextHitKind.Draft, update.Id.Value),
+        };
+        return new(kind, item, TitleOf(update), Excerpts: []);
+    }
+
+    private static IEnumerable<TextHit> InAnswers(TextSearch search, UpdateView update)
+    {
+        var comments = update.Centres.Select(it => it.Comment).OfType<string>();
+        TextHit place = new(TextHitKind.InvitationAnswer, update.Id.Value, TitleOf(update), Excerpts: []);
+        return search.HitsIn(place, new Passages(comments));
+    }
+
+    public static string TitleOf(UpdateView? update) => update?.Content.Texts.FirstOrDefault()?.Title ?? "";
+
+    private static IEnumerable<string> PassagesIn(UpdateView update) =>
+        [.. PassagesIn(update.Content), .. new[] { update.Reason, update.Imported?.Link }.OfType<string>()];
+
+    private static IEnumerable<string> PassagesIn(UpdateContent content) =>
+        [
+            .. Passages.In(content.Texts),
+            .. UpdateContentFields.All.Where(it => !it.Path.StartsWith("texts.", StringComparison.Ordinal)).Values(content),
+            .. content.Pictures.SelectMany(it => UpdatePictureFields.All.Values(it)),
+            .. (content.Media.IsDefault ? [] : content.Media).Select(it => it.Url),
+        ];
+
+    /// <summary>The parts of a version. Replaced comments are on no page, and the reasons for erasures stay.</summary>
+    private static IEnumerable<string> PassagesIn(StoredText row)
+    {
+        if (row.Title.Length == 0)
+        {
+            var isLinkOfImport = row.Body.StartsWith("http", StringComparison.Ordinal);
+            return isLinkOfImport ? [row.Body] : [];
+        }
+
+        if (!Passages.IsSalted(row))
+        {
+            return [Passages.Join(row.Title, row.Body)];
+        }
+
+        try
+        {
+            return InCaptionOrAttachments(row.Body);
+        }
+        catch (JsonException)
+        {
+            return []; // a comment that begins like one of these
+        }
+    }
+
+    private static string[] InCaptionOrAttachments(string stored)
+    {
+        if (stored.StartsWith(GalleryTexts.Pattern.TrimEnd('%'), StringComparison.Ordinal))
+        {
+            return [.. UpdatePictureFields.All.Values(JournalJson.Read<UpdatePicture>(stored))];
+        }
+
+        if (!stored.StartsWith(Attachments.Pattern.TrimEnd('%'), StringComparison.Ordinal))
+        {
+            return [];
+        }
+
+        var attachments = Attachments.Of(stored);
+        var links = attachments.Media.IsDefault ? [] : attachments.Media.Select(it => it.Url);
+        return [.. new[] { attachments.Byline, attachments.OriginalUrl }.OfType<string>(), .. links];
+    }
+}

@@ -1,0 +1,174 @@
+using AngleSharp.Dom;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
+using NetworkBackend.Proceedings;
+using NetworkBackend.Tests.Desk;
+
+namespace NetworkBackend.Tests.Requests;
+
+/// <summary>A leader searches at the desk for somebody whom texts mention.</summary>
+[Collection("desk")]
+public class FindingANameInTexts(RunningGateway gateway)
+{
+    private const string Name = "Torunn Vikesland";
+
+    private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
+
+    [Fact]
+    public async Task a_corrected_update_is_found_as_a_public_earlier_version_until_that_is_erased()
+    {
+        var centre = await gateway.Centre();
+        var update = await Publish(centre, $"Da <b> kom, sang {Name} for oss.");
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        var hit = Assert.Single(await Search(leader, centre));
+        Assert.Equal(($"/desk/{centre}/saker/{update}", "Offentlig"), (LinkOf(hit), StateOf(hit)));
+        Assert.Equal(["Torunn", "Vikesland"], hit.QuerySelectorAll("mark").Select(it => it.TextContent));
+        Assert.Contains("for oss.", hit.TextContent, StringComparison.Ordinal);
+        Assert.Null(hit.QuerySelector("b"));
+        Assert.DoesNotContain("Vikesland", $"{leader.Address} {leader.Page.Title}", StringComparison.OrdinalIgnoreCase);
+
+        var corrected = new { texts = ExampleItems.InBokmal("Nytt", "En gjest sang.") };
+        await gateway.Operator.Patch($"/v1/updates/{update}", corrected, IfMatch.Any).IsStatus(200);
+        hit = Assert.Single(await Search(leader, centre));
+        Assert.Contains("Tidligere versjon", hit.TextContent, StringComparison.Ordinal);
+        Assert.Equal("Offentlig", StateOf(hit));
+
+        await leader.Open(LinkOf(hit));
+        await leader.Press("Slett alle for godt");
+        Assert.Empty(await Search(leader, centre));
+    }
+
+    [Fact]
+    public async Task drafts_and_deleted_drafts_are_found_as_not_public()
+    {
+        var centre = await gateway.Centre();
+        await Publish(centre, Name, publish: false);
+        var deleted = await Publish(centre, Name, publish: false);
+        await Grains.Update(new(deleted)).Delete(ByEditorOf(centre), default).Succeeds();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+
+        var hits = await Search(leader, centre);
+
+        Assert.Equal(["Internt", "Internt"], hits.Select(StateOf));
+        foreach (var link in hits.Select(LinkOf))
+        {
+            await leader.Open(link);
+            leader.Shows(Name);
+        }
+    }
+
+    [Theory]
+    [InlineData("Jose Berg", "José Berg kom.")]
+    [InlineData("José Berg", "Jose Berg kom.")]
+    [InlineData("Bo", "Det var Bos idé.")]
+    [InlineData("Per", "Vi takker Pers familie.")]
+    [InlineData("Anne-Lise", "Anne Lise kom.")]
+    [InlineData("91234567", "Ring 912 34 567.")]
+    [InlineData("torunn@example.org", "Skriv til Torunn@example.org.")]
+    [InlineData("Vikesland", "[Les mer](https://example.org/torunn-vikesland)")]
+    public async Task news_is_found_by_the_same_rules_as_other_texts(string typed, string body)
+    {
+        var centre = await gateway.Centre();
+        await Publish(centre, body);
+        using var leader = await Visitor.For(gateway, centre, "leader");
+
+        Assert.Single(await Search(leader, centre, typed));
+    }
+
+    [Fact]
+    public async Task minutes_and_group_work_link_to_forms_that_have_the_name()
+    {
+        var centre = await gateway.Centre();
+        var activity = await ActivityWithMinutes(centre);
+        await Write(centre, activity, PartId.OfQuestion(1), $"{Name} ville ha lengre pauser.");
+        using var leader = await Visitor.For(gateway, centre, "leader");
+
+        var hits = await Search(leader, centre);
+
+        Assert.Equal(["Gruppearbeid", "Referat"], hits.Select(it => it.QuerySelector(".by")!.TextContent));
+        Assert.All(hits, it => Assert.Equal("Internt", StateOf(it)));
+        foreach (var link in hits.Select(LinkOf))
+        {
+            await leader.Open(link);
+            Assert.Contains(leader.Page.QuerySelectorAll("textarea"), it => it.TextContent.Contains(Name, StringComparison.Ordinal));
+            Assert.NotNull(leader.Page.QuerySelector("[name=slett-gammelt]"));
+        }
+    }
+
+    [Fact]
+    public async Task an_invited_centre_finds_minutes_only_after_it_has_become_an_organiser()
+    {
+        var owner = await gateway.Centre();
+        var invited = await gateway.Centre();
+        var activity = await ActivityWithMinutes(owner, invited);
+        await Publish(owner, Name);
+        using var leader = await Visitor.For(gateway, invited, "leader");
+        Assert.Empty(await Search(leader, invited));
+
+        await gateway.Operator.Post($"/v1/activities/{activity}/organisers/{invited}/accept", null).IsStatus(200);
+
+        Assert.Contains("Referat", Assert.Single(await Search(leader, invited)).TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_page_is_erased_by_following_its_hit()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Open($"/desk/{centre}/sider/ny");
+        await leader.Press("Publiser", ("tittel-side", $"{Name} forteller"), ("tekst-side", "Tre år."));
+
+        await leader.Open(LinkOf(Assert.Single(await Search(leader, centre))));
+        await leader.Press("Publiser", ("tittel-side", "En gjest forteller"));
+        var earlier = Assert.Single(await Search(leader, centre));
+        Assert.Equal("Internt", StateOf(earlier));
+        await leader.Open(LinkOf(earlier));
+        await leader.Press("Publiser", ("slett-gammelt", "ja"));
+
+        Assert.Empty(await Search(leader, centre));
+    }
+
+    [Fact]
+    public async Task the_place_of_an_activity_is_found_although_it_is_in_the_event_log()
+    {
+        var centre = await gateway.Centre();
+        var proposal = ExampleItems.Activity(centre, "2099-11-01T18:00", "2099-11-01T20:00", seats: 5, place: $"Hos {Name}");
+        await gateway.Operator.Post("/v1/activities", proposal).IsStatus(201);
+        using var leader = await Visitor.For(gateway, centre, "leader");
+
+        await leader.Open(LinkOf(Assert.Single(await Search(leader, centre))));
+
+        Assert.NotNull(leader.Page.QuerySelector($"input[value='Hos {Name}']"));
+    }
+
+    private static async Task<IElement[]> Search(Visitor leader, string centre, string typed = Name)
+    {
+        await leader.Open($"/desk/{centre}/innsyn");
+        await leader.Press("Søk", ("sok", typed));
+        return [.. leader.Page.QuerySelector("#tekster")!.QuerySelectorAll("li")];
+    }
+
+    private static string LinkOf(IElement hit) => hit.QuerySelector("a")!.GetAttribute("href")!;
+
+    private static string StateOf(IElement hit) => hit.QuerySelector(".state")!.TextContent;
+
+    private async Task<string> Publish(string centre, string body, bool publish = true)
+    {
+        var update = ExampleItems.Update(centre, body: body, publish: publish);
+        return (await gateway.Operator.Post("/v1/updates", update).IsStatus(201)).Text("id");
+    }
+
+    private async Task<ActivityId> ActivityWithMinutes(string centre, params string[] invited)
+    {
+        var proposal = ExampleItems.Activity(centre, "2099-11-01T18:00", "2099-11-01T20:00", seats: 5, organisers: invited);
+        ActivityId id = new((await gateway.Operator.Post("/v1/activities", proposal).IsStatus(201)).Text("id"));
+        await Write(centre, id, PartId.Minutes, $"Til stede: {Name} og Geir.");
+        return id;
+    }
+
+    private Task Write(string centre, ActivityId activity, PartId part, string text) =>
+        Grains.Proceedings(activity).Write(ByEditorOf(centre), part, basedOn: 0, new("Tittel", text), default).Succeeds();
+
+    private static Command ByEditorOf(string centre) =>
+        new(TestCaller.Editor(new(centre)), Guid.NewGuid().ToString(), "");
+}

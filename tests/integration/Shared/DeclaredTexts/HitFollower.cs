@@ -1,0 +1,247 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Centres;
+using NetworkBackend.Consultations;
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Networks;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Proceedings;
+using NetworkBackend.Recommendations;
+using NetworkBackend.Requests;
+using NetworkBackend.Updates;
+using static NetworkBackend.Tests.DeclaredTexts.MarkedStory;
+
+namespace NetworkBackend.Tests.DeclaredTexts;
+
+/// <summary>
+/// A leader who knows only what a hit says, and sends the commands of the page that it links to without the markers.
+/// </summary>
+internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisation)
+{
+    private const string Why = "Et navn";
+
+    /// <summary>A correction can leave an earlier version or a copy, which the next search finds.</summary>
+    private const int MostSearches = 4;
+
+    private readonly Caller _leader = TestCaller.Leader(organisation);
+
+    private Command By => new(_leader, Guid.NewGuid().ToString(), "");
+
+    public async Task<bool> SeesInAHit(string word)
+    {
+        var excerpts = (await Search(word)).SelectMany(it => it.Excerpts);
+        return excerpts.Any(it => it.Text.Contains(word, StringComparison.OrdinalIgnoreCase));
+    }
+
+    private async Task<ImmutableArray<TextHit>> Search(string word) =>
+        (await Done(grains.Requests(organisation).Find(By, word, default))).Texts!.Hits;
+
+    public async Task EraseAllHits(string word)
+    {
+        for (var searches = 0; searches < MostSearches && await Search(word) is [var hit, ..]; searches++)
+        {
+            await Follow(hit, word);
+        }
+    }
+
+    private Task Follow(TextHit hit, string word) =>
+        hit.Kind switch
+        {
+            TextHitKind.Update when hit.IsEarlierVersion => EraseEarlierVersions(new(hit.Item)),
+            TextHitKind.Update or TextHitKind.Draft or TextHitKind.UpdateFile => CorrectUpdate(new(hit.Item)),
+            TextHitKind.RemovedUpdate => EraseRemovedUpdate(new(hit.Item)),
+            TextHitKind.InvitationAnswer => EraseAnswers(new(hit.Item)),
+            TextHitKind.Recommendation => CorrectRecommendations(new(hit.Item)),
+            TextHitKind.Picture => grains.Picture(new(hit.Item)).Remove(By, default).Succeeds(),
+            TextHitKind.Page => CorrectPage(new(hit.Item)),
+            TextHitKind.Activity or TextHitKind.ActivityMessage => CorrectActivity(new(hit.Item)),
+            TextHitKind.Announcement when ActivityId.TryFrom(hit.Item, out var activity) => CorrectActivity(activity),
+            TextHitKind.Proceedings => CorrectProceedings(new(hit.Item), hit.ProceedingsPart!.Value),
+            TextHitKind.EvaluationAnswer => RemoveWordFromAnswer(new(hit.Item), word),
+            TextHitKind.Offering => CorrectOffering(new(hit.Item)),
+            TextHitKind.JointText => EraseInJointText(new(hit.Item), hit.JointTextPart!),
+            TextHitKind.Announcement => EraseBehindAnnouncement(word),
+            TextHitKind.CentreProfile => CorrectCentre(),
+            TextHitKind.OpeningHours => CorrectHours(),
+            TextHitKind.MemberProfile => CorrectMember(),
+            TextHitKind.Network => CorrectNetwork(new(hit.Item)),
+            TextHitKind.HelpWords => CorrectHelpWords(),
+            TextHitKind.RemovalReason => AcknowledgeRemoval(hit.Item),
+            _ => throw new InvalidOperationException($"The story has no {hit.Kind}."),
+        };
+
+    private static T Corrected<T>(ImmutableArray<TextField<T>> fields, T record)
+        where T : class => fields.Map(record, Markers.RemoveFrom);
+
+    private static string? Corrected(string? text) => text is null ? null : Markers.RemoveFrom(text);
+
+    private static ImmutableArray<UpdateText> Corrected(ImmutableArray<UpdateText> texts) =>
+        [.. texts.Select(it => Corrected(UpdateTextFields.All, it))];
+
+    private Task EraseEarlierVersions(UpdateId id) =>
+        grains.Update(id).EraseEarlier(By, revision: null, default).Succeeds();
+
+    private async Task CorrectUpdate(UpdateId id)
+    {
+        var update = await Done(grains.Update(id).Get(_leader, default));
+        if (update.Imported is not null)
+        {
+            // No form changes the link to the original post.
+            await grains.Update(id).Erase(By, Why, default).Succeeds();
+            return;
+        }
+
+        UpdateChange change = new(Corrected(update.Content.Texts), Topics: null, Tags: null, Networks: null, Invite: null)
+        {
+            Pictures = [.. update.Content.Pictures.Select(it => Corrected(UpdatePictureFields.All, it))],
+            Byline = "",
+            OriginalUrl = "",
+            Files = [],
+            Media = [],
+            ErasesEarlier = true,
+        };
+        await grains.Update(id).Revise(By, change, default).Succeeds();
+    }
+
+    private async Task EraseRemovedUpdate(UpdateId id)
+    {
+        await grains.Update(id).Withdraw(By, Why, default).Succeeds();
+        await grains.Update(id).Erase(By, Why, default).Succeeds();
+    }
+
+    private async Task EraseAnswers(UpdateId id)
+    {
+        var update = await Done(grains.Update(id).Get(_leader, default));
+        foreach (var answer in update.Centres.Where(it => it.Comment is not null))
+        {
+            await grains.Update(id).RedactComments(By, answer.Id, default).Succeeds();
+        }
+    }
+
+    private async Task CorrectRecommendations(UpdateId id)
+    {
+        var grain = grains.Recommendations(id);
+        var item = (await Done(grain.Get(_leader, default))).Items.Single();
+        WrittenRecommendation written = new(item.Number, Corrected(item.Written.Text)!, item.Service, Corrected(item.Name));
+        var again = item.History.Max(it => it.Again);
+        await grain.Put(By, written with { ErasesEarlier = true }, default).Succeeds();
+        await grain.Answer(By, item.Number, new(ServiceAnswer.WillDo, "Ja.", again), erasesEarlier: true, default).Succeeds();
+        await grain.See(By, item.Number, "Gjort.", again: null, erasesEarlier: true, default).Succeeds();
+    }
+
+    private async Task CorrectPage(NetworkBackend.Pages.PageId id)
+    {
+        var page = await Done(grains.Page(id).Get(default));
+        await grains.Page(id).Revise(By, new(Corrected(page.Texts), ErasesEarlier: true), default).Succeeds();
+    }
+
+    private async Task CorrectActivity(ActivityId id)
+    {
+        var grain = grains.Activity(id);
+        var activity = await Done(grain.Get(_leader, default));
+        if (activity.Reason != Corrected(activity.Reason))
+        {
+            var sameShape = Activities.Example.To(ActivityShape.Physical);
+            await grain.Reshape(By, null, sameShape, isDryRun: false, default).Succeeds();
+        }
+
+        var change = ActivityChange.None with
+        {
+            Profile = Corrected(ActivityProfileFields.All, activity.Profile),
+            Meeting = Corrected(activity.Meeting),
+            Welcome = Corrected(activity.Welcome),
+            Programme =
+            [
+                .. from session in activity.Programme
+                let shown = Corrected(ShownSessionFields.All, session)
+                select new ProgrammeSession(
+                    new(shown.Starts, null),
+                    new(shown.Ends, null),
+                    shown.Title,
+                    shown.Track,
+                    shown.Room,
+                    shown.Speakers
+                ),
+            ],
+            ErasesEarlier = true,
+        };
+        await grain.Change(By, null, change, default).Succeeds();
+        await Waiting.Until(() => grain.Tell(default));
+    }
+
+    private async Task CorrectProceedings(ActivityId id, PartId part)
+    {
+        var stored = await Done(grains.Proceedings(id).Get(_leader, part, version: null, default));
+        var text = Corrected(PartTextFields.All, new PartText(stored.Part.Title, stored.Text) { ErasesEarlier = true });
+        await grains.Proceedings(id).Write(By, part, stored.Part.Version, text, default).Succeeds();
+    }
+
+    private async Task RemoveWordFromAnswer(ActivityId id, string word)
+    {
+        var results = await Done(grains.Evaluation(id).Results(_leader, default));
+        var answer = results.Questions.SelectMany(it => it.Texts).First(it => it.Contains(word, StringComparison.Ordinal));
+        await grains.Evaluation(id).RedactWords(By, answer, [word], Why, default).Succeeds();
+    }
+
+    private async Task CorrectOffering(OfferingId id)
+    {
+        var offering = await Done(grains.Offering(id).Get(_leader, default));
+        await grains.Offering(id).Correct(By, Corrected(OfferingFactsFields.All, offering.Facts), default).Succeeds();
+    }
+
+    /// <summary>The announcement's hit leads to the joint text, whose own hit names the part.</summary>
+    private async Task EraseBehindAnnouncement(string word)
+    {
+        var part = (await Search(word)).First(it => it.Kind == TextHitKind.JointText);
+        await EraseInJointText(new(part.Item), part.JointTextPart!);
+    }
+
+    private async Task EraseInJointText(ConsultationId id, TextPart part)
+    {
+        var grain = grains.Consultation(id);
+        if (part.Kind == TextPartKind.Receipt)
+        {
+            SubmissionChange change = new("Skjema", "Mottatt", "26/1", PublishedUrl: null) { Outcome = [], ErasesEarlier = true };
+            await grain.ChangeSubmission(By, null, change, default).Succeeds();
+            return;
+        }
+
+        await grain.Redact(By, part.Erasure! with { Reason = Why }, default).Succeeds();
+    }
+
+    private async Task CorrectCentre()
+    {
+        var centre = await Done(grains.Centre(organisation).Get(default));
+        var profile = Corrected(CentreProfileFields.All, centre.Profile);
+        await grains.Centre(organisation).Edit(By, profile, pictureAlt: null, erasesEarlier: true, default).Succeeds();
+    }
+
+    private async Task CorrectHours()
+    {
+        var stored = await Done(grains.Hours(organisation).Get(default));
+        await grains.Hours(organisation).Put(By, Corrected(CentreHoursFields.All, stored.Hours), default).Succeeds();
+    }
+
+    private async Task CorrectMember()
+    {
+        var member = await Done(grains.Member(organisation).Get(default));
+        await grains.Member(organisation).Put(By, Corrected(MemberProfileFields.All, member.Profile), default).Succeeds();
+    }
+
+    private async Task CorrectNetwork(NetworkId id)
+    {
+        var network = await Done(grains.Network(id).Get(default));
+        await grains.Network(id).Put(By, Corrected(NetworkProfileFields.All, network.Profile), default).Succeeds();
+    }
+
+    private async Task CorrectHelpWords()
+    {
+        var list = await Done(grains.HelpWords.Get(default));
+        await grains.HelpWords.Write(By, [.. list.Entries.Select(it => Corrected(HelpEntryFields.All, it))], default).Succeeds();
+    }
+
+    private Task AcknowledgeRemoval(string item) =>
+        ActivityId.TryFrom(item, out var activity)
+            ? grains.Activity(activity).Redact(By, Why, default).Succeeds()
+            : grains.Update(new(item)).RedactComments(By, organisation, default).Succeeds();
+}

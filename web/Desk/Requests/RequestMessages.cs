@@ -1,0 +1,15 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Requests;
+
+/// <summary>What the desk says after a request for erasure.</summary>
+internal sealed class RequestMessages : IDeskMessages
+{
+    public static DeskMessage PersonErased { get; } = new(
+        "person-slettet",
+        "Slettet. Tekster som nevner personen, er ikke endret.",
+        "Sletta. Tekstar som nemner personen, er ikkje endra.",
+        "Personal details erased. Texts that mention the person have not changed.");
+
+    public ImmutableArray<DeskMessage> Refusals => [];
+}
