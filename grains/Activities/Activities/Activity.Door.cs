@@ -38,7 +38,9 @@ internal sealed record DoorLinkKey(
             Generation = Generation ?? 0,
         };
 
-    /// <summary>True while its maker has been an editor or leader without a break. A returned role is a new one.</summary>
+    /// <summary>
+    /// True while its maker has been an editor or leader without a break. A returned role is a new one.
+    /// </summary>
     public bool IsBackedBy(PersonAccess maker)
     {
         var hasEnded = (Generation ?? 0) < maker.Generation || Demotions < maker.Demotions;

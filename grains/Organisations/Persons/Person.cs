@@ -82,7 +82,10 @@ internal sealed record Person
     public PersonAccess AccessTo(OrganisationId organisation)
     {
         var generations = CredentialGenerationsAt(organisation);
-        return new(RoleFor(organisation), generations.Current, generations.Oldest) { Demotions = generations.Demotions };
+        return new(RoleFor(organisation), generations.Current, generations.Oldest)
+        {
+            Demotions = generations.Demotions,
+        };
     }
 
     /// <summary>The access that a key in the person's name gives.</summary>

@@ -5,7 +5,9 @@ using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>A table that outgrows its first page while it is copied leaves its first rows behind in that page.</summary>
+/// <summary>
+/// A table that outgrows its first page while it is copied leaves its first rows behind in that page.
+/// </summary>
 public class ErasingFromARestoredFile
 {
     private const string Name = "Vikesland";
@@ -39,7 +41,10 @@ public class ErasingFromARestoredFile
 
         await restoration.Run(backup, isKeyLost: false, say: _ => { }, default);
         Assert.Contains(Name, ContentOf(restored.DataFolder), StringComparison.Ordinal);
-        Execute(restored.DataFolder, "PRAGMA secure_delete = ON; DELETE FROM person WHERE id LIKE 'per-%'; PRAGMA wal_checkpoint(TRUNCATE)");
+        Execute(
+            restored.DataFolder,
+            "PRAGMA secure_delete = ON; DELETE FROM person WHERE id LIKE 'per-%'; PRAGMA wal_checkpoint(TRUNCATE)"
+        );
 
         Assert.False(ContentOf(restored.DataFolder).Contains(Name, StringComparison.Ordinal));
         Assert.Equal(filesOfBackup, Directory.GetFiles(backup).Order());

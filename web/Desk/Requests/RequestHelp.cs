@@ -1,4 +1,5 @@
 using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 
@@ -45,9 +46,9 @@ internal static class RequestHelp
                     $"Opne kvart treff under **{words.TextsHeading}**. Fjern namnet, og kryss av for **{words.EraseOld}**. Utan krysset står namnet att i ein tidlegare versjon.",
                     $"Open each result under **{words.TextsHeading}**. Remove the name, and tick **{words.EraseOld}**. Otherwise the name stays in an earlier version."],
                 words[
-                    "I en felles tekst er det senteret som leder arbeidet, som sletter. Er teksten sendt, må dere også be mottakeren om å slette den.",
-                    "I ein felles tekst er det senteret som leier arbeidet, som slettar. Er teksten send, må de òg be mottakaren om å slette han.",
-                    "Only the lead centre can erase parts of a joint text. If the text has been sent, also ask the recipient to erase their copy."],
+                    $"I en felles tekst sletter senteret som leder arbeidet, med **{words.MustSomethingGo}** under **{words.MoreChoices}**. Er teksten sendt, må dere også be mottakeren om å slette den.",
+                    $"I ein felles tekst slettar senteret som leier arbeidet, med **{words.MustSomethingGo}** under **{words.MoreChoices}**. Er teksten send, må de òg be mottakaren om å slette han.",
+                    $"In a joint text, the lead centre uses **{words.MustSomethingGo}** under **{words.MoreChoices}**. If the text has been sent, also ask the recipient to erase their copy."],
                 words[
                     "Er saken hentet fra nettstedet deres, må navnet bort der også, både i teksten og i adressen.",
                     "Er saka henta frå nettstaden dykkar, må namnet bort der òg, både i teksten og i adressa.",

@@ -44,11 +44,15 @@ internal static class TextHitPaths
     }
 
     private static string ProceedingsForm(ActivityLinks activity, PartId? part) =>
-        part is { Question: not null } notes ? activity.GroupNotes(ProceedingsPages.ToUrlName(notes)) : activity.Minutes;
+        part is { Question: not null } notes
+            ? activity.GroupNotes(ProceedingsPages.ToUrlName(notes))
+            : activity.Minutes;
 
     /// <summary>The reasons for removing offerings and joint texts stand among the tasks.</summary>
     private static string PageWithRemovalReason(DeskLinks links, string item) =>
-        OfferingId.TryFrom(item, out _) || ConsultationId.TryFrom(item, out _) ? links.HomePath : PageOfItem(links, item);
+        OfferingId.TryFrom(item, out _) || ConsultationId.TryFrom(item, out _)
+            ? links.HomePath
+            : PageOfItem(links, item);
 
     private static string PageOfItem(DeskLinks links, string item) =>
         item switch

@@ -1,5 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Requests;
+using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -95,6 +96,10 @@ internal static class TextHitWords
                 "Dette kan rettes før teksten er sendt, men blir stående i loggen.",
                 "Dette kan rettast før teksten er send, men blir ståande i loggen.",
                 "You can edit this until the text is sent, but it stays in the log."],
+            { JointTextPart.Erasure: not null } => words[
+                $"Velg «{words.MustSomethingGo}» under «{words.MoreChoices}».",
+                $"Vel «{words.MustSomethingGo}» under «{words.MoreChoices}».",
+                $"Choose ‘{words.MustSomethingGo}’ under ‘{words.MoreChoices}’."],
             _ => null,
         };
     }

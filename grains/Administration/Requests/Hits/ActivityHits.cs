@@ -46,7 +46,9 @@ internal static class ActivityHits
     {
         var grain = search.Grains.Activity(new(id));
         var standing = await grain.Standing(search.By, search.Cancellation);
-        return standing.Value is { NotArranging: null } ? (await grain.Get(search.By, search.Cancellation)).Value : null;
+        return standing.Value is { NotArranging: null }
+            ? (await grain.Get(search.By, search.Cancellation)).Value
+            : null;
     }
 
     private static async Task<List<TextHit>> InActivity(TextSearch search, ActivityView activity, StoredText[] stored)
@@ -59,7 +61,12 @@ internal static class ActivityHits
             Public = seen.Succeeded ? PassagesIn(seen.Value) : [],
         };
         StoredText[] messages = [.. stored.Where(it => it.Title.Length == 0 && it.Body != activity.Reason)];
-        return [.. search.HitsIn(place, descriptions), .. await InMessages(search, activity, messages), .. OrganisationHits.InRemovals(search, place.Item, place.Title, activity.Removals)];
+        return
+        [
+            .. search.HitsIn(place, descriptions),
+            .. await InMessages(search, activity, messages),
+            .. OrganisationHits.InRemovals(search, place.Item, place.Title, activity.Removals),
+        ];
     }
 
     /// <summary>

@@ -46,7 +46,10 @@ internal static class JointTextHits
                 JointTextPart = part.Part,
                 OrganisationToAsk = author == search.Organisation ? null : author,
             };
-            return search.HitsIn(place, new Passages(part.Texts) { Public = PublicTextsOf(part, isListed, submission) });
+            return search.HitsIn(
+                place,
+                new Passages(part.Texts) { Public = PublicTextsOf(part, isListed, submission) }
+            );
         });
     }
 

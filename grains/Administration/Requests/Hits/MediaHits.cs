@@ -13,9 +13,8 @@ internal static class MediaHits
     public static async IAsyncEnumerable<TextHit> InPictureDescriptions(TextSearch search)
     {
         // Only a picture's grain knows its owner.
-        var matching = await search.Query(
-            $"SELECT id, alt FROM picture WHERE alt <> '' ORDER BY id",
-            row => search.Term.IsIn(row.Text("alt")) ? row.Text("id") : null
+        var matching = await search.Query($"SELECT id, alt FROM picture WHERE alt <> '' ORDER BY id", row =>
+            search.Term.IsIn(row.Text("alt")) ? row.Text("id") : null
         );
         foreach (var id in matching.OfType<string>())
         {
@@ -28,7 +27,10 @@ internal static class MediaHits
 
             string[] description = [picture.Picture.Caption.Alt];
             var audiences = await search.Grains.PictureQueries.Audiences([picture.Picture.Id], search.Cancellation);
-            Passages passages = new(description) { Public = audiences is [PictureAudience.Everybody] ? description : [] };
+            Passages passages = new(description)
+            {
+                Public = audiences is [PictureAudience.Everybody] ? description : [],
+            };
             foreach (var hit in search.HitsIn(new(TextHitKind.Picture, id, Title: "", Excerpts: []), passages))
             {
                 yield return hit;
@@ -41,7 +43,10 @@ internal static class MediaHits
         var own = await search.QueryIds($"SELECT id FROM file WHERE owner = {search.Organisation.Value} ORDER BY id");
         foreach (var some in own.Chunk(FilesAtOnce))
         {
-            var query = Statements.WithInList($"SELECT id, {string.Join(", ", fileTextColumns)} FROM file WHERE id IN", some);
+            var query = Statements.WithInList(
+                $"SELECT id, {string.Join(", ", fileTextColumns)} FROM file WHERE id IN",
+                some
+            );
             var files = await search.ReadModel.Query(query, ReadFile, search.Cancellation);
             foreach (var file in files.Where(it => it.Texts.Any(search.Term.IsIn)))
             {

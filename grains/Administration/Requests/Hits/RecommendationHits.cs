@@ -38,7 +38,10 @@ internal static class RecommendationHits
         return from texts in TextsByAuthor(report)
             let isOwn = texts.Key == search.Organisation
             where isOwn || report.Owner == search.Organisation
-            let placeOfAuthor = place with { OrganisationToAsk = isOwn ? null : texts.Key }
+            let placeOfAuthor = place with
+            {
+                OrganisationToAsk = isOwn ? null : texts.Key,
+            }
             from hit in search.HitsIn(placeOfAuthor, new Passages(texts) { Public = publicTexts })
             select hit;
     }

@@ -40,7 +40,9 @@ internal sealed class TextSearchTerm
             var singleWords = SearchWords.Split(trimmed).Where(it => it.Parts == 0).Select(it => it.Word);
             string[] typedWords = [.. singleWords.Distinct().Take(MostWords)];
             _words = [.. typedWords.Select(WithoutAccents).Distinct()];
-            WordsForNewsSearch = typedWords.All(it => it.Length >= ShortestBeginning) ? string.Join(' ', typedWords) : null;
+            WordsForNewsSearch = typedWords.All(it => it.Length >= ShortestBeginning)
+                ? string.Join(' ', typedWords)
+                : null;
         }
     }
 

@@ -172,7 +172,9 @@ internal static class UpdateHits
     private static IEnumerable<string> PassagesIn(UpdateContent content) =>
         [
             .. Passages.In(content.Texts),
-            .. UpdateContentFields.All.Where(it => !it.Path.StartsWith("texts.", StringComparison.Ordinal)).Values(content),
+            .. UpdateContentFields
+                .All.Where(it => !it.Path.StartsWith("texts.", StringComparison.Ordinal))
+                .Values(content),
             .. content.Pictures.SelectMany(it => UpdatePictureFields.All.Values(it)),
             .. (content.Media.IsDefault ? [] : content.Media).Select(it => it.Url),
         ];

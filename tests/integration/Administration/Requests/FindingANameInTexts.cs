@@ -90,7 +90,9 @@ public class FindingANameInTexts(RunningGateway gateway)
         foreach (var link in hits.Select(LinkOf))
         {
             await leader.Open(link);
-            Assert.Contains(leader.Page.QuerySelectorAll("textarea"), it => it.TextContent.Contains(Name, StringComparison.Ordinal));
+            Assert.Contains(leader.Page.QuerySelectorAll("textarea"), it =>
+                it.TextContent.Contains(Name, StringComparison.Ordinal)
+            );
             Assert.NotNull(leader.Page.QuerySelector("[name=slett-gammelt]"));
         }
     }
@@ -132,7 +134,13 @@ public class FindingANameInTexts(RunningGateway gateway)
     public async Task the_place_of_an_activity_is_found_although_it_is_in_the_event_log()
     {
         var centre = await gateway.Centre();
-        var proposal = ExampleItems.Activity(centre, "2099-11-01T18:00", "2099-11-01T20:00", seats: 5, place: $"Hos {Name}");
+        var proposal = ExampleItems.Activity(
+            centre,
+            "2099-11-01T18:00",
+            "2099-11-01T20:00",
+            seats: 5,
+            place: $"Hos {Name}"
+        );
         await gateway.Operator.Post("/v1/activities", proposal).IsStatus(201);
         using var leader = await Visitor.For(gateway, centre, "leader");
 
@@ -160,14 +168,23 @@ public class FindingANameInTexts(RunningGateway gateway)
 
     private async Task<ActivityId> ActivityWithMinutes(string centre, params string[] invited)
     {
-        var proposal = ExampleItems.Activity(centre, "2099-11-01T18:00", "2099-11-01T20:00", seats: 5, organisers: invited);
+        var proposal = ExampleItems.Activity(
+            centre,
+            "2099-11-01T18:00",
+            "2099-11-01T20:00",
+            seats: 5,
+            organisers: invited
+        );
         ActivityId id = new((await gateway.Operator.Post("/v1/activities", proposal).IsStatus(201)).Text("id"));
         await Write(centre, id, PartId.Minutes, $"Til stede: {Name} og Geir.");
         return id;
     }
 
     private Task Write(string centre, ActivityId activity, PartId part, string text) =>
-        Grains.Proceedings(activity).Write(ByEditorOf(centre), part, basedOn: 0, new("Tittel", text), default).Succeeds();
+        Grains
+            .Proceedings(activity)
+            .Write(ByEditorOf(centre), part, basedOn: 0, new("Tittel", text), default)
+            .Succeeds();
 
     private static Command ByEditorOf(string centre) =>
         new(TestCaller.Editor(new(centre)), Guid.NewGuid().ToString(), "");

@@ -50,7 +50,9 @@ public class ErasingEveryMarker
         ["reasons for erasures"] = ["CommandText.redactionReason"],
     };
 
-    /// <summary>The erasable texts that the search among texts leaves out, by how their places begin, and why.</summary>
+    /// <summary>
+    /// The erasable texts that the search among texts leaves out, by how their places begin, and why.
+    /// </summary>
     private static readonly Dictionary<string, string> unsearched = new()
     {
         ["RegistrantDetails."] = "A sign-up is found and erased as a person's data.",

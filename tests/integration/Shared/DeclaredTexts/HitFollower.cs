@@ -91,7 +91,13 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
             return;
         }
 
-        UpdateChange change = new(Corrected(update.Content.Texts), Topics: null, Tags: null, Networks: null, Invite: null)
+        UpdateChange change = new(
+            Corrected(update.Content.Texts),
+            Topics: null,
+            Tags: null,
+            Networks: null,
+            Invite: null
+        )
         {
             Pictures = [.. update.Content.Pictures.Select(it => Corrected(UpdatePictureFields.All, it))],
             Byline = "",
@@ -122,10 +128,17 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     {
         var grain = grains.Recommendations(id);
         var item = (await Done(grain.Get(_leader, default))).Items.Single();
-        WrittenRecommendation written = new(item.Number, Corrected(item.Written.Text)!, item.Service, Corrected(item.Name));
+        WrittenRecommendation written = new(
+            item.Number,
+            Corrected(item.Written.Text)!,
+            item.Service,
+            Corrected(item.Name)
+        );
         var again = item.History.Max(it => it.Again);
         await grain.Put(By, written with { ErasesEarlier = true }, default).Succeeds();
-        await grain.Answer(By, item.Number, new(ServiceAnswer.WillDo, "Ja.", again), erasesEarlier: true, default).Succeeds();
+        await grain
+            .Answer(By, item.Number, new(ServiceAnswer.WillDo, "Ja.", again), erasesEarlier: true, default)
+            .Succeeds();
         await grain.See(By, item.Number, "Gjort.", again: null, erasesEarlier: true, default).Succeeds();
     }
 
@@ -179,7 +192,9 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     private async Task RemoveWordFromAnswer(ActivityId id, string word)
     {
         var results = await Done(grains.Evaluation(id).Results(_leader, default));
-        var answer = results.Questions.SelectMany(it => it.Texts).First(it => it.Contains(word, StringComparison.Ordinal));
+        var answer = results
+            .Questions.SelectMany(it => it.Texts)
+            .First(it => it.Contains(word, StringComparison.Ordinal));
         await grains.Evaluation(id).RedactWords(By, answer, [word], Why, default).Succeeds();
     }
 
@@ -201,7 +216,11 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
         var grain = grains.Consultation(id);
         if (part.Kind == TextPartKind.Receipt)
         {
-            SubmissionChange change = new("Skjema", "Mottatt", "26/1", PublishedUrl: null) { Outcome = [], ErasesEarlier = true };
+            SubmissionChange change = new("Skjema", "Mottatt", "26/1", PublishedUrl: null)
+            {
+                Outcome = [],
+                ErasesEarlier = true,
+            };
             await grain.ChangeSubmission(By, null, change, default).Succeeds();
             return;
         }
@@ -225,7 +244,10 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     private async Task CorrectMember()
     {
         var member = await Done(grains.Member(organisation).Get(default));
-        await grains.Member(organisation).Put(By, Corrected(MemberProfileFields.All, member.Profile), default).Succeeds();
+        await grains
+            .Member(organisation)
+            .Put(By, Corrected(MemberProfileFields.All, member.Profile), default)
+            .Succeeds();
     }
 
     private async Task CorrectNetwork(NetworkId id)
@@ -237,7 +259,9 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     private async Task CorrectHelpWords()
     {
         var list = await Done(grains.HelpWords.Get(default));
-        await grains.HelpWords.Write(By, [.. list.Entries.Select(it => Corrected(HelpEntryFields.All, it))], default).Succeeds();
+        await grains
+            .HelpWords.Write(By, [.. list.Entries.Select(it => Corrected(HelpEntryFields.All, it))], default)
+            .Succeeds();
     }
 
     private Task AcknowledgeRemoval(string item) =>

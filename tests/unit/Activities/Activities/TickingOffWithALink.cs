@@ -21,7 +21,9 @@ public class TickingOffWithALink
         bool works
     )
     {
-        var link = Opened.After(it => it.MakeDoorLink(organiser with { Generation = 2 }, "one", Noon, demotions: 1)).Door!;
+        var link = Opened
+            .After(it => it.MakeDoorLink(organiser with { Generation = 2 }, "one", Noon, demotions: 1))
+            .Door!;
 
         Assert.Equal(works, link.IsBackedBy(new(role, generation, OldestGeneration: 0) { Demotions = demotions }));
     }

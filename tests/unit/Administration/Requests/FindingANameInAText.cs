@@ -46,7 +46,10 @@ public class FindingANameInAText
 
         var excerpts = Excerpts.Around(new("Torunn"), $"Torunn kom. {filler}Så gikk **Torunn** hjem.").ToList();
 
-        Assert.Equal(["Torunn", "Torunn"], excerpts.Select(it => it.Text.Substring(it.Marks[0].Start, it.Marks[0].Length)));
+        Assert.Equal(
+            ["Torunn", "Torunn"],
+            excerpts.Select(it => it.Text.Substring(it.Marks[0].Start, it.Marks[0].Length))
+        );
         Assert.EndsWith(" …", excerpts[0].Text, StringComparison.Ordinal);
         Assert.Matches("^… .{50,80} Torunn hjem\\.$", excerpts[1].Text);
     }
