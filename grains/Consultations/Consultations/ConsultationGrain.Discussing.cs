@@ -1,3 +1,4 @@
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
