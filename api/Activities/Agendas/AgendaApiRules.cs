@@ -86,12 +86,12 @@ internal static class AgendaApiRules
         new(
             [FeedOperations.GetActivityFeed, SelectionOperations.GetAgendaFeed],
             """
+            Lists what is on, with only the next date of each offering and activity. If you send `from`, feeds instead
+            have each item's first date in the requested period, even if that date has passed.
+
             An item's start and end times are in its title. Items have no `pubDate`, because websites would sort by it
             and so change the order. Each date has its own `guid`, so that feed readers show next week's meeting of a
             group as a new item.
-
-            Feeds have only the next date of each offering and activity. If you send `from`, feeds instead have each
-            item's first date in the requested period, even if that date has passed.
 
             In feeds, a corrected entry keeps its id. If staff remove a date that a feed has already shown, the entry
             stays in the feed, marked as cancelled, until the date has passed. Some feed readers never show corrections

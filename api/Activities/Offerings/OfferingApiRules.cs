@@ -66,16 +66,18 @@ internal static class OfferingApiRules
         new(
             [OfferingOperations.PutOfferingDate],
             """
-            - To cancel one date, or give it other times: `PUT …/dates/2027-03-08` with `reason` to cancel it, or with the new
-              `times`.
-            - To hold the offering although the centre is closed that day: `PUT …/dates/2027-03-08` with `despiteClosing: true`.
-              Add `times` if they differ from the usual ones.
-            - To return a date to the usual schedule: `DELETE …/dates/2027-03-08`. This also removes that date's attendance
-              count.
+            Changes one date of an offering, and leaves the other weeks as they are.
+
+            - To cancel one date, or give it other times: `PUT …/dates/2027-03-08` with `reason` to cancel it, or with
+              the new `times`.
+            - To hold the offering although the centre is closed that day: `PUT …/dates/2027-03-08` with
+              `despiteClosing: true`. Add `times` if they differ from the usual ones.
+            - To return a date to the usual schedule: `DELETE …/dates/2027-03-08`. This also removes that date's
+              attendance count.
             - To record how many people came: `PUT …/dates/2027-03-08` with the number in `came`, and no other field.
 
-            The server does not record who comes to an offering. If you cancel or change a single date, the server deletes that
-            change and its reason a month after the date.
+            The server does not record who comes to an offering. If you cancel or change a single date, the server
+            deletes that change and its reason a month after the date.
             """
         );
 

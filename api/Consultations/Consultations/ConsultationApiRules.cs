@@ -80,17 +80,22 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule CommentsAndAmendments =>
+    public static ApiRule WritingComments =>
         new(
-            [ConsultationOperations.ProposeAmendment, ConsultationOperations.WriteComment],
+            [ConsultationOperations.WriteComment],
             """
-            `POST …/sections/{n}/comments` starts a thread of comments, or replies to an existing thread if you name it in
-            `thread`. `POST …/sections/{n}/amendments` proposes an amendment, which replaces one passage of the section with the
-            text in `replacement`.
+            Starts a thread of comments on a section, or replies to the one in `thread`. When somebody resolves a
+            thread, its other writers get the task `response.decided`.
+            """
+        );
 
-            The section's contributors or the lead accept an amendment, or reject it with a reason. Its author then gets the
-            task `response.decided`, as do the other writers in a thread that somebody resolves. To preview the merged text,
-            read `result` in `GET …/amendments/{a}`.
+    public static ApiRule ProposingAmendments =>
+        new(
+            [ConsultationOperations.ProposeAmendment],
+            """
+            Proposes to replace one passage of a section with the text in `replacement`. The section's contributors or
+            the lead accept the amendment, or reject it with a reason. Its author then gets the task `response.decided`.
+            To preview the merged text, read `result` in `GET …/amendments/{a}`.
             """
         );
 
@@ -188,12 +193,20 @@ internal static class ConsultationApiRules
             """
         );
 
+    public static ApiRule RecordingTheReceipt =>
+        new(
+            [ConsultationOperations.ChangeSubmission],
+            """
+            Records how the letter was sent and received, and what came of it.
+            """
+        );
+
     public static ApiRule SendingToTheIssuer =>
         new(
             [ConsultationOperations.SubmitResponse, ConsultationOperations.ChangeSubmission],
             """
-            A response that is submitted with `unsent: true` is public at once, too. You complete the task to send it
-            with `PATCH …/submission` `{ sent: true }`.
+            A response that is submitted with `unsent: true` is public at once. You complete the task to send it with
+            `PATCH …/submission` `{ sent: true }`.
 
             **A file that was finished at the desk** is not public until it is sent. The response keeps its `state`, has
             the file's hash in `fixedFile`, and gives the parties that file as `…/response/export.docx`.
@@ -283,8 +296,9 @@ internal static class ConsultationApiRules
         new(
             [ConsultationOperations.GetSubmission, ConsultationOperations.GetSubmittedFile],
             """
-            While a file that was finished at the desk waits to be sent, only the lead's editors with the permission
-            `responses.submit` can read it here. The submission then has `unsent: true`. Everybody else gets `404`.
+            A submitted response and its letter are public. While a file that was finished at the desk waits to be sent,
+            only the lead's editors with the permission `responses.submit` can read it here. The submission then has
+            `unsent: true`. Everybody else gets `404`.
             """
         );
 

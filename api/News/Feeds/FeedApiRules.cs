@@ -16,6 +16,8 @@ internal static class FeedApiRules
                 FeedOperations.GetFeedFileOfMembers,
             ],
             """
+            Returns a feed's updates, newest first.
+
             - **Language.** `lang` takes `nb` (Bokmål), `nn` (Nynorsk), `se` (Northern Sámi), `en` or `lettlest`
               (easy-to-read Norwegian). A missing Norwegian, easy-to-read or Sámi text falls back to Bokmål or Nynorsk.
               If those are missing too, or a requested English text is missing, you get the first of the update's
@@ -147,10 +149,11 @@ internal static class FeedApiRules
                 SelectionOperations.GetConsultationFeed,
             ],
             """
-            Submitted responses and open consultations cannot be filtered by tag. Open consultations cannot be filtered
-            by centre or place either. The kinds of open consultations are `response` and `oral-hearing`. The list of
-            submitted responses includes printed op-eds only if you ask for `kind=op-ed`. For both lists, `q` searches
-            the consultation's title, its questions, and the name of the authority that issued it.
+            These lists take the usual [filters](/docs/manual/partners/feeds#selections), with these limits. Submitted
+            responses and open consultations cannot be filtered by tag. Open consultations cannot be filtered by centre
+            or place either. The kinds of open consultations are `response` and `oral-hearing`. The list of submitted
+            responses includes printed op-eds only if you ask for `kind=op-ed`. For both lists, `q` searches the
+            consultation's title, its questions, and the name of the authority that issued it.
             """
         );
 }

@@ -138,16 +138,14 @@ internal static class SourceApiRules
 
     public static ApiRule ChangingTheAddress =>
         new(
-            [SourceOperations.ChangeSource, SourceOperations.RemoveSource],
+            [SourceOperations.ChangeSource],
             """
-            When a website moves, change its source's `address` with `PATCH /v1/sources/{id}`, or with *Change the address* at
-            the desk. The server then imports no post twice, and does not bring back the posts that staff have withdrawn or
-            erased. If the move gives the posts new ids and URLs, the server recognises them by their text and date. An
-            unrecognised post from before the move stays away if it has the same time of publication as a withdrawn or erased
-            post. A removed post can come back if that time has changed too, or if the feed has no dates.
-
-            If you remove a source, the updates that were imported from it stay published. If you later add the same website as
-            a new source, posts that staff have erased may be imported again.
+            When a website moves, change its source's `address` with `PATCH /v1/sources/{id}`, or with *Change the
+            address* at the desk. The server then imports no post twice, and does not bring back the posts that staff
+            have withdrawn or erased. If the move gives the posts new ids and URLs, the server recognises them by their
+            text and date. An unrecognised post from before the move stays away if it has the same time of publication
+            as a withdrawn or erased post. A removed post can come back if that time has changed too, or if the feed has
+            no dates.
             """
         );
 
@@ -169,6 +167,16 @@ internal static class SourceApiRules
             imported update gets the state `merged`. It disappears from all feeds, and its field `mergedInto` has the id
             of the new update. Only the centre can still read the merged update's texts. If the centre erases a text of
             the new update, the server erases the merged update's texts too.
+            """
+        );
+
+    public static ApiRule RemovingASource =>
+        new(
+            [SourceOperations.RemoveSource],
+            """
+            Stops the import. The updates that were imported stay published. If the website has only moved, [change the
+            source's `address`](/docs/sources#changeSource) instead: a new source may import posts again that staff have
+            erased.
             """
         );
 }

@@ -39,13 +39,13 @@ internal static class KeyApiRules
         new(
             [KeyOperations.GetCurrentKey],
             """
-            The `code` of a `401` says what to do:
+            Use this request to check a key. The `code` of a `401` says what to do:
 
             - `auth.required`: send a key.
-            - `auth.invalid`: the value is not an API key: check whether it is complete. You also get this code if you send the
-              desk's session cookie as a key more than 12 hours after signing in.
-            - `auth.invalid_key`: the key is wrong, revoked or expired, or the person to whom it was issued has lost their role:
-              ask for a new one.
+            - `auth.invalid`: the value is not an API key: check whether it is complete. You also get this code if you
+              send the desk's session cookie as a key more than 12 hours after signing in.
+            - `auth.invalid_key`: the key is wrong, revoked or expired, or the person to whom it was issued has lost
+              their role: ask for a new one.
             - `auth.invalid_token`: get a new token from its issuer.
             """
         );

@@ -8,8 +8,9 @@ internal static class NetworkApiRules
         new(
             [NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork],
             """
-            Any leader can start a regional or learning network, and their organisation becomes its coordinator. A leader
-            cannot take the name of another network or an organisation; case, spaces and punctuation do not count.
+            Sets a network's profile. Any leader can start a regional or learning network, and their organisation
+            becomes its coordinator. A leader cannot take the name of another network or an organisation; case, spaces
+            and punctuation do not count.
 
             Only operators create the national network, change its period or any network's `kind`, set a last day in the
             past, or change a network after its last day.
@@ -106,7 +107,8 @@ internal static class NetworkApiRules
         new(
             [NetworkOperations.LeaveNetwork],
             """
-            Unlike the desk, this operation lets the last coordinator leave. Only an operator can then appoint a new one.
+            Ends a membership, an invitation or an application. Unlike the desk, this operation lets the last
+            coordinator leave. Only an operator can then appoint a new one.
             """
         );
 
