@@ -1,5 +1,4 @@
 using NetworkBackend.Api.Http.Documents;
-using NetworkBackend.Restores;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Api.Waiting;
@@ -8,19 +7,7 @@ internal static class WaitingApiRules
 {
     /// <summary>The types of tasks that no request with a program's key completes.</summary>
     public static IReadOnlyList<string> TypesOnlyPeopleCanClear { get; } =
-    [
-        WaitingTypes.Untold,
-        WaitingTypes.Findings,
-        WaitingTypes.HearingCancelled,
-        WaitingTypes.HearingMoved,
-        WaitingTypes.Joined,
-        WaitingTypes.Parties,
-        WaitingTypes.Resumed,
-        WaitingTypes.Sent,
-        WaitingTypes.GivenUp,
-        WaitingTypes.Decided,
-        .. RestoreTaskTypes.All,
-    ];
+    [.. TaskKinds.All.Where(it => it.ClearedBy == ClearedBy.Person).Select(it => it.Type)];
 
     public static ApiRule TasksOnlyPeopleCanClear =>
         new(

@@ -88,33 +88,7 @@ public sealed partial record WaitingTask(
         ?? Mention;
 
     /// <summary>Returns the path of its page at the desk.</summary>
-    public string AddressFor(OrganisationId organisation) =>
-        $"/desk/{organisation}/"
-        + this switch
-        {
-            { Update: { } update, Type: WaitingTypes.Recommendation or WaitingTypes.LookAgain } =>
-                $"saker/{update}/anbefalinger",
-            { Network: { } network } => $"nettverk/{network}",
-            { Update: { } update } => $"saker/{update}",
-            { Consultation: { } consultation, Section: { } section } => string.Create(
-                CultureInfo.InvariantCulture,
-                $"svar/{consultation}/del/{section}"
-            ),
-            { Consultation: { } consultation } => $"svar/{consultation}",
-            { Activity: { } activity, Type: WaitingTypes.Call or WaitingTypes.Unheard } =>
-                $"aktiviteter/{activity}/folk",
-            { Activity: { } activity, Type: WaitingTypes.Untold or WaitingTypes.Duplicate } =>
-                $"aktiviteter/{activity}/folk",
-            { Mention: not null } => "aktiviteter/andre",
-            { Type: WaitingTypes.Unclear } => "aktiviteter/uklart",
-            { Activity: { } activity } => $"aktiviteter/{activity}",
-            { Type: WaitingTypes.PlaceUnknown or WaitingTypes.PlaceAmbiguous } => "senteret",
-            _ when RestoreTaskTypes.All.Contains(Type) => RestoreTaskTypes.Page,
-            { Offering: { } offering } => $"tilbud/{offering}",
-            { Type: WaitingTypes.HoursUnchecked or WaitingTypes.HoursInSeason or WaitingTypes.HoursContact } =>
-                "apningstider",
-            _ => "kilder",
-        };
+    public string AddressFor(OrganisationId organisation) => $"/desk/{organisation}/{PathWithinDesk()}";
 
     /// <summary>The sort key and page cursor: tasks are listed in ordinal order of it.</summary>
     public string Place =>
@@ -122,6 +96,35 @@ public sealed partial record WaitingTask(
             CultureInfo.InvariantCulture,
             $"{(Deadline ?? DateTimeOffset.MaxValue).UtcDateTime:yyyyMMddHHmmss} {WaitingTypes.All.IndexOf(Type):D2} {SubjectId}"
         );
+
+    private string PathWithinDesk() =>
+        TaskKinds.For(Type).Page switch
+        {
+            TaskPage.Recommendations => $"{PathOfItem()}/anbefalinger",
+            TaskPage.Participants => $"{PathOfItem()}/folk",
+            TaskPage.Mentions => "aktiviteter/andre",
+            TaskPage.UnclearItems => "aktiviteter/uklart",
+            TaskPage.CentreProfile => "senteret",
+            TaskPage.Hours => "apningstider",
+            TaskPage.Sources => "kilder",
+            TaskPage.Restore => RestoreTaskTypes.Page,
+            _ => PathOfItem(),
+        };
+
+    private string PathOfItem() =>
+        this switch
+        {
+            { Network: { } network } => $"nettverk/{network}",
+            { Update: { } update } => $"saker/{update}",
+            { Consultation: { } consultation, Section: { } section } => string.Create(
+                CultureInfo.InvariantCulture,
+                $"svar/{consultation}/del/{section}"
+            ),
+            { Consultation: { } consultation } => $"svar/{consultation}",
+            { Activity: { } activity } => $"aktiviteter/{activity}",
+            { Offering: { } offering } => $"tilbud/{offering}",
+            _ => "",
+        };
 }
 
 /// <summary>The types of tasks. The values are public and never change.</summary>
@@ -284,60 +287,5 @@ public static class WaitingTypes
     public const string PlaceAmbiguous = "centre.place_ambiguous";
 
     /// <summary>All types, in the order in which tasks with the same deadline are listed.</summary>
-    public static ImmutableArray<string> All { get; } =
-    [
-        RestoreTaskTypes.Check,
-        RestoreTaskTypes.Contacts,
-        RestoreTaskTypes.Texts,
-        Submission,
-        Findings,
-        Signature,
-        Signing,
-        Discussion,
-        Section,
-        Replaced,
-        Hearing,
-        Consent,
-        Changed,
-        Invitation,
-        HeldItem,
-        Draft,
-        Failing,
-        Silent,
-        Stopped,
-        HoursInSeason,
-        HoursUnchecked,
-        Answered,
-        Corrected,
-        OfferingUnchecked,
-        Call,
-        Unheard,
-        Recommendation,
-        LookAgain,
-        Sending,
-        Reshaped,
-        PlaceUnknown,
-        PlaceAmbiguous,
-        HoursContact,
-        Membership,
-        Application,
-        NetworkRemoved,
-        Parties,
-        Untold,
-        Duplicate,
-        Unclear,
-        Joined,
-        Resumed,
-        HearingMoved,
-        HearingCancelled,
-        RingFirst,
-        NamedPartner,
-        NamedHost,
-        Reading,
-        Finishing,
-        HouseNotNeeded,
-        Sent,
-        GivenUp,
-        Decided,
-    ];
+    public static ImmutableArray<string> All { get; } = [.. TaskKinds.All.Select(it => it.Type)];
 }

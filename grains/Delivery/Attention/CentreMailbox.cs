@@ -10,14 +10,19 @@ internal sealed record CentreMailbox(OrganisationId Centre, string EmailAddress,
     public string QueueRecipient => $"{Centre}/public";
 
     public WaitingTask[] UnmailedRequestsAmong(IEnumerable<WaitingTask> tasks) =>
-        [.. tasks.Where(TaskOrder.IsRequest).ExceptBy(NameColumn.Split(MailedRequests), RequestKeyOf)];
+        [.. tasks.Where(IsMailed).ExceptBy(NameColumn.Split(MailedRequests), RequestKeyOf)];
 
     /// <summary>Answered requests are forgotten, so that they are mailed again if they return.</summary>
     public CentreMailbox WithRequestsMailed(IEnumerable<WaitingTask> tasks)
     {
-        var names = tasks.Where(TaskOrder.IsRequest).Select(RequestKeyOf);
+        var names = tasks.Where(IsMailed).Select(RequestKeyOf);
         return this with { MailedRequests = NameColumn.Join(names) };
     }
+
+    /// <summary>Nobody asks a lead for its own signature.</summary>
+    private static bool IsMailed(WaitingTask task) =>
+        TaskKinds.For(task.Type).MailedTo == MailedTo.Centre
+        && task is not { Type: WaitingTypes.Signature, AskedBy: null };
 
     /// <summary>
     /// A reminder is the same request. A correction that sets the centre's answer aside is a new one.

@@ -177,7 +177,8 @@ internal sealed partial class TaskMailer(
 
         // Staff have caused an activity's "ring first" themselves, or have another task that reports its cause.
         var mailed = waiting.Where(it =>
-            it is not ({ Type: WaitingTypes.Corrected } or { Type: WaitingTypes.RingFirst, Activity: not null })
+            TaskKinds.For(it.Type).MailedTo != MailedTo.Nobody
+            && it is not { Type: WaitingTypes.RingFirst, Activity: not null }
         );
         return [.. mailed.Where(it => !known.Contains(it.Name))];
     }
