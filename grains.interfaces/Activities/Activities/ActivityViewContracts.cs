@@ -161,6 +161,10 @@ public sealed partial record ActivityView(
     [Id(20)]
     public ImmutableArray<OrganisationId> Declined { get; init; } = [];
 
+    /// <summary>What others have done that the caller's organisation has not noted yet; empty in lists.</summary>
+    [Id(45)]
+    public ImmutableArray<Waiting.TaskEvent> UnseenEvents { get; init; } = [];
+
     /// <summary>In the first answer to <see cref="IActivityGrain.Save"/>: the participants who are told.</summary>
     [Id(21)]
     public ImmutableArray<AffectedParticipant> Told { get; init; } = [];

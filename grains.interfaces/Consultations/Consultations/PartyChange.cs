@@ -38,6 +38,12 @@ public enum PartyChangeKind
 
     /// <summary>A party resolved a thread in which the recipient has written.</summary>
     ThreadResolved,
+
+    /// <summary>A party said no to the recipient's text.</summary>
+    Declined,
+
+    /// <summary>A party signed the recipient's text with a reservation.</summary>
+    SignedWithReservation,
 }
 
 /// <summary>A change that the parties of a joint text are told of.</summary>

@@ -404,6 +404,14 @@ public sealed partial record ResponseStep(
     /// <summary>True if a correction has set the organisation's answer aside.</summary>
     [Id(1)]
     public bool IsAskedAgain { get; init; }
+
+    /// <summary>What other parties have done that the step tells of, oldest first.</summary>
+    [Id(2)]
+    public ImmutableArray<Waiting.TaskEvent> Events { get; init; } = [];
+
+    /// <summary>Why the organisation has the step.</summary>
+    [Id(3)]
+    public Waiting.TaskOrigin Origin { get; init; }
 }
 
 /// <summary>What a response requires from an organisation.</summary>

@@ -63,7 +63,8 @@ public interface IAttention : IGrainWithStringKey
     Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns those of the organisations that no e-mail tells of a request. For the staff who ask them.
+    /// Returns those of the organisations that have to be called: no e-mail reaches them, or nobody there has ever
+    /// signed in. For the staff who ask them.
     /// </summary>
     [Alias("without-mail")]
     Task<ImmutableArray<OrganisationId>> WithoutMail(

@@ -6,7 +6,7 @@ namespace NetworkBackend.Waiting;
 public static class TaskOrder
 {
     /// <summary>
-    /// Calls to participants, then invitations with the newest update first, the rest as given, and notices.
+    /// Calls and objections, then invitations with the newest update first, the rest as given, and notices.
     /// </summary>
     public static ImmutableArray<WaitingTask> Sort(IEnumerable<WaitingTask> tasks) =>
         [.. tasks.OrderBy(GroupOf).ThenByDescending(it => it.UpdateTime)];
@@ -18,5 +18,7 @@ public static class TaskOrder
     public static bool IsRequest(WaitingTask task) =>
         GroupOf(task) == TaskGroup.Invitation || task is { Type: WaitingTypes.Signature, AskedBy: not null };
 
-    private static TaskGroup GroupOf(WaitingTask task) => TaskKinds.For(task.Type).Group;
+    /// <summary>An objection can ask for a photo of somebody to be taken down.</summary>
+    private static TaskGroup GroupOf(WaitingTask task) =>
+        task.TellsOf(TaskEventKind.Objected) ? TaskGroup.Urgent : TaskKinds.For(task.Type).Group;
 }

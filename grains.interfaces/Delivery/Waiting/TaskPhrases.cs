@@ -8,7 +8,7 @@ namespace NetworkBackend.Waiting;
 public sealed class TaskPhrases(string language)
 {
     /// <summary>Stands in for the deadline of a task that cannot wait.</summary>
-    public string DueAtOnce => this["Med en gang", "Med ein gong", "At once"];
+    public string DueAtOnce => this["Med en gang", "Med ein gong", "Right away"];
 
     /// <summary>Comes before the new time of an oral hearing.</summary>
     public string HearingIsAt => this["Høringen er", "Høyringa er", "The hearing is on"];
@@ -17,7 +17,7 @@ public sealed class TaskPhrases(string language)
     public string LeadAsks(string lead) => this[
         $"{lead} spør. Svar så snart dere kan, for de kan gjøre teksten ferdig før fristen.",
         $"{lead} spør. Svar så snart de kan, for dei kan gjere teksten ferdig før fristen.",
-        $"{lead} is asking. Answer as soon as you can, because they may finish the text before the deadline."];
+        $"{lead} would like your signature. Please answer soon, as they may finish before the deadline."];
 
     /// <summary>
     /// Says what to do, or what has happened. It is also an e-mail's subject, so it must make sense without the title.
@@ -27,19 +27,43 @@ public sealed class TaskPhrases(string language)
         _ when task.IsAskedAgain => this[
             "Teksten er endret. Svar på nytt",
             "Teksten er endra. Svar på nytt",
-            "The text has changed. Answer again"],
+            "The text has changed. Please answer again"],
+        (_, WaitingTypes.Answered) when task.TellsOf(TaskEventKind.Objected) => this[
+            "Nei til en sak dere har publisert. Les hvorfor",
+            "Nei til ei sak de har publisert. Les kvifor",
+            "An objection to your published update"],
+        (_, WaitingTypes.Answered) when task.TellsOf(TaskEventKind.Declined) => this[
+            "Dere har fått nei til saken deres",
+            "De har fått nei til saka dykkar",
+            "Answer about your update: declined"],
+        (_, WaitingTypes.Answered) when task.TellsOf(TaskEventKind.Commented) => this[
+            "Dere har fått ja til saken deres, med en kommentar",
+            "De har fått ja til saka dykkar, med ein kommentar",
+            "Answer about your update: accepted with a comment"],
+        (_, WaitingTypes.ResponseAnswered) when task.TellsOf(TaskEventKind.Declined) => this[
+            "Dere har fått nei til den felles teksten",
+            "De har fått nei til den felles teksten",
+            "Answer about your joint text: declined"],
+        (_, WaitingTypes.Reshaped) when task.TellsOf(TaskEventKind.Cancelled) => this[
+            "En aktivitet dere arrangerer, er avlyst",
+            "Ein aktivitet de arrangerer, er avlyst",
+            "An activity you co-organise has been cancelled"],
+        (_, WaitingTypes.Reshaped) when task.Events is [.., { Kind: TaskEventKind.Declined }] => this[
+            "Dere har fått nei til aktiviteten deres",
+            "De har fått nei til aktiviteten dykkar",
+            "Answer about your activity: declined"],
         (JointTextKind.OpEd, WaitingTypes.Hearing) => this[
             "Velg hvem som skriver kronikken",
             "Vel kven som skriv kronikken",
             "Choose who writes the op-ed"],
-        (JointTextKind.OpEd, WaitingTypes.Sent) => this["Kronikken er trykt", "Kronikken er trykt", "The op-ed is printed"],
+        (JointTextKind.OpEd, WaitingTypes.Sent) => this["Kronikken er trykt", "Kronikken er trykt", "The op-ed has been printed"],
         (JointTextKind.OpEd, WaitingTypes.Section) => this["Skriv på kronikken", "Skriv på kronikken", "Help write the op-ed"],
         (JointTextKind.OpEd, WaitingTypes.Signature) => this[
-            "Les kronikken og svar", "Les kronikken og svar", "Read the op-ed and answer"],
+            "Les kronikken og svar", "Les kronikken og svar", "Will you sign this op-ed?"],
         (JointTextKind.OpEd, WaitingTypes.Submission) => this[
             "Send kronikken til avisen, og si fra når den er trykt",
             "Send kronikken til avisa, og sei frå når han er trykt",
-            "Send the op-ed to the newspaper, and say when it is printed"],
+            "Send the op-ed to the newspaper, then mark it as printed"],
         (JointTextKind.OralHearing, WaitingTypes.Hearing) => this[
             "Vil dere delta i denne muntlige høringen?",
             "Vil de delta i denne munnlege høyringa?",
@@ -47,19 +71,19 @@ public sealed class TaskPhrases(string language)
         (JointTextKind.OralHearing, WaitingTypes.Section) => this[
             "Skriv på notatet til høringen",
             "Skriv på notatet til høyringa",
-            "Help write the notes for the hearing"],
+            "Help write the hearing notes"],
         (JointTextKind.OralHearing, WaitingTypes.Signature) => this[
             "Les notatet til høringen og svar",
             "Les notatet til høyringa og svar",
-            "Read the notes for the hearing and answer"],
+            "Will you sign these hearing notes?"],
         (JointTextKind.OralHearing, WaitingTypes.Submission) => this[
             "Lag det ferdige notatet til høringen",
             "Lag det ferdige notatet til høyringa",
-            "Finish the notes for the hearing"],
+            "Finish the hearing notes"],
         (JointTextKind.OralHearing, WaitingTypes.Sending) => this[
             "Notatet er ferdig. Send det, og merk det som sendt",
             "Notatet er ferdig. Send det, og merk det som sendt",
-            "The notes are ready. Send them, and mark them as sent"],
+            "Send the finished notes, then mark them as sent"],
         _ => Heading(task.Type),
     };
 
@@ -69,71 +93,71 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Untold => this[
             "Ring og si fra om en endring",
             "Ring og sei frå om ei endring",
-            "Ring to tell people about a change"],
+            "Call participants about a change"],
         WaitingTypes.Duplicate => this[
             "Påmeldt to ganger? Snakk med personen før dere melder av",
             "Påmeld to gonger? Snakk med personen før de melder av",
-            "Signed up twice? Talk to them before you cancel either"],
+            "Possible duplicate sign-up. Check with the person before cancelling"],
         WaitingTypes.RingFirst => this[
             "Nettsiden ber folk ringe først. Skriv om det blir noe av, og hvor",
             "Nettsida ber folk ringje først. Skriv om det blir noko av, og kvar",
-            "The website tells people to ring first. Say whether it goes ahead, and where"],
+            "The website says “call first”. Confirm whether and where this takes place"],
         WaitingTypes.NamedPartner => this[
             "Dere står som partner. Er det greit?",
             "De står som partnar. Er det greitt?",
-            "You are named as a partner. Is that all right?"],
+            "You are listed as a partner. Do you agree?"],
         WaitingTypes.NamedHost => this[
             "Andre inviterer folk til huset deres. Er det greit?",
             "Andre inviterer folk til huset dykkar. Er det greitt?",
-            "Others invite people to your centre. Is that all right?"],
+            "Your centre is listed as the venue. Do you agree?"],
         WaitingTypes.HouseNotNeeded => this[
             "Dette blir ikke hos dere som planlagt",
             "Dette blir ikkje hos dykk som planlagt",
-            "This will not be at your centre as planned"],
+            "This is no longer taking place at your centre"],
         WaitingTypes.Unclear => this[
             "Si hvor det er, og hvem som kan komme",
             "Sei kvar det er, og kven som kan kome",
-            "Say where it is, and who can come"],
+            "Add the location and who can attend"],
         WaitingTypes.Call => this[
             "Ring og si at det er en ledig plass",
             "Ring og sei at det er ein ledig plass",
-            "Ring to say that a seat is free"],
+            "Call to offer a place"],
         WaitingTypes.Unheard => this[
             "Ring dem som ikke har fått e-post",
             "Ring dei som ikkje har fått e-post",
-            "Ring those who did not get the e-mail"],
+            "Call participants who did not get the e-mail"],
         WaitingTypes.Reshaped => this[
             "En aktivitet dere arrangerer, er endret",
             "Ein aktivitet de arrangerer, er endra",
-            "An activity that you organise has changed"],
+            "An activity you co-organise has changed"],
         WaitingTypes.Invitation => this[
             "Vil dere være med og arrangere?",
             "Vil de vere med og arrangere?",
-            "Will you help to organise this?"],
+            "Will you co-organise this activity?"],
         WaitingTypes.PlaceUnknown => this[
             "Vi finner ikke stedet, så folk ser ikke at dere er nær",
             "Vi finn ikkje staden, så folk ser ikkje at de er nær",
-            "We cannot find the place, so people do not see that you are near"],
+            "Add your postcode so that people nearby can find you"],
         WaitingTypes.PlaceAmbiguous => this[
             "Flere steder heter det samme som deres",
             "Fleire stader heiter det same som dykkar",
-            "Several places have the same name as yours"],
+            "Several towns share your town’s name. Add your postcode"],
         WaitingTypes.Membership => this[
             "Vil dere være med i nettverket?",
             "Vil de vere med i nettverket?",
-            "Will you join the network?"],
+            "Will you join this network?"],
         WaitingTypes.Application => this[
             "Noen søker om å bli med i nettverket",
             "Nokon søkjer om å bli med i nettverket",
-            "Someone has applied to join the network"],
+            "New application to join your network"],
         WaitingTypes.NetworkRemoved => this[
             "Noe dere har delt, er tatt ut av et nettverk",
             "Noko de har delt, er teke ut av eit nettverk",
-            "Something that you shared was removed from a network"],
+            "One of your items was removed from a network"],
         WaitingTypes.OfferingUnchecked => this[
             "Stemmer dette tilbudet fortsatt?",
             "Stemmer dette tilbodet framleis?",
-            "Are this offering’s details still right?"],
+            "Is this offering still up to date?"],
         WaitingTypes.HoursInSeason => this[
             "Er dere åpne disse dagene?",
             "Er de opne desse dagane?",
@@ -141,27 +165,27 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.HoursUnchecked => this[
             "Åpningstidene bør sjekkes",
             "Opningstidene bør sjekkast",
-            "The opening hours need checking"],
+            "Check your opening hours"],
         WaitingTypes.HoursContact => this[
             "Hvilke kontaktopplysninger er riktige?",
             "Kva kontaktopplysningar er rette?",
-            "Which contact details are right?"],
+            "Which contact details are correct?"],
         WaitingTypes.Recommendation => this[
             "Hva vil dere gjøre med anbefalingene?",
             "Kva vil de gjere med tilrådingane?",
-            "What will you do about the recommendations?"],
+            "Respond to the recommendations"],
         WaitingTypes.LookAgain => this[
             "Skriv hvordan det har gått med anbefalingene",
             "Skriv korleis det har gått med tilrådingane",
-            "Record what became of the recommendations"],
+            "Report progress on the recommendations"],
         WaitingTypes.Parties => this[
             "Se hvem som er med nå på den felles teksten",
             "Sjå kven som er med no på den felles teksten",
-            "See who takes part in the joint text now"],
+            "The centres working on the joint text have changed"],
         WaitingTypes.Joined => this[
             "Dere er tatt med på en felles tekst. Les den",
             "De er tekne med på ein felles tekst. Les han",
-            "You have been added to a joint text. Read it"],
+            "You have been added to a joint text"],
         WaitingTypes.Sent => this[
             "Den felles teksten er sendt",
             "Den felles teksten er send",
@@ -169,28 +193,28 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.GivenUp => this[
             "Arbeidet med den felles teksten er gitt opp",
             "Arbeidet med den felles teksten er gitt opp",
-            "Work on the joint text was given up"],
+            "The joint text has been abandoned"],
         WaitingTypes.Resumed => this[
             "Arbeidet med den felles teksten er i gang igjen",
             "Arbeidet med den felles teksten er i gang att",
             "Work on the joint text has resumed"],
-        WaitingTypes.HearingCancelled => this["Høringen er avlyst", "Høyringa er avlyst", "The hearing is cancelled"],
+        WaitingTypes.HearingCancelled => this["Høringen er avlyst", "Høyringa er avlyst", "The hearing has been cancelled"],
         WaitingTypes.HearingMoved => this[
             "Høringen har fått ny tid",
             "Høyringa har fått ny tid",
-            "The hearing has a new time"],
+            "The hearing has been rescheduled"],
         WaitingTypes.Reading => this[
             "Les utkastet, og si hva dere mener",
             "Les utkastet, og sei kva de meiner",
-            "Read the draft, and say what you think"],
+            "Read and comment on the draft"],
         WaitingTypes.Finishing => this[
             "Se hvem som står bak teksten, og gjør den ferdig eller gi opp",
             "Sjå kven som står bak teksten, og gjer han ferdig eller gi opp",
-            "See who stands behind the text, and finish it or give up"],
+            "Review the signatures, then finish or abandon the text"],
         WaitingTypes.Signature => this[
             "Les høringssvaret og svar",
             "Les høyringssvaret og svar",
-            "Read the joint response and answer"],
+            "Will you sign this joint response?"],
         WaitingTypes.Section => this[
             "Skriv deres del av høringssvaret",
             "Skriv dykkar del av høyringssvaret",
@@ -198,7 +222,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Replaced => this[
             "Noen valgte en annen tekst enn deres. Se over den",
             "Nokon valde ein annan tekst enn dykkar. Sjå over han",
-            "Someone chose another text over yours. Look it over"],
+            "Your text was replaced. Review the new version"],
         WaitingTypes.Discussion => this[
             "Svar på forslag og kommentarer",
             "Svar på forslag og kommentarar",
@@ -206,7 +230,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Signing => this[
             "Når teksten er klar, spør de andre om de står bak den",
             "Når teksten er klar, spør dei andre om dei står bak han",
-            "When the text is ready, ask the others whether they stand behind it"],
+            "Ask the others to sign when the text is ready"],
         WaitingTypes.Findings => this[
             "Sjekk om den felles teksten har personopplysninger",
             "Sjekk om den felles teksten har personopplysningar",
@@ -214,7 +238,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Sending => this[
             "Svaret er ferdig. Send det, og merk det som sendt",
             "Svaret er ferdig. Send det, og merk det som sendt",
-            "The response is ready. Send it, and mark it as sent"],
+            "Send the finished response, then mark it as sent"],
         WaitingTypes.Submission => this["Lag det ferdige svaret", "Lag det ferdige svaret", "Finish the response"],
         WaitingTypes.Hearing => this[
             "Vil dere svare på denne høringen?",
@@ -223,52 +247,56 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Decided => this[
             "Dere har fått svar på et forslag eller en kommentar",
             "De har fått svar på eit forslag eller ein kommentar",
-            "Your suggestion or comment has been answered"],
+            "A reply to your suggestion or comment"],
+        WaitingTypes.ResponseAnswered => this[
+            "Dere har fått ja til den felles teksten, med forbehold",
+            "De har fått ja til den felles teksten, med atterhald",
+            "Answer about your joint text: signed with a reservation"],
         RestoreTaskTypes.Check => this[
             "Endringer har gått tapt. Sjekk tider, påmeldinger og saker",
             "Endringar har gått tapt. Sjekk tider, påmeldingar og saker",
-            "Changes were lost. Check times, sign-ups and updates"],
+            "Recent changes were lost. Check your times, sign-ups and updates"],
         RestoreTaskTypes.Texts => this[
             "Noen tekster har gått tapt. Skriv dem på nytt",
             "Nokre tekstar har gått tapt. Skriv dei på nytt",
-            "Some texts were lost. Write them again"],
+            "Some text was lost and needs rewriting"],
         RestoreTaskTypes.Contacts => this[
             "Deltakere mangler lenke eller kontaktopplysninger. Snakk med dem",
             "Deltakarar manglar lenke eller kontaktopplysningar. Snakk med dei",
-            "Participants lack a link or contact details. Talk to them"],
+            "Follow up participants whose link or contact details were lost"],
         WaitingTypes.HeldItem => this[
             "En importert sak venter. Publiser den, eller slett den",
             "Ei importert sak ventar. Publiser henne, eller slett henne",
-            "An imported update is waiting. Publish it or delete it"],
+            "Publish or delete an imported update"],
         WaitingTypes.Failing => this[
             "Vi får ikke hentet nyheter fra en kilde. Sjekk adressen",
             "Vi får ikkje henta nyheiter frå ei kjelde. Sjekk adressa",
-            "We cannot fetch news from a source. Check its address"],
+            "A news source is not responding. Check its address"],
         WaitingTypes.Silent => this[
             "En nyhetskilde har vært stille lenge. Sjekk at den virker",
             "Ei nyheitskjelde har vore stille lenge. Sjekk at ho verkar",
-            "A news source has been quiet for a long time. Check that it works"],
+            "A news source has had nothing new for a while. Check that it still works"],
         WaitingTypes.Stopped => this[
             "En nyhetskilde er borte. Bytt den ut, eller fjern den",
             "Ei nyheitskjelde er borte. Byt henne ut, eller fjern henne",
-            "A news source is gone. Replace it or remove it"],
-        WaitingTypes.Consent => this["Står dere bak dette?", "Står de bak dette?", "Do you stand behind this?"],
+            "A news source no longer exists. Replace or remove it"],
+        WaitingTypes.Consent => this["Står dere bak dette?", "Står de bak dette?", "Will you co-publish this update?"],
         WaitingTypes.Changed => this[
             "Nytt innhold. Står dere bak det også?",
             "Nytt innhald. Står de bak det òg?",
-            "New content. Do you stand behind that too?"],
+            "The update has new content. Will you still co-publish it?"],
         WaitingTypes.Answered => this[
             "Dere har fått svar om saken deres",
             "De har fått svar om saka dykkar",
-            "You have an answer about your update"],
+            "New answers about your update"],
         WaitingTypes.Corrected => this[
             "Rettet sak med navnet deres",
             "Retta sak med namnet dykkar",
-            "A corrected update with your name on it"],
+            "An update you co-publish has been corrected"],
         WaitingTypes.Draft => this[
             "Utkast til en sak. Publiser det, eller slett det",
             "Utkast til ei sak. Publiser det, eller slett det",
-            "A draft update. Publish it or delete it"],
+            "Publish or delete your draft"],
         _ => type,
     };
 

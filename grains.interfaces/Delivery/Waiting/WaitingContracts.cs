@@ -67,6 +67,24 @@ public sealed partial record WaitingTask(
     [Id(12)]
     public bool IsAskedAgain { get; init; }
 
+    /// <summary>What other organisations have done that the task tells of, oldest first.</summary>
+    [Id(13)]
+    public ImmutableArray<TaskEvent> Events { get; init; } = [];
+
+    /// <summary>Why the organisation has the task.</summary>
+    [Id(14)]
+    public TaskOrigin Origin { get; init; }
+
+    /// <summary>True if one of its events is of this kind.</summary>
+    public bool TellsOf(TaskEventKind kind) => Events.Any(it => it.Kind == kind);
+
+    /// <summary>Returns the organisations that the task comes from, the latest first.</summary>
+    public ImmutableArray<OrganisationId> Senders()
+    {
+        var senders = Events.IsEmpty ? [AskedBy] : Events.Reverse().Select(it => it.From);
+        return [.. senders.OfType<OrganisationId>().Distinct()];
+    }
+
     /// <summary>A deadline that somebody has set is still worth knowing when it has passed. These are not.</summary>
     public bool IsDueAtOnce(DateTimeOffset now) =>
         Deadline <= now.AddMinutes(1)
@@ -176,6 +194,9 @@ public static class WaitingTypes
     /// </summary>
     public const string Decided = "response.decided";
 
+    /// <summary>As the lead of a joint text, see who has said no, or has signed with a reservation.</summary>
+    public const string ResponseAnswered = "response.answered";
+
     /// <summary>Start sign-off of a joint response whose text is final.</summary>
     public const string Signing = "response.signing";
 
@@ -215,7 +236,7 @@ public static class WaitingTypes
     /// <summary>Accept or decline to co-organise an activity.</summary>
     public const string Invitation = "activity.invited";
 
-    /// <summary>See an activity's new time, place, format, state or title, or that a partner has said no.</summary>
+    /// <summary>See an activity's new time, place, format, state or title, or who has said no to it.</summary>
     public const string Reshaped = "activity.reshaped";
 
     /// <summary>Call people who are offered a seat and have not been reached by e-mail.</summary>

@@ -107,6 +107,10 @@ public sealed partial record UpdateView(
     [Id(2)]
     public ImmutableArray<OrganisationId> Answered { get; init; } = [];
 
+    /// <summary>What each of <see cref="Answered"/> has answered, oldest first.</summary>
+    [Id(40)]
+    public ImmutableArray<Waiting.TaskEvent> UnreadAnswers { get; init; } = [];
+
     /// <summary>The networks that coordinators removed from it. Only for its owner.</summary>
     [Id(3)]
     public ImmutableArray<NetworkRemoval> Removals { get; init; } = [];

@@ -197,6 +197,7 @@ internal sealed partial record Activity
                 )
                 {
                     HasOtherPlace = aspects.HasFlag(ScheduleAspects.Place),
+                    By = author,
                 }
             );
         }

@@ -4,6 +4,7 @@ using NetworkBackend.Calendars;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Activities;
 
@@ -15,6 +16,9 @@ internal sealed partial record Activity
     /// people for it.
     /// </summary>
     public ImmutableArray<OrganisationId> Unaware { get; init; } = [];
+
+    /// <summary>What each of <see cref="Unaware"/> has not seen.</summary>
+    public OrganiserNotices Notices { get; init; } = OrganiserNotices.None;
 
     /// <summary>
     /// Changes the format or schedule, and in the same events the state of each affected registration. No registration
@@ -308,13 +312,59 @@ internal sealed partial record Activity
             SignUpUntil = schedule.Value.SignUpUntil,
         };
         var isSameShape = Halt == With(reshaped).Halt && format == Format && !isRescheduled && !hasOtherPlace;
-        reshaped = reshaped with { Told = isSameShape ? null : OrganisersOtherThanCaller(by) };
+        reshaped = reshaped with { Told = isSameShape ? null : OrganisersOtherThanCaller(by), By = by.Organisation };
         if (isSameShape && seats == CurrentSeatPlan)
         {
             return change.Reason.Length == 0 ? Decision.AlreadySo : CorrectReshapeReason(reasonHash, now);
         }
 
         return SeatEventsAfterReshape(With(reshaped), seats!, moved, now).Prepend(reshaped).ToImmutableArray();
+    }
+
+    private Activity WithOrganisersTold(ImmutableArray<OrganisationId> told, TaskEventKind kind, OrganisationId? by) =>
+        this with
+        {
+            Unaware = [.. Unaware.Union(told)],
+            Notices = Notices.With(told, kind, by),
+        };
+
+    private Activity WithOrganisersTold(OrganisersTold told)
+    {
+        var kind = told switch
+        {
+            { HasNewTitle: true } => TaskEventKind.Renamed,
+            { By: null } => TaskEventKind.Changed,
+            _ => TaskEventKind.Declined,
+        };
+        return WithOrganisersTold(told.Organisers, kind, told.By);
+    }
+
+    private Activity WithOrganisersTold(ActivityReshaped reshaped)
+    {
+        if (reshaped.Told is not { } told)
+        {
+            return this;
+        }
+
+        var declines = Notices.WithOnlyDeclines();
+        var before = this with { Unaware = [.. declines.Recipients().Distinct()], Notices = declines };
+        var kind = reshaped.To == ActivityShape.Cancelled ? TaskEventKind.Cancelled : TaskEventKind.Changed;
+        return before.WithOrganisersTold(told, kind, reshaped.By);
+    }
+
+    private Activity WithChangesSeenBy(OrganisationId organiser) =>
+        this with
+        {
+            Unaware = Unaware.Remove(organiser),
+            Notices = Notices.WithoutThoseTo(organiser),
+        };
+
+    /// <summary>A no that was taken back before the owner saw it needs no notice.</summary>
+    private Activity WithoutDeclineOf(OrganisationId organisation)
+    {
+        var rest = Notices.WithoutDeclineOf(organisation);
+        var wasOnlyNotice = rest.UnseenBy(Owner).IsEmpty && !Notices.UnseenBy(Owner).IsEmpty;
+        return this with { Unaware = wasOnlyNotice ? Unaware.Remove(Owner) : Unaware, Notices = rest };
     }
 
     private ImmutableArray<OrganisationId>? OrganisersOtherThanCaller(Caller by) =>

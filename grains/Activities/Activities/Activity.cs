@@ -4,6 +4,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Updates;
+using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Activities;
 
@@ -310,16 +311,19 @@ internal sealed partial record Activity
                 InvitedMembers = InvitedMembers.WithInvited(invited.Members, areMembers: true),
                 Revision = Revision + 1,
             },
+            MemberAnswered { Consent: ConsentState.Accepted } answered => ApplyEvent(answered)
+                .WithoutDeclineOf(answered.Member),
             MemberAnswered answered => ApplyEvent(answered),
             OrganisationsNamed named => this with
             {
                 Mentions = Mentions.WithNotified(named.Organisations, named.Change),
             },
-            OrganisersTold told => this with { Unaware = [.. Unaware.Union(told.Organisers)] },
+            OrganisersTold told => WithOrganisersTold(told),
             MentionAnswered answered => ApplyEvent(answered),
             ActivityNetworkRemoved removed => ApplyEvent(removed),
             RemovalSeen => this with { HasUnreadRemoval = false },
-            OrganiserAccepted accepted => WithOrganiserAnswer(accepted.Centre, ConsentState.Accepted),
+            OrganiserAccepted accepted => WithOrganiserAnswer(accepted.Centre, ConsentState.Accepted)
+                .WithoutDeclineOf(accepted.Centre),
             OrganiserDeclined declined => WithOrganiserAnswer(declined.Centre, ConsentState.Declined),
             OrganiserWithdrew withdrew => WithOrganiserAnswer(withdrew.Centre, ConsentState.Withdrawn),
             DatesOffered offered => this with { Dates = ApplyEvent(offered), Revision = Revision + 1 },
@@ -364,7 +368,7 @@ internal sealed partial record Activity
             ScheduleConfirmed confirmed => WithNextRevision(confirmed.At, Doubts with { IsScheduleLost = false }),
             ActivityReported reported => WithNextRevision(reported.At) with { Phase = ActivityPhase.Reported },
             ActivityReshaped reshaped => (
-                WithNextRevision(reshaped.At) with
+                WithOrganisersTold(reshaped).WithNextRevision(reshaped.At) with
                 {
                     Halt = reshaped.To switch
                     {
@@ -387,7 +391,6 @@ internal sealed partial record Activity
                         ? Shapes.Add(new PastFormatChange(reshaped.To, reshaped.At, reshaped.ReasonHash))
                         : Shapes,
                     Reshaping = IsPublic ? ReshapeEffects.Of(this, reshaped) : null,
-                    Unaware = reshaped.Told ?? Unaware,
                     History = Schedule.CourseHistoryAfterChange(
                         reshaped.Times,
                         reshaped.Programme,
@@ -409,7 +412,7 @@ internal sealed partial record Activity
                 Redactions = Redactions + 1,
                 Removals = [.. Removals.Select(it => it with { Reason = null })],
             },
-            ReshapingSeen seen => this with { Unaware = Unaware.Remove(seen.Centre) },
+            ReshapingSeen seen => WithChangesSeenBy(seen.Centre),
             SeatsPlanned planned => WithNextRevision(planned.At) with
             {
                 Seats = Seats.WithPoolPlans(planned.Seats.Physical, planned.Seats.Digital),
@@ -447,9 +450,8 @@ internal sealed partial record Activity
                 ),
             },
             SeatsChanged changed => this with { Seats = changed.Changes.Aggregate(Seats, ApplyEvent) },
-            ScheduleChanged changed => this with
+            ScheduleChanged changed => WithOrganisersTold(changed.Told, TaskEventKind.Changed, changed.By) with
             {
-                Unaware = [.. Unaware.Union(changed.Told)],
                 Revision = changed.Revision,
                 Sequence = changed.Sequence,
                 Changed = changed.At,
@@ -533,10 +535,9 @@ internal sealed partial record Activity
         };
 
     private Activity WithOrganiserAnswer(OrganisationId centre, ConsentState consent) =>
-        this with
+        WithChangesSeenBy(centre) with
         {
             Others = Others.WithAnswer(centre, consent),
-            Unaware = Unaware.Remove(centre),
             Revision = Revision + 1,
         };
 }

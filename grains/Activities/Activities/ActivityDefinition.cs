@@ -53,7 +53,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             "reason",
         ]);
 
-    public int SnapshotFormatVersion => 6;
+    public int SnapshotFormatVersion => 7;
 
     public Activity With(Activity state, ActivityEvent change) => state.With(change);
 

@@ -88,8 +88,13 @@ internal sealed record OrganisationsNamed(ImmutableArray<OrganisationId> Organis
     public HostChange? Change { get; init; }
 }
 
-/// <summary>These organisers get the notice of a change: of a new title, or else of a partner's no.</summary>
-internal sealed record OrganisersTold(ImmutableArray<OrganisationId> Organisers, bool HasNewTitle) : ActivityEvent;
+/// <summary>These organisers get the notice of a change: of a new title, or else of somebody's no.</summary>
+internal sealed record OrganisersTold(ImmutableArray<OrganisationId> Organisers, bool HasNewTitle) : ActivityEvent
+{
+    /// <summary>Who changed the title or said no; null for the operator, and before release 0.11.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OrganisationId? By { get; init; }
+}
 
 /// <summary>A partner or a host agreed to be named, or said no.</summary>
 internal sealed record MentionAnswered(OrganisationId Organisation, bool Agrees, DateTimeOffset At) : ActivityEvent;
@@ -183,6 +188,10 @@ internal sealed record ActivityReshaped(
     /// <summary>The resulting last day for signing up; null keeps it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? SignUpUntil { get; init; }
+
+    /// <summary>Who made the change; null for the operator, and before release 0.11.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OrganisationId? By { get; init; }
 }
 
 /// <summary>Coming days differ after an edit, or after a change to the host centre or the offering.</summary>
@@ -204,6 +213,10 @@ internal sealed record ScheduleChanged(
     /// <summary>True if people have to go somewhere else.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasOtherPlace { get; init; }
+
+    /// <summary>Who made the change; null for the operator, and before release 0.11.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OrganisationId? By { get; init; }
 }
 
 /// <summary>Something differs for these participants, who get an e-mail or a call.</summary>

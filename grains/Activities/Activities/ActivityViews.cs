@@ -47,6 +47,7 @@ internal static class ActivityViews
             History = activity.History,
             Doubts = activity.Doubts,
             Declined = activity.Mentions.Declined,
+            UnseenEvents = activity.Notices.UnseenBy(by.Organisation),
         };
 
     public static RegistrationView Of(

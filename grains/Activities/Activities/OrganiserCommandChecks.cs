@@ -1,6 +1,7 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
 using NetworkBackend.Networks;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
@@ -39,14 +40,12 @@ internal sealed record OrganiserCommandChecks(
         decision = decision.Then(events => NotifyHost(activity, activity.With(events), now));
         decision = WithThankYouMail(activity, decision, now);
         decision = activity.WithChangeNotifications(decision, By, Venues, now, IsPlaceCorrection);
-        return decision.Then(events => NotifyOrganisers(activity, events));
+        decision = decision.Then(events => NotifyOfNewTitle(activity, events));
+        return decision.Then(events => NotifyOwnerOfDecline(activity, events));
     }
 
-    /// <summary>
-    /// Notifies organisers of a new title and of a partner that declined, unless a changed schedule notifies them
-    /// anyway.
-    /// </summary>
-    private Decision<ActivityEvent> NotifyOrganisers(Activity before, ImmutableArray<ActivityEvent> events)
+    /// <summary>Notifies the other organisers, unless a changed schedule notifies them anyway.</summary>
+    private Decision<ActivityEvent> NotifyOfNewTitle(Activity before, ImmutableArray<ActivityEvent> events)
     {
         if (before.Facts is null || events.Any(it => it is ScheduleChanged or ActivityReshaped { Told: not null }))
         {
@@ -56,14 +55,29 @@ internal sealed record OrganiserCommandChecks(
         var title = before.Facts.Profile.Title;
         var hasNewTitle = events.OfType<ActivityChanged>().Any(it => it.Facts.Profile.Title != title);
         ImmutableArray<OrganisationId> others = [.. before.PubliclyShownOrganisers.Where(it => it != By.Organisation)];
-        if (hasNewTitle && !others.IsEmpty)
-        {
-            return new OrganisersTold(others, HasNewTitle: true);
-        }
-
-        var hasNo = events.Any(it => it is MentionAnswered { Agrees: false });
-        return hasNo ? new OrganisersTold([before.Owner], HasNewTitle: false) : Decision.AlreadySo;
+        return hasNewTitle && !others.IsEmpty
+            ? new OrganisersTold(others, HasNewTitle: true) { By = By.Organisation }
+            : Decision.AlreadySo;
     }
+
+    /// <summary>A closed centre that is taken off the activity has not said no.</summary>
+    private Decision<ActivityEvent> NotifyOwnerOfDecline(Activity before, ImmutableArray<ActivityEvent> events)
+    {
+        var declining = events.Select(DecliningOrganisation).OfType<OrganisationId>().Except(ClosedCentreIds);
+        return declining.ToArray() is [var sender, ..]
+            ? new OrganisersTold([before.Owner], HasNewTitle: false) { By = sender }
+            : Decision.AlreadySo;
+    }
+
+    private static OrganisationId? DecliningOrganisation(ActivityEvent change) =>
+        change switch
+        {
+            OrganiserDeclined declined => declined.Centre,
+            OrganiserWithdrew withdrew => withdrew.Centre,
+            MemberAnswered { Consent: not ConsentState.Accepted } answer => answer.Member,
+            MentionAnswered { Agrees: false } answer => answer.Organisation,
+            _ => null,
+        };
 
     /// <summary>A host that is invited or co-organises is notified of changes in that role.</summary>
     private static Decision<ActivityEvent> NotifyHost(Activity before, Activity after, DateTimeOffset now)

@@ -42,7 +42,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     /// </summary>
     public EventTexts TextLocations { get; } = EventTexts.AtPaths("section.title", "reason");
 
-    public int SnapshotFormatVersion => 5;
+    public int SnapshotFormatVersion => 6;
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 

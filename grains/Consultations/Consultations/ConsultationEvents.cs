@@ -170,7 +170,12 @@ internal sealed record ResponseAbandoned(string? ReasonHash) : ConsultationEvent
     public bool TellsParties { get; init; }
 }
 
-internal sealed record VerdictGiven(CentreVerdict Verdict) : ConsultationEvent;
+internal sealed record VerdictGiven(CentreVerdict Verdict) : ConsultationEvent
+{
+    /// <summary>True if the lead gets a notice of it. Events of earlier releases lack it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool TellsLead { get; init; }
+}
 
 /// <param name="Centres">The organisations without a verdict.</param>
 /// <param name="For">The planned time of the reminder.</param>

@@ -315,13 +315,29 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var consultation = Committed;
-        var unanswered = await discussion.SectionsAwaitingAnswer(Id, consultation.Response, organisation, cancellation);
-        var sections = unanswered.RemoveAll(section => !consultation.Response.IsCurrentSection(section));
-        return new ResponseSteps(
-            ResponseTasks.ForParty(consultation, organisation, !sections.IsEmpty, Clock.Now()),
-            sections
-        )
+        var commit = Journal.LastCommit;
+        var consultation = commit.State;
+        var unanswered = await discussion.AwaitingAnswer(Id, consultation.Response, organisation, cancellation);
+        var current = unanswered.RemoveAll(it => !consultation.Response.IsCurrentSection(it.Section));
+        ImmutableArray<int> sections = [.. current.Select(it => it.Section).Distinct().Order()];
+        var authors = current.Select(it => it.Author).Distinct();
+        var steps = ResponseTasks
+            .ForParty(consultation, organisation, !sections.IsEmpty, Clock.Now())
+            .Select(it => ResponseTasks.WithAuthors(it, authors))
+            .ToImmutableArray();
+        if (organisation == consultation.Response.Lead && !steps.IsEmpty)
+        {
+            var since = await EventsSinceLeadActed.Read(
+                readModel,
+                Journal.Stream,
+                commit.Version,
+                organisation,
+                cancellation
+            );
+            steps = [.. steps.Select(since.WithOrigin)];
+        }
+
+        return new ResponseSteps(steps, sections)
         {
             PartyChanges = consultation.Response.ChangesUnseenBy(organisation),
             Replaced =

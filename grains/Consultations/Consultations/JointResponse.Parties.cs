@@ -160,7 +160,7 @@ internal sealed partial record JointResponse
     }
 
     public ImmutableArray<PartyChange> ChangesUnseenBy(OrganisationId party) =>
-        [.. Unseen.Where(it => it.Recipient == party).Select(it => it.Change)];
+        [.. NoticesShownTo(party).Select(it => it.Change)];
 
     public JointResponse WithHearingMoved() =>
         WithPartiesNotified(new PartyChange(PartyChangeKind.HearingMoved, Lead), actor: null);
@@ -278,11 +278,7 @@ internal sealed partial record JointResponse
     private JointResponse With(PartyChangesSeen seen) =>
         this with
         {
-            Unseen =
-            [
-                .. Unseen.Where(it => it.Recipient != seen.Party),
-                .. Unseen.Where(it => it.Recipient == seen.Party).Skip(seen.Count),
-            ],
+            Unseen = Unseen.RemoveRange(NoticesShownTo(seen.Party).Take(seen.Count)),
         };
 
     private JointResponse WithPartiesNotifiedOfEnd(PartyChangeKind kind, OrganisationId? actor) =>

@@ -170,7 +170,8 @@ internal sealed partial record JointResponse
         var earlier = Verdicts.FirstOrDefault(it => it.Centre == given.Centre);
         var isRepeated = earlier is not null && earlier.EqualsExceptTime(given);
         var correctsDate = given.IsBackdated && given.At != earlier?.At;
-        return isRepeated && !correctsDate ? Decision.AlreadySo : AppendReadinessChange([new VerdictGiven(given)]);
+        VerdictGiven recorded = new(given) { TellsLead = IsNewsToLead(given) };
+        return isRepeated && !correctsDate ? Decision.AlreadySo : AppendReadinessChange([recorded]);
     }
 
     /// <summary>Applies the quorum rule at the end of the sign-off.</summary>

@@ -50,16 +50,9 @@ internal sealed partial record JointResponse
             yield return new(WaitingTypes.Signature, plan.SignOffStop, By: asker) { IsAskedAgain = hasAnswered };
         }
 
-        foreach (var changes in Unseen.Where(it => it.Recipient == organisation).GroupBy(it => it.TaskType()))
+        foreach (var notices in NoticesShownTo(organisation).GroupBy(it => it.TaskType()))
         {
-            var latest = changes.Last();
-            var sender = changes.Key switch
-            {
-                WaitingTypes.Joined or WaitingTypes.Sent => asker,
-                WaitingTypes.Decided => latest.Change.Party,
-                _ => null,
-            };
-            yield return new(changes.Key, deadline, By: sender) { Change = latest.Number };
+            yield return StepForNotices(notices.Key, [.. notices], asker, deadline);
         }
 
         if (PendingReviewers.Contains(organisation))
@@ -91,5 +84,77 @@ internal sealed partial record JointResponse
 
         var writers = Sections[section - 1].Contributors;
         return writers.Length < Centres.Length && writers.Contains(organisation);
+    }
+
+    /// <param name="asker">The lead; null if the notices are for the lead itself.</param>
+    private static ResponseStep StepForNotices(
+        string type,
+        UnseenChange[] notices,
+        OrganisationId? asker,
+        DateTimeOffset deadline
+    )
+    {
+        var latest = notices[^1];
+        ResponseStep step = new(type, deadline) { Change = latest.Number };
+        return type switch
+        {
+            WaitingTypes.Joined or WaitingTypes.Sent => step with { By = asker },
+
+            // The task keeps its first number, so that further decisions send no e-mail until it is dismissed.
+            WaitingTypes.Decided => step with { By = latest.Change.Party, Change = notices[0].Number },
+            WaitingTypes.ResponseAnswered => step with { By = latest.Change.Party, Events = EventsForLead(notices) },
+            WaitingTypes.Parties when asker is null => step with { Events = EventsForLead(notices) },
+            _ => step,
+        };
+    }
+
+    /// <summary>To the lead, a party that leaves has said no.</summary>
+    private static ImmutableArray<TaskEvent> EventsForLead(UnseenChange[] notices) =>
+        [
+            .. notices.Select(notice =>
+                notice.Change.Kind switch
+                {
+                    PartyChangeKind.Declined or PartyChangeKind.Left => new TaskEvent(
+                        TaskEventKind.Declined,
+                        notice.Change.Party,
+                        notice.Number
+                    ),
+                    PartyChangeKind.SignedWithReservation => new TaskEvent(
+                        TaskEventKind.Commented,
+                        notice.Change.Party,
+                        notice.Number
+                    ),
+                    _ => new TaskEvent(TaskEventKind.Other, From: null, notice.Number),
+                }
+            ),
+        ];
+
+    /// <summary>The notice of an answer waits for as long as the answers are hidden.</summary>
+    private IEnumerable<UnseenChange> NoticesShownTo(OrganisationId party) =>
+        Unseen.Where(it => it.Recipient == party && (!it.IsAnswer() || ShowsVerdictsToAllParties));
+
+    /// <summary>True for another party's no or reservation, unless it is an import of past work.</summary>
+    private bool IsNewsToLead(CentreVerdict verdict)
+    {
+        var isNo =
+            verdict.Verdict == Verdict.Dissent
+            || (verdict.Verdict == Verdict.Abstain && Rules.PrintsAbstentionAsDissent);
+        var isImported = LeftToOperator || verdict.IsBackdated;
+        return (isNo || verdict.Verdict == Verdict.SignExcept) && verdict.Centre != Lead && !isImported;
+    }
+
+    /// <summary>A party's new answer replaces the notice of its earlier one.</summary>
+    private JointResponse WithLeadNotified(VerdictGiven given)
+    {
+        var party = given.Verdict.Centre;
+        var others = Unseen.RemoveAll(it => it.IsAnswer() && it.Change.Party == party);
+        if (!given.TellsLead)
+        {
+            return this with { Unseen = others };
+        }
+
+        var kind = given.Verdict.IsSignature ? PartyChangeKind.SignedWithReservation : PartyChangeKind.Declined;
+        UnseenChange notice = new(Lead, new PartyChange(kind, party), PartyChanges + 1);
+        return this with { PartyChanges = notice.Number, Unseen = others.Add(notice) };
     }
 }

@@ -305,7 +305,10 @@ internal sealed partial record JointResponse
                 ReasonHash = abandoned.ReasonHash,
                 StoppedIn = null,
             },
-            VerdictGiven given => WithAnswerCounted(given.Verdict.Centre) with { Verdicts = With(given.Verdict) },
+            VerdictGiven given => WithAnswerCounted(given.Verdict.Centre).WithLeadNotified(given) with
+            {
+                Verdicts = With(given.Verdict),
+            },
             HeadlineChanged => this with
             {
                 Verdicts = [.. Verdicts.Select(it => it with { IsForEarlierHeadline = true })],

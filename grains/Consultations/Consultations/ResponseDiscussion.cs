@@ -277,11 +277,11 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     }
 
     /// <summary>
-    /// The sections with comments or amendments that wait for an organisation's answer. New threads first wait for
-    /// those who answer for the section. Everybody who wrote in a thread is notified again when somebody else replies.
-    /// An amendment that collides also waits for its author.
+    /// The section and latest author of each thread or amendment that waits for an organisation's answer. New threads
+    /// first wait for those who answer for the section. Everybody who wrote in a thread is notified again when somebody
+    /// else replies. An amendment that collides also waits for its own author, and is returned without one.
     /// </summary>
-    public async Task<ImmutableArray<int>> SectionsAwaitingAnswer(
+    public async Task<ImmutableArray<(int Section, OrganisationId? Author)>> AwaitingAnswer(
         ConsultationId id,
         JointResponse response,
         OrganisationId organisation,
@@ -329,7 +329,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
                 || (
                     thread.All(it => it.By == first.By) && response.IsResponsibleForSection(organisation, first.Section)
                 )
-            select first.Section;
+            select (first.Section, thread.Last().By);
         var toDecide = suggested.Where(it =>
             it.By != organisation && response.IsResponsibleForSection(organisation, it.Section)
         );
@@ -338,7 +338,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             it => it.Id
         );
         var toRenew = await SectionsWithCollisions(id, response, own, cancellation);
-        return [.. toDecide.Select(it => it.Section).Union(asking).Union(toRenew).Order()];
+        return [.. toRenew.Select(it => (it, (OrganisationId?)null)), .. toDecide.Select(it => (it.Section, it.By)), .. asking];
     }
 
     /// <summary>The number of a comment's section; null if there is no such comment.</summary>

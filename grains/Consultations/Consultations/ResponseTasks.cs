@@ -18,18 +18,27 @@ internal static class ResponseTasks
         var steps = text
             .Response.PendingStepsFor(party, text.DisplayedMilestones, text.ResponseReadyBy, isAsked)
             .ToImmutableArray();
-        var endings = steps.Where(IsEndNotice);
+        var notices = steps.Where(OutlastsDeadline);
         if (text.Response.State == ResponseState.Abandoned)
         {
-            return [.. endings];
+            return [.. notices.Where(it => it.Type != WaitingTypes.ResponseAnswered)];
         }
 
-        return [.. WorkTasks(text, party, steps.RemoveAll(IsEndNotice), now), .. endings];
+        return [.. WorkTasks(text, party, steps.RemoveAll(OutlastsDeadline), now), .. notices];
     }
 
-    /// <summary>True for the notice that a text, an amendment or a thread is over, which no deadline ends.</summary>
-    public static bool IsEndNotice(ResponseStep step) =>
-        step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp or WaitingTypes.Decided;
+    /// <summary>True for the notice of an answer, or that a text, an amendment or a thread is over.</summary>
+    public static bool OutlastsDeadline(ResponseStep step) =>
+        step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp or WaitingTypes.Decided or WaitingTypes.ResponseAnswered;
+
+    /// <summary>Names the parties whose comments or amendments a discussion waits with.</summary>
+    public static ResponseStep WithAuthors(ResponseStep step, IEnumerable<OrganisationId?> authors) =>
+        step.Type == WaitingTypes.Discussion
+            ? step with
+            {
+                Events = [.. authors.Select(it => new TaskEvent(TaskEventKind.Other, it))],
+            }
+            : step;
 
     private static ImmutableArray<ResponseStep> WorkTasks(
         Consultation text,
@@ -59,9 +68,11 @@ internal static class ResponseTasks
             return steps.RemoveAll(it => it.Type != WaitingTypes.HearingCancelled);
         }
 
-        if (steps.IsEmpty && TaskWhileIdle(text, party, now) is { } step)
+        // An unread notice must not keep a draft from being announced, or a lead from being reminded.
+        var isIdle = steps.All(it => TaskKinds.For(it.Type).Group == TaskGroup.Notice);
+        if (isIdle && TaskWhileIdle(text, party, now) is { } step)
         {
-            steps = [step];
+            steps = steps.Add(step);
         }
 
         return [.. steps.Select(it => AdjustToCurrentRound(it, text, party, now))];

@@ -10,6 +10,8 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
     public bool OutlastsSubmission() =>
         TaskType() is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled or WaitingTypes.Decided;
 
+    public bool IsAnswer() => TaskType() == WaitingTypes.ResponseAnswered;
+
     public string TaskType() =>
         Change.Kind switch
         {
@@ -19,6 +21,7 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
             PartyChangeKind.HearingCancelled => WaitingTypes.HearingCancelled,
             PartyChangeKind.Sent => WaitingTypes.Sent,
             PartyChangeKind.GivenUp => WaitingTypes.GivenUp,
+            PartyChangeKind.Declined or PartyChangeKind.SignedWithReservation => WaitingTypes.ResponseAnswered,
             _ when Change.IsDecision() => WaitingTypes.Decided,
             _ => WaitingTypes.Parties,
         };

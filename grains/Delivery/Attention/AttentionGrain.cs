@@ -131,7 +131,8 @@ internal sealed class AttentionGrain(
 
         var waiting = await GrainFactory.WaitingQueries.List(by, organisation, null, TaskMailer.MaxTasks, cancellation);
         var pace = MailFrequencyNames.NameOf(choice.Pace);
-        var told = NameColumn.Join(waiting.Succeeded ? waiting.Value.Select(it => it.Name) : []);
+        MailedTasks nothing = new(Keys: "", IsPublicAddress: false);
+        var told = nothing.WithAllKnown(waiting.Succeeded ? waiting.Value : []).Keys;
         var remember = Statement.Of(
             $"""
             INSERT INTO attention (person, organisation, seen, pace, address, language, told)

@@ -7,10 +7,10 @@ namespace NetworkBackend.Attention;
 /// </summary>
 internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : ISingleton
 {
-    public static Statement SaveStatement(CentreMailbox mailbox) =>
+    public static Statement SaveStatement(OrganisationId centre, MailedTasks mailed) =>
         Statement.Of(
             $"""
-            INSERT INTO centre_mail (centre, told) VALUES ({mailbox.Centre.Value}, {mailbox.MailedRequests})
+            INSERT INTO centre_mail (centre, told) VALUES ({centre.Value}, {mailed.Keys})
             ON CONFLICT (centre) DO UPDATE SET told = excluded.told
             """
         );
@@ -33,14 +33,29 @@ internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : I
         return [.. staffed.Where(it => EmailAddress.IsPossible(it.EmailAddress)).ExceptBy(notified, it => it.Centre)];
     }
 
-    /// <summary>The organisations that get notifications, or have a public address in use that accepts mail.</summary>
+    /// <summary>
+    /// The organisations that get notifications, or have a public address in use that accepts mail. An e-mail is of no
+    /// use to a centre where nobody has ever signed in.
+    /// </summary>
     public async Task<ImmutableArray<OrganisationId>> ReachableOrganisations(CancellationToken cancellation)
     {
         var mailboxes = await ListInUse(cancellation);
         var troubles = await mails.TroublesByRecipient([.. mailboxes.Select(it => it.QueueRecipient)], cancellation);
         var working = mailboxes.Where(it => !troubles.ContainsKey(it.QueueRecipient));
-        return [.. await OrganisationsWithNotifiedStaff(cancellation), .. working.Select(it => it.Centre)];
+        var answerable = working.Select(it => it.Centre).Intersect(await CentresWithAnySession(cancellation));
+        return [.. await OrganisationsWithNotifiedStaff(cancellation), .. answerable];
     }
+
+    /// <summary>Ended sessions count too, as in the operator's list of what each centre lacks.</summary>
+    private Task<ImmutableArray<OrganisationId>> CentresWithAnySession(CancellationToken cancellation) =>
+        readModel.Query(
+            $"""
+            SELECT c.id AS id FROM centre_row c
+            WHERE EXISTS (SELECT 1 FROM key_row k WHERE k.organisation = c.id AND k.request LIKE '%"purpose":"session"%')
+            """,
+            row => new OrganisationId(row.Text("id")),
+            cancellation
+        );
 
     /// <summary>A person whose last notification was given up does not count.</summary>
     private Task<ImmutableArray<OrganisationId>> OrganisationsWithNotifiedStaff(CancellationToken cancellation) =>
@@ -63,7 +78,7 @@ internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : I
             new OrganisationId(row.Text("id")),
             address,
             row.TextOrNull("language") ?? "",
-            row.TextOrNull("told") ?? ""
+            new MailedTasks(row.TextOrNull("told") ?? "", IsPublicAddress: true)
         );
     }
 }

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 namespace NetworkBackend.Attention;
 
 /// <summary>
-/// Mails each request to accept or decline once to the public address of a centre whose staff get no notifications.
+/// Mails what a centre must act on to its public address, if none of its staff gets notifications.
 /// </summary>
 internal sealed partial class CentreMailer(
     CentreMailboxes mailboxes,
@@ -32,7 +32,7 @@ internal sealed partial class CentreMailer(
         }
     }
 
-    /// <summary>Writes the message about the requests that are new now.</summary>
+    /// <summary>Writes the message about the tasks that are new now.</summary>
     public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation)
     {
         var inUse = await mailboxes.ListInUse(cancellation);
@@ -42,7 +42,7 @@ internal sealed partial class CentreMailer(
         }
 
         var waiting = await tasks.ListWaitingTasks(mailbox.Centre, cancellation);
-        var news = mailbox.UnmailedRequestsAmong(waiting);
+        var news = mailbox.Mailed.NewAmong(waiting);
         if (news is [])
         {
             return WrittenMail.Unneeded;
@@ -55,7 +55,7 @@ internal sealed partial class CentreMailer(
             IsPublicAddress: true
         );
         var message = await tasks.ComposeTaskMail(mail, recipient, news, cancellation);
-        return new(message, [CentreMailboxes.SaveStatement(mailbox.WithRequestsMailed(waiting))]);
+        return new(message, [CentreMailboxes.SaveStatement(mailbox.Centre, mailbox.Mailed.WithAllKnown(waiting))]);
     }
 
     private async Task QueueMails(CentreMailbox mailbox, CancellationToken cancellation)
@@ -67,14 +67,14 @@ internal sealed partial class CentreMailer(
         }
 
         var waiting = await tasks.ListWaitingTasks(mailbox.Centre, cancellation);
-        var upToDate = mailbox.WithRequestsMailed(waiting);
-        if (mailbox.UnmailedRequestsAmong(waiting) is not [])
+        var upToDate = mailbox.Mailed.WithAllKnown(waiting);
+        if (mailbox.Mailed.NewAmong(waiting) is not [])
         {
             await store.Write([MailQueue.Add(mailbox.QueueRecipient, Type, clock.Now())], clock.Now(), cancellation);
         }
-        else if (upToDate != mailbox)
+        else if (upToDate != mailbox.Mailed)
         {
-            await store.Write([CentreMailboxes.SaveStatement(upToDate)], clock.Now(), cancellation);
+            await store.Write([CentreMailboxes.SaveStatement(mailbox.Centre, upToDate)], clock.Now(), cancellation);
         }
     }
 

@@ -42,7 +42,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         var promise = say[
             "Vi sender en ny tid når vi har den.",
             "Vi sender ei ny tid når vi har ho.",
-            "We will send a new time when we have one."
+            "We will send you the new dates as soon as we have them."
         ];
         return new(postponed, $"A{days[1..]} {say["er utsatt", "er utsette", "are postponed"]}. {promise}");
     }
@@ -53,10 +53,10 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         var days = DescribeChangedDays(schedule, say);
         var moved = schedule.Occurrences.Where(it => changed.NewStarts.Contains(it.Starts)).ToArray();
         var standing = schedule.Occurrences.Where(it => changed.Dates.Contains(it.Day)).Union(moved).ToArray();
-        var see = say["Se hva som gjelder nå:", "Sjå kva som gjeld no:", "See what applies now:"];
+        var see = say["Se hva som gjelder nå:", "Sjå kva som gjeld no:", "See the new details:"];
         if (standing.Length == 0 && !AffectsAllDays(aspects))
         {
-            var dropped = $"{say["Utgår", "Går ut", "No longer on"]}: {days}";
+            var dropped = $"{say["Utgår", "Går ut", "Cancelled"]}: {days}";
             return new(dropped, string.Join(". ", [dropped, .. NextMeetingSentence(schedule, say), see]));
         }
 
@@ -64,11 +64,11 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         List<string> sentences = [subject];
         if (standing.Any(it => it.State == OccurrenceState.RingFirst))
         {
-            sentences.Add(say["Ring først", "Ring first"]);
+            sentences.Add(say["Ring først", "Call first"]);
         }
         else if (aspects == ScheduleAspects.State)
         {
-            sentences.Add(say["Det blir noe av", "Det blir noko av", "It takes place"]);
+            sentences.Add(say["Det blir noe av", "Det blir noko av", "It is going ahead"]);
         }
 
         if (schedule.Occurrences.Length > 1)
@@ -89,7 +89,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         var next = schedule.NextDay;
         if (next.Starts > schedule.Now && next.Precision == TimePrecision.Exact)
         {
-            var doubt = next.State == OccurrenceState.RingFirst ? say[" (ring først)", " (ring first)"] : "";
+            var doubt = next.State == OccurrenceState.RingFirst ? say[" (ring først)", " (call first)"] : "";
             var label = say["Neste gang", "Neste gong", "Next session"];
             yield return $"{label}: {MailDates.FormatSpan(next.Starts, next.Ends, say)}{doubt}";
         }
@@ -105,14 +105,14 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         var others = moved.Where(it => it.Id != schedule.NextDay.Id || it.Starts <= schedule.Now).ToArray();
         if (gone.Length > MostNamed || others.Length > MostNamed)
         {
-            yield return say["Flere dager er endret", "Fleire dagar er endra", "Several days have changed"];
+            yield return say["Flere dager er endret", "Fleire dagar er endra", "Several dates have changed"];
             yield break;
         }
 
         if (gone.Length > 0)
         {
             var dates = string.Join(", ", gone.Select(it => MailDates.FormatDay(it, say)));
-            yield return $"{say["Utgår", "Går ut", "No longer on"]}: {dates}";
+            yield return $"{say["Utgår", "Går ut", "Cancelled"]}: {dates}";
         }
 
         foreach (var day in others)
@@ -120,7 +120,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
             var label =
                 day.Id == schedule.Occurrences[^1].Id
                     ? say["Siste gang er nå", "Siste gong er no", "The last session is now"]
-                    : say["Nytt i planen:", "New in the plan:"];
+                    : say["Nytt i planen:", "New date:"];
             yield return $"{label} {MailDates.FormatSpan(day.Starts, day.Ends, say)}";
         }
     }

@@ -16,12 +16,12 @@ internal sealed record TaskMailRecipient(
 
 /// <summary>Creates the e-mail about an organisation's new tasks, with a link to each.</summary>
 /// <param name="names">The names of the organisation, and of those that ask.</param>
-/// <param name="senders">The organisations that a task comes from.</param>
+/// <param name="telephones">The public telephone numbers of those that ask; null if one has none.</param>
 /// <param name="site">The public URL of this installation.</param>
 internal sealed class MailText(
     TaskMailRecipient to,
     Func<OrganisationId, string> names,
-    Func<WaitingTask, ImmutableArray<OrganisationId>> senders,
+    Func<OrganisationId, string?> telephones,
     string site,
     DateTimeOffset now
 )
@@ -30,6 +30,13 @@ internal sealed class MailText(
     private readonly TaskPhrases _phrases = new(to.Language);
 
     private string DeskUrl => $"{site}/desk/{to.Organisation}";
+
+    private string ReplyWarning =>
+        _say[
+            "Svar på denne e-posten kommer ikke fram til noe senter, så bruk lenken over.",
+            "Svar på denne e-posten kjem ikkje fram til noko senter, så bruk lenka over.",
+            "Replies to this e-mail do not reach any centre, so please use the link above."
+        ];
 
     /// <param name="tasks">At least one task, earliest deadline first.</param>
     public (string Subject, string Text) Compose(IEnumerable<WaitingTask> tasks)
@@ -40,14 +47,14 @@ internal sealed class MailText(
         var entries = sorted.Select(it => string.Join('\n', LinesOf(it)));
         var footer = $"{Footer()}\n{DeskUrl}/meg#varsler\n";
         var subject = SubjectOf(sorted[0]) + MoreTasksSuffix(sorted.Length - 1);
-        return (subject, string.Join("\n\n", [greeting, .. entries, footer]));
+        return (subject, string.Join("\n\n", [greeting, .. entries, ReplyWarning, footer]));
     }
 
     /// <summary>It has no title: a title can name somebody, and everybody near the telephone reads a subject.</summary>
     private string SubjectOf(WaitingTask task)
     {
         var heading = _phrases.Heading(task);
-        if (senders(task) is not [var first, .. var others])
+        if (task.Senders() is not [var first, .. var others])
         {
             return heading;
         }
@@ -74,7 +81,7 @@ internal sealed class MailText(
             yield return _say[$"«{title}»", $"‘{title}’"];
         }
 
-        if (senders(task) is { IsEmpty: false } organisations)
+        if (task.Senders() is { IsEmpty: false } organisations)
         {
             yield return SenderLine(task, string.Join(", ", organisations.Select(NameOf)));
         }
@@ -88,7 +95,23 @@ internal sealed class MailText(
 
         // Only the list of tasks says what has changed in an activity.
         yield return task.Type == WaitingTypes.Reshaped ? DeskUrl : site + task.AddressFor(to.Organisation);
+
+        // Whoever reads a public address may have no way to sign in.
+        foreach (var sender in to.IsPublicAddress ? task.Senders() : [])
+        {
+            if (telephones(sender) is { Length: > 0 } telephone)
+            {
+                yield return TelephoneLine(NameOf(sender), OnOneLine(telephone));
+            }
+        }
     }
+
+    private string TelephoneLine(string name, string telephone) =>
+        _say[
+            $"Spørsmål? Ring {name} på {telephone}.",
+            $"Spørsmål? Ring {name} på {telephone}.",
+            $"Questions? Call {name} on {telephone}."
+        ];
 
     private string SenderLine(WaitingTask task, string name) =>
         task.Type == WaitingTypes.Signature && task.Deadline > now
@@ -112,53 +135,73 @@ internal sealed class MailText(
             { Type: WaitingTypes.Consent or WaitingTypes.Changed } => _say[
                 "Les nyhetssaken, og svar på om navnet deres kan stå på den:",
                 "Les nyheitssaka, og svar på om namnet dykkar kan stå på henne:",
-                "Read the news update, and say whether it may carry your name:"
+                "Read the update, then accept or decline to co-publish it:"
             ],
             { Type: WaitingTypes.Invitation } => _say[
                 "Les om aktiviteten, og svar ja eller nei her:",
-                "Read about the activity, and answer yes or no here:"
+                "Read about the activity, then accept or decline:"
             ],
             { Type: WaitingTypes.Application } => _say[
                 "Se hvem som søker, og svar ja eller nei her:",
                 "Sjå kven som søkjer, og svar ja eller nei her:",
-                "See who has applied, and answer yes or no here:"
+                "Review the application:"
             ],
-            { Type: WaitingTypes.Signature } => _say[
+            { Type: WaitingTypes.Signature, Origin: not TaskOrigin.Reminder } => _say[
                 "Les teksten, og svar på om dere står bak den:",
                 "Les teksten, og svar på om de står bak han:",
-                "Read the text, and say whether you stand behind it:"
+                "Read the text, then sign or decline:"
             ],
+            _ when task.TellsOf(TaskEventKind.Objected) || task.TellsOf(TaskEventKind.Commented) => _say[
+                "Les hva de skrev:",
+                "Les kva dei skreiv:",
+                "Read what they wrote:"
+            ],
+            _ when task.TellsOf(TaskEventKind.Declined) => _say["Se svaret her:", "Sjå svaret her:", "See the answer:"],
             { Type: WaitingTypes.Answered } => _say[
                 "Se om de står bak nyhetssaken deres:",
                 "Sjå om dei står bak nyheitssaka dykkar:",
-                "See whether they stand behind your news update:"
+                "See whether they will co-publish your update:"
+            ],
+            { Type: WaitingTypes.Draft, Change: not null } => _say[
+                "Alle dere spurte, har svart. Åpne utkastet her:",
+                "Alle de spurde, har svara. Opne utkastet her:",
+                "Everyone you invited has answered. Open the draft:"
             ],
             _ when TaskOrder.IsRequest(task) => _say[
                 "Les, og svar ja eller nei her:",
-                "Read it, and answer yes or no here:"
+                "Read the request, then accept or decline:"
             ],
             _ when TaskOrder.IsNotice(task) => _say[
                 "Til orientering. Les mer her:",
                 "Til orientering. Les meir her:",
-                "For your information. Read more here:"
+                "See the details:"
             ],
             { Type: WaitingTypes.Call or WaitingTypes.Unheard or WaitingTypes.Untold } => _say[
                 "Se hvilke deltakere dere må ringe:",
                 "Sjå kva deltakarar de må ringje:",
-                "See which participants to ring:"
+                "See who to call:"
             ],
             { Type: WaitingTypes.Unclear } => _say[
                 "Se hvilke aktiviteter og tilbud som mangler dette:",
                 "Sjå kva aktivitetar og tilbod som manglar dette:",
-                "See which activities and offerings lack this:"
+                "See which activities and offerings need this:"
             ],
-            { AskedBy: null } => _say[
+            _ when IsReminder(task) => _say[
                 "Dette er en automatisk påminnelse. Åpne oppgaven her:",
                 "Dette er ei automatisk påminning. Opne oppgåva her:",
-                "This is an automatic reminder. Open the task here:"
+                "This is an automatic reminder. Open the task:"
             ],
-            _ => _say["Åpne oppgaven her:", "Opne oppgåva her:", "Open the task here:"],
+            _ => _say["Åpne oppgaven her:", "Opne oppgåva her:", "Open the task:"],
         };
+
+    /// <summary>True if only time has caused the task.</summary>
+    private static bool IsReminder(WaitingTask task) =>
+        task.Origin == TaskOrigin.Reminder
+        || task.Type
+            is WaitingTypes.HoursInSeason
+                or WaitingTypes.HoursUnchecked
+                or WaitingTypes.OfferingUnchecked
+                or WaitingTypes.LookAgain;
 
     private string Footer()
     {
@@ -167,14 +210,14 @@ internal sealed class MailText(
             return _say[
                 "Vil du ikke ha disse e-postene? Endre det her:",
                 "Vil du ikkje ha desse e-postane? Endre det her:",
-                "Would you rather not get these e-mails? Change that here:"
+                "To change or stop these e-mails, go to your notification settings:"
             ];
         }
 
         var reason = _say[
             "Vi skriver til senterets offentlige adresse fordi ingen hos dere får varsler på e-post.",
             "Vi skriv til den offentlege adressa til senteret fordi ingen hos dykk får varsel på e-post.",
-            "We are writing to the centre’s public address because none of your staff gets notifications by e-mail."
+            "This was sent to your centre’s public address because none of your staff receives e-mail notifications."
         ];
         var advice = _say[
             "Kan du ikke logge inn? Send e-posten videre til en leder på senteret.",
@@ -184,7 +227,7 @@ internal sealed class MailText(
         var remedy = _say[
             "Når en av dere slår på varsler, kommer de i stedet for disse e-postene:",
             "Når ein av dykk slår på varsel, kjem dei i staden for desse e-postane:",
-            "When one of you turns on notifications, they replace these e-mails:"
+            "These e-mails stop as soon as one of you turns on notifications:"
         ];
         return $"{advice}\n\n{reason}\n{remedy}";
     }

@@ -42,12 +42,12 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
 
         foreach (var date in (Activity.History?.Dropped ?? []).Where(it => it.Ends > Now))
         {
-            yield return $"{say["Utgår", "Går ut", "No longer on"]}: {MailDates.FormatTime(date.Starts, say)}";
+            yield return $"{say["Utgår", "Går ut", "Cancelled"]}: {MailDates.FormatTime(date.Starts, say)}";
         }
 
         foreach (var day in Occurrences.Where(it => it.Ends > Now && it.State == OccurrenceState.RingFirst))
         {
-            var ring = say["Ring før du kommer", "Ring før du kjem", "Ring before you come on"];
+            var ring = say["Ring før du kommer", "Ring før du kjem", "Call before you come on"];
             yield return $"{ring} {MailDates.FormatDay(day.Starts, say)}. {DescribeCause(day.Cause, say)} {day.Reason}".TrimEnd();
         }
     }
@@ -69,7 +69,7 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
             OccurrenceCause.HostDeclined => say[
                 "Stedet er ikke avklart.",
                 "Staden er ikkje avklart.",
-                "The place is not settled."
+                "The venue is not confirmed."
             ],
             _ => say["Det kan være avlyst.", "Det kan vere avlyst.", "It may be cancelled."],
         };

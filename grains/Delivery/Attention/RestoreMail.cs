@@ -57,11 +57,11 @@ internal sealed class RestoreMail(
         }
 
         Phrases say = new(language);
-        var advice = say["Ring først", "Ring first"];
+        var advice = say["Ring først", "Call first"];
         var cause = say[
             "Vi har hatt en teknisk feil, så tid og sted kan være endret.",
             "Vi har hatt ein teknisk feil, så tid og stad kan vere endra.",
-            "We have had a technical fault, so the time and place may have changed."
+            "Because of a technical problem, the time and place below may be out of date."
         ];
         var subject = message.Subject.Contains(advice, StringComparison.OrdinalIgnoreCase)
             ? message.Subject

@@ -114,6 +114,8 @@ internal static class SignUpMail
             .. DetailLines(type, schedule, registration, time, place, say),
             .. message is null ? [] : new[] { $"\n{OrganisersMessageHeading(say)}\n{message}" },
             "",
+            ReplyWarning(say),
+            "",
         ];
         return (subject, string.Join('\n', text));
     }
@@ -129,7 +131,7 @@ internal static class SignUpMail
     {
         var label =
             state == RegistrationState.Cancelled
-                ? say["En avsluttet påmelding", "Ei avslutta påmelding", "A sign-up that has ended"]
+                ? say["En avsluttet påmelding", "Ei avslutta påmelding", "A cancelled sign-up"]
                 : say["En påmelding til", "Ei påmelding til", "Another sign-up"];
         return $"\n{label}:\n{PrivateLinkUrl(site, activity, code, say)}\n";
     }
@@ -139,6 +141,14 @@ internal static class SignUpMail
         var query = say.Language is "nn" or "en" ? $"?sprak={say.Language}" : "";
         return $"{site}/pamelding/{activity}/{code}{query}";
     }
+
+    /// <summary>A reply goes to the operator, because a Reply-To would name the centre.</summary>
+    private static string ReplyWarning(Phrases say) =>
+        say[
+            "Svar på denne e-posten kommer ikke fram til arrangøren, så bruk lenken over hvis du vil si fra om noe.",
+            "Svar på denne e-posten kjem ikkje fram til arrangøren, så bruk lenka over om du vil seie frå om noko.",
+            "Replies to this e-mail do not reach the organisers, so use the link above to cancel or get in touch."
+        ];
 
     private static string OrganisersMessageHeading(Phrases say) =>
         say["Beskjed fra dem som arrangerer:", "Beskjed frå dei som arrangerer:", "A message from the organisers:"];
@@ -158,7 +168,7 @@ internal static class SignUpMail
                 say[
                     "Du har fått en beskjed om avtalen. Den står lenger nede. Her er siden din:",
                     "Du har fått ein beskjed om avtala. Han står lenger nede. Her er sida di:",
-                    "You have a message about your appointment. It is further down. Here is your page:"
+                    "There is a message about your appointment below. Here is your page:"
                 ]
             ),
             (NewLink, _) => (
@@ -174,15 +184,15 @@ internal static class SignUpMail
                 say[
                     "Noen har bedt om lenken til siden din. Bare du får den:",
                     "Nokon har bede om lenka til sida di. Berre du får ho:",
-                    "Someone has asked for the link to your page. Only you get it:"
+                    "Someone asked for the link to your page. We have sent it only to you:"
                 ]
             ),
             (Tomorrow, _) when schedule.NextDay.State == OccurrenceState.RingFirst => (
-                say["Ring først", "Ring first"],
+                say["Ring først", "Call first"],
                 say[
                     "Det er ikke sikkert at avtalen blir noe av. Ring før du kommer. Nummeret står her:",
                     "Det er ikkje sikkert at avtala blir noko av. Ring før du kjem. Nummeret står her:",
-                    "Your appointment may not take place. Ring before you come. The number is here:"
+                    "Your appointment may not go ahead, so please call before you come. You will find the number here:"
                 ]
             ),
             (Tomorrow, _) when schedule.DaysUntilNext == 0 => (
@@ -190,7 +200,7 @@ internal static class SignUpMail
                 say[
                     "Husk avtalen i dag. Kan du ikke komme, så si fra her:",
                     "Hugs avtala i dag. Kan du ikkje kome, så sei frå her:",
-                    "Your appointment is today. If you cannot come, please tell us here:"
+                    "Your appointment is today. If you cannot make it, please let us know:"
                 ]
             ),
             (Tomorrow, _) => (
@@ -198,7 +208,7 @@ internal static class SignUpMail
                 say[
                     "Husk avtalen i morgen. Kan du ikke komme, så si fra her:",
                     "Hugs avtala i morgon. Kan du ikkje kome, så sei frå her:",
-                    "Your appointment is tomorrow. If you cannot come, please tell us here:"
+                    "Your appointment is tomorrow. If you cannot make it, please let us know:"
                 ]
             ),
             (Thanks, _) when registration.HasTooFewDays => (
@@ -206,7 +216,7 @@ internal static class SignUpMail
                 say[
                     "Takk for at du var med. Her kan du si hva du synes:",
                     "Takk for at du var med. Her kan du seie kva du synest:",
-                    "Thank you for taking part. You can say what you thought here:"
+                    "Thank you for taking part. You can give feedback here:"
                 ]
             ),
             (Thanks, _) => (
@@ -214,7 +224,7 @@ internal static class SignUpMail
                 say[
                     "Takk for at du var med. Her kan du si hva du synes, og laste ned et bevis:",
                     "Takk for at du var med. Her kan du seie kva du synest, og laste ned eit bevis:",
-                    "Thank you for taking part. Here you can say what you thought, and download a certificate:"
+                    "Thank you for taking part. You can give feedback and download your certificate here:"
                 ]
             ),
             (SignedUp or Reshaped, ActivityState.Cancelled) => (
@@ -222,7 +232,7 @@ internal static class SignUpMail
                 say[
                     "Avtalen er avlyst. Du trenger ikke å komme.",
                     "Avtala er avlyst. Du treng ikkje å kome.",
-                    "The appointment is cancelled. You do not need to come."
+                    "Your appointment has been cancelled. You do not need to come."
                 ]
             ),
             (SignedUp or Reshaped, ActivityState.Postponed) => (
@@ -230,7 +240,7 @@ internal static class SignUpMail
                 say[
                     "Avtalen er utsatt. Vi sender en ny tid når vi har den.",
                     "Avtala er utsett. Vi sender ei ny tid når vi har ho.",
-                    "The appointment is postponed. We will send a new time when we have one."
+                    "Your appointment has been postponed. We will send you the new time as soon as we have it."
                 ]
             ),
             (Reshaped, _) => (
@@ -238,39 +248,39 @@ internal static class SignUpMail
                 say[
                     "Noe er endret. Se hva som gjelder nå, og om du må velge:",
                     "Noko er endra. Sjå kva som gjeld no, og om du må velje:",
-                    "Something has changed. See what applies now, and whether you need to choose:"
+                    "Your appointment has changed. Check the new details, and whether you need to reply:"
                 ]
             ),
             (Offered, _) => (
-                say["Ledig plass", "A seat is free"],
+                say["Ledig plass", "Place available"],
                 say[
                     "Det er en ledig plass til deg. Si ja eller nei her:",
                     "Det er ein ledig plass til deg. Sei ja eller nei her:",
-                    "A seat is free for you. Say yes or no here:"
+                    "A place has become available for you. Accept or decline it here:"
                 ]
             ),
             (Seated, _) => (
-                say["Du har plass", "You have a seat"],
-                say["Du har fått plass:", "You have been given a seat:"]
+                say["Du har plass", "You have a place"],
+                say["Du har fått plass:", "You now have a place:"]
             ),
             (DuplicateEnded, _) => (
                 say["Fortsatt påmeldt", "Framleis påmeld", "Still signed up"],
                 say[
                     "Du var påmeldt flere ganger, og én påmelding er avsluttet. Denne gjelder fortsatt:",
                     "Du var påmeld fleire gonger, og éi påmelding er avslutta. Denne gjeld framleis:",
-                    "You had signed up more than once, and one sign-up has ended. This one still applies:"
+                    "You were signed up more than once, so one sign-up was cancelled. This one is still valid:"
                 ]
             ),
             (Cancelled, _) => (
-                say["Avsluttet", "Avslutta", "Ended"],
-                say["Påmeldingen din er avsluttet:", "Påmeldinga di er avslutta:", "Your sign-up has ended:"]
+                say["Avsluttet", "Avslutta", "Sign-up cancelled"],
+                say["Påmeldingen din er avsluttet:", "Påmeldinga di er avslutta:", "Your sign-up has been cancelled:"]
             ),
             _ when registration.State == RegistrationState.Waitlisted => (
                 say["Venteliste", "Waiting list"],
                 say[
                     "Vi har fått påmeldingen din. Du står på venteliste, og får beskjed hvis det blir plass:",
                     "Vi har fått påmeldinga di. Du står på venteliste, og får beskjed om det blir plass:",
-                    "We have received your sign-up. You are on the waiting list, and will hear from us if a seat is free:"
+                    "Thank you for signing up. You are on the waiting list, and we will let you know if a place becomes available:"
                 ]
             ),
             _ => (
@@ -278,7 +288,7 @@ internal static class SignUpMail
                 say[
                     "Vi har fått påmeldingen din. Her ser du om du har plass:",
                     "Vi har fått påmeldinga di. Her ser du om du har plass:",
-                    "We have received your sign-up. You can see here whether you have a seat:"
+                    "Thank you for signing up. Check here whether you have a place:"
                 ]
             ),
         };
@@ -326,7 +336,7 @@ internal static class SignUpMail
 
         if (!isHalted && schedule.UnmailedChanges.Aspects != ScheduleAspects.None)
         {
-            yield return say["Dette gjelder nå:", "Dette gjeld no:", "This applies now:"];
+            yield return say["Dette gjelder nå:", "Dette gjeld no:", "The new details:"];
         }
 
         if (time is not null && isHalted)
@@ -334,7 +344,7 @@ internal static class SignUpMail
             var outdated = say[
                 "Tiden som ikke gjelder lenger",
                 "Tida som ikkje gjeld lenger",
-                "The time that no longer applies"
+                "Originally planned for"
             ];
             yield return $"{outdated}: {string.Join(", ", schedule.DaysNotOver.Select(it => MailDates.FormatTime(it.Starts, say)))}";
         }
@@ -372,7 +382,7 @@ internal static class SignUpMail
             var erased = say[
                 "Navnet ditt og det du har skrevet, slettes",
                 "Namnet ditt og det du har skrive, blir sletta",
-                "Your name and what you wrote will be erased on"
+                "Your name and details will be erased on"
             ];
             yield return $"{erased} {MailDates.FormatDay(until, say)}.";
         }

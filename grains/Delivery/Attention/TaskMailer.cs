@@ -11,7 +11,6 @@ internal sealed partial class TaskMailer(
     IReadModel readModel,
     IEventStore store,
     IMailSender post,
-    TaskSenders taskSenders,
     IGrainFactory grains,
     TimeProvider clock,
     ILogger<TaskMailer> log
@@ -104,15 +103,10 @@ internal sealed partial class TaskMailer(
         CancellationToken cancellation
     )
     {
-        Dictionary<WaitingTask, ImmutableArray<OrganisationId>> senders = [];
-        foreach (var task in news)
-        {
-            senders[task] = await taskSenders.FindSenders(task, ReaderCallerFor(recipient.Organisation), cancellation);
-        }
-
-        var allSenders = senders.Values.SelectMany(it => it);
-        var names = await grains.NamesOfAny([recipient.Organisation, .. allSenders], cancellation);
-        MailText writer = new(recipient, it => names[it], it => senders[it], post.SiteUrl, clock.Now());
+        var senders = news.SelectMany(it => it.Senders()).Distinct().ToArray();
+        var names = await grains.NamesOfAny([recipient.Organisation, .. senders], cancellation);
+        var telephones = await ReadPublicTelephones(recipient.IsPublicAddress ? senders : [], cancellation);
+        MailText writer = new(recipient, it => names[it], telephones.GetValueOrDefault, post.SiteUrl, clock.Now());
         var (subject, text) = writer.Compose(news);
 
         // With further tasks it is another message, which mailboxes must not drop as a copy.
@@ -130,6 +124,21 @@ internal sealed partial class TaskMailer(
         return tasks.Value;
     }
 
+    private async Task<Dictionary<OrganisationId, string?>> ReadPublicTelephones(
+        OrganisationId[] centres,
+        CancellationToken cancellation
+    )
+    {
+        Dictionary<OrganisationId, string?> telephones = [];
+        foreach (var centre in centres)
+        {
+            var shown = await grains.CentreQueries.Shown(centre, cancellation);
+            telephones[centre] = shown?.Profile.Contact?.Telephone;
+        }
+
+        return telephones;
+    }
+
     private static Caller ReaderCallerFor(OrganisationId organisation) =>
         new(Person: null, organisation, Role.Reader, Scopes: [], Key: null);
 
@@ -143,8 +152,7 @@ internal sealed partial class TaskMailer(
             {
                 var news = TasksNewTo(reader, waiting);
 
-                // The lead can finish a corrected text before the next morning.
-                if (news.Any(it => it.IsAskedAgain || IsMailDue(reader)))
+                if (news.Any(it => CannotWaitUntilMorning(it) || IsMailDue(reader)))
                 {
                     await store.Write(
                         [MailQueue.Add(RecipientKeyOf(organisation, reader.Person), Type, clock.Now())],
@@ -152,7 +160,7 @@ internal sealed partial class TaskMailer(
                         cancellation
                     );
                 }
-                else if (news is [] && NameColumn.Join(waiting.Select(it => it.Name)) != reader.MailedTasks)
+                else if (news is [] && reader.Mailed.WithAllKnown(waiting) != reader.Mailed)
                 {
                     await store.Write(
                         [MarkMailedStatement(reader, waiting, reader.LastMailedAt)],
@@ -168,24 +176,19 @@ internal sealed partial class TaskMailer(
         }
     }
 
-    /// <summary>
-    /// Tasks that the reader has seen at the desk are not new. A moved comma is worth no e-mail to twenty centres.
-    /// </summary>
+    /// <summary>Tasks that the reader has seen at the desk are not new.</summary>
     private static WaitingTask[] TasksNewTo(TaskSubscriber reader, ImmutableArray<WaitingTask> waiting)
     {
-        string[] known = [.. NameColumn.Split(reader.MailedTasks), .. NameColumn.Split(reader.SeenTasks)];
-
-        // Staff have caused an activity's "ring first" themselves, or have another task that reports its cause.
-        var mailed = waiting.Where(it =>
-            TaskKinds.For(it.Type).MailedTo != MailedTo.Nobody
-            && it is not { Type: WaitingTypes.RingFirst, Activity: not null }
-        );
-        return [.. mailed.Where(it => !known.Contains(it.Name))];
+        var seen = NameColumn.Split(reader.SeenTasks).ToHashSet();
+        return reader.Mailed.NewAmong(waiting.Where(it => !seen.Contains(it.Name)));
     }
 
     /// <summary>
-    /// Completed tasks are dropped from the record, so that they cause a new notification if they return.
+    /// By then, the lead can have finished a corrected text, and a photo of somebody has been public for a night.
     /// </summary>
+    private static bool CannotWaitUntilMorning(WaitingTask task) =>
+        task.IsAskedAgain || task.TellsOf(TaskEventKind.Objected);
+
     private static Statement MarkMailedStatement(
         TaskSubscriber reader,
         ImmutableArray<WaitingTask> waiting,
@@ -193,7 +196,7 @@ internal sealed partial class TaskMailer(
     ) =>
         Statement.Of(
             $"""
-            UPDATE attention SET told = {NameColumn.Join(waiting.Select(it => it.Name))}, mailed = {mailed}
+            UPDATE attention SET told = {reader.Mailed.WithAllKnown(waiting).Keys}, mailed = {mailed}
             WHERE person = {reader.Person.Value} AND organisation = {reader.Organisation.Value}
             """
         );
@@ -215,7 +218,7 @@ internal sealed partial class TaskMailer(
             row.TextOrNull("address") ?? "",
             row.Text("language"),
             row.Text("seen"),
-            row.Text("told"),
+            new MailedTasks(row.Text("told"), IsPublicAddress: false),
             row.TimeOrNull("mailed")
         );
 
@@ -232,7 +235,7 @@ internal sealed partial class TaskMailer(
         string Address,
         string Language,
         string SeenTasks,
-        string MailedTasks,
+        MailedTasks Mailed,
         DateTimeOffset? LastMailedAt
     );
 }

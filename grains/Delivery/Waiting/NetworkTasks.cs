@@ -39,7 +39,22 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
             TaskOf,
             cancellation
         );
-        return tasks.OfType<WaitingTask>();
+        return await Task.WhenAll(tasks.OfType<WaitingTask>().Select(it => WithApplicants(it, cancellation)));
+    }
+
+    private async Task<WaitingTask> WithApplicants(WaitingTask task, CancellationToken cancellation)
+    {
+        if (task is not { Type: WaitingTypes.Application, Network: { } network })
+        {
+            return task;
+        }
+
+        var applications = await readModel.Query(
+            $"SELECT member FROM membership_row WHERE network = {network.Value} AND state = 'applied' ORDER BY member DESC",
+            row => new TaskEvent(TaskEventKind.Other, new OrganisationId(row.Text("member"))),
+            cancellation
+        );
+        return task with { Events = applications };
     }
 
     private WaitingTask? TaskOf(IRow row)

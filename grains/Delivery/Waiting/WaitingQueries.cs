@@ -154,7 +154,7 @@ internal sealed class WaitingQueries(
                     waiting.Steps.Select(step => new WaitingTask(
                         step.Type,
                         profile.Title,
-                        profile.IsCancelled || ResponseTasks.IsEndNotice(step) ? null : step.Until,
+                        profile.IsCancelled || ResponseTasks.OutlastsDeadline(step) ? null : step.Until,
                         Consultation: id
                     )
                     {
@@ -163,6 +163,8 @@ internal sealed class WaitingQueries(
                         TextKind = profile.Kind,
                         Change = step.Change,
                         IsAskedAgain = step.IsAskedAgain,
+                        Events = step.Events,
+                        Origin = step.Origin,
                     })
                 );
             }
@@ -187,7 +189,9 @@ internal sealed class WaitingQueries(
         var coordinatesFlag = coordinates ? 1L : 0L;
         var found = await readModel.Query(
             $"""
-            SELECT c.id AS id, c.profile AS profile, c.deadline AS deadline FROM consultation_row c
+            SELECT c.id AS id, c.profile AS profile, c.deadline AS deadline,
+              (SELECT j.organisation FROM journal j WHERE j.stream = 'consultation/h:' || c.id AND j.version = 1) AS author
+            FROM consultation_row c
             WHERE c.state = 'discovered' AND c.deadline > {clock.GetUtcNow()}
               AND (c.owner = {centre.Value} OR ({coordinatesFlag} = 1 AND EXISTS (SELECT 1 FROM hearing_seen s WHERE s.consultation = c.id)))
               AND NOT EXISTS (SELECT 1 FROM consultation_declined d WHERE d.consultation = c.id AND d.centre = {centre.Value})
@@ -197,7 +201,8 @@ internal sealed class WaitingQueries(
                 (
                     Id: new ConsultationId(row.Text("id")),
                     Profile: JournalJson.Read<ConsultationProfile>(row.Text("profile")),
-                    Deadline: row.Time("deadline")
+                    Deadline: row.Time("deadline"),
+                    Author: row.IdOrNull<OrganisationId>("author")
                 ),
             cancellation
         );
@@ -208,6 +213,7 @@ internal sealed class WaitingQueries(
             select new WaitingTask(WaitingTypes.Hearing, hearing.Profile.Title, hearing.Deadline, hearing.Id)
             {
                 TextKind = hearing.Profile.Kind,
+                Origin = hearing.Author == centre ? TaskOrigin.OwnStep : TaskOrigin.Elsewhere,
             },
         ];
     }
@@ -230,6 +236,7 @@ internal sealed class WaitingQueries(
         );
         var invitations = await ReadUpdates(staff, any with { AskedCentre = centre }, cancellation);
         var unread = await ReadUpdates(staff, any with { UnreadBy = centre }, cancellation);
+        var answers = await ReadUnreadAnswers(staff, unread.Where(it => it.Update.Owner == centre), cancellation);
         var unpublished = await Task.WhenAll(
             new[] { UpdateState.Draft, UpdateState.Inviting }.Select(state =>
                 ReadUpdates(staff, any with { Owner = centre, State = state }, cancellation)
@@ -243,8 +250,19 @@ internal sealed class WaitingQueries(
             where
                 draft.Update.PublishAt is null
                 && draft.Update.Centres.All(other => other.Consent != ConsentState.Invited)
-            select Waits(draft.Update.Imported is null ? WaitingTypes.Draft : WaitingTypes.HeldItem, draft),
+            select Unpublished(draft),
         ];
+
+        WaitingTask Unpublished(UpdateSummary draft) =>
+            draft.Update switch
+            {
+                { Imported: not null } => Waits(WaitingTypes.HeldItem, draft),
+                { Missed: not null } => Waits(WaitingTypes.Draft, draft),
+
+                // The last answer makes the draft a new task, because it can be published now.
+                _ when answers.ContainsKey(draft.Update.Id) => Waits(WaitingTypes.Draft, draft) with { Change = 1 },
+                _ => Waits(WaitingTypes.Draft, draft) with { Origin = TaskOrigin.OwnStep },
+            };
 
         WaitingTask Invitation(UpdateSummary summary)
         {
@@ -264,7 +282,13 @@ internal sealed class WaitingQueries(
             var update = summary.Update;
             if (update.Owner == centre)
             {
-                return Waits(WaitingTypes.Answered, summary) with { Deadline = null };
+                var events = answers[update.Id];
+                return Waits(WaitingTypes.Answered, summary) with
+                {
+                    Deadline = null,
+                    Events = events,
+                    Change = events.Max(it => it.Number),
+                };
             }
 
             return Waits(WaitingTypes.Corrected, summary) with
@@ -280,6 +304,22 @@ internal sealed class WaitingQueries(
             {
                 EnglishTitle = update.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
             };
+    }
+
+    private async Task<Dictionary<UpdateId, ImmutableArray<TaskEvent>>> ReadUnreadAnswers(
+        Caller staff,
+        IEnumerable<UpdateSummary> updates,
+        CancellationToken cancellation
+    )
+    {
+        Dictionary<UpdateId, ImmutableArray<TaskEvent>> answers = [];
+        foreach (var id in updates.Select(it => it.Update.Id))
+        {
+            var found = await GrainFactory.Update(id).Get(staff, cancellation);
+            answers[id] = found.Value?.UnreadAnswers ?? [];
+        }
+
+        return answers;
     }
 
     private Task<List<UpdateSummary>> ReadUpdates(Caller staff, UpdateFilter filter, CancellationToken cancellation) =>
@@ -348,14 +388,15 @@ internal sealed class WaitingQueries(
             },
             .. await PhoneCallTasks(all.Where(it => it.LastStart > now), centre, cancellation),
             .. await UndeliveredMailTasks(staff, centre, cancellation),
-            .. await ChangedActivityTasks(centre, now, cancellation),
+            .. await ChangedActivityTasks(staff, centre, now, cancellation),
         ];
     }
 
     /// <summary>
-    /// What other organisers have moved, cancelled or given another format, until the last day has come.
+    /// What others have moved, cancelled, changed or said no to, until the last day has come.
     /// </summary>
     private async Task<IEnumerable<WaitingTask>> ChangedActivityTasks(
+        Caller staff,
         OrganisationId centre,
         DateTimeOffset now,
         CancellationToken cancellation
@@ -370,11 +411,14 @@ internal sealed class WaitingQueries(
             row => (Id: new ActivityId(row.Text("id")), Facts: JournalJson.Read<ActivityFacts>(row.Text("facts"))),
             cancellation
         );
-        return from activity in unseen
-            where !(PlannedDays.DayStartTimes(activity.Facts).LastOrDefault() <= now)
-            select new WaitingTask(WaitingTypes.Reshaped, activity.Facts.Profile.Title, Activity: activity.Id)
+        var coming = unseen.Where(it => !(PlannedDays.DayStartTimes(it.Facts).LastOrDefault() <= now));
+        var found = await Task.WhenAll(coming.Select(it => GrainFactory.Activity(it.Id).Get(staff, cancellation)));
+        return from activity in found.Select(it => it.Value).OfType<ActivityView>()
+            select new WaitingTask(WaitingTypes.Reshaped, activity.Profile.Title, Activity: activity.Id)
             {
-                EnglishTitle = EnglishTitleOf(activity.Facts.Profile),
+                EnglishTitle = EnglishTitleOf(activity.Profile),
+                Events = activity.UnseenEvents,
+                Change = activity.UnseenEvents.Max(it => it.Number),
             };
     }
 

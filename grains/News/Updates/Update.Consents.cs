@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Centres;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
+using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Updates;
 
@@ -26,6 +27,19 @@ internal sealed partial record Update
 
     /// <summary>The centres whose answers the owner has not read.</summary>
     public ImmutableArray<OrganisationId> Answered { get; init; } = [];
+
+    /// <summary>The number of each centre's latest answer among all answers, by the centre's id.</summary>
+    public ImmutableSortedDictionary<string, int> AnswerNumbers { get; init; } =
+        ImmutableSortedDictionary<string, int>.Empty;
+
+    /// <summary>The answers that the owner has not read, oldest first.</summary>
+    [JsonIgnore]
+    public ImmutableArray<TaskEvent> UnreadAnswers =>
+        [
+            .. Answered
+                .Select(it => new TaskEvent(KindOfAnswer(it), it, AnswerNumbers.GetValueOrDefault(it.Value)))
+                .OrderBy(it => it.Number),
+        ];
 
     /// <summary>The centres that said no, or took their name away, before the text last changed.</summary>
     public ImmutableArray<OrganisationId> DeclinedEarlierText { get; init; } = [];
@@ -107,6 +121,19 @@ internal sealed partial record Update
             (ConsentState.Invited or ConsentState.Declined, ConsentAnswer.Withdraw) when !before!.IsAskedAgain =>
                 UpdateRefusals.HasNotAccepted,
             _ => null,
+        };
+    }
+
+    private TaskEventKind KindOfAnswer(OrganisationId centre)
+    {
+        var isNo = Others.ConsentOf(centre) is ConsentState.Declined or ConsentState.Withdrawn;
+        var hasComment = Comments.Any(it => it.Centre == centre);
+        return (isNo, hasComment) switch
+        {
+            (true, true) when State == UpdateState.Published => TaskEventKind.Objected,
+            (true, _) => TaskEventKind.Declined,
+            (false, true) => TaskEventKind.Commented,
+            _ => TaskEventKind.Accepted,
         };
     }
 
@@ -271,12 +298,16 @@ internal sealed partial record Update
             DeclinedEarlierText = DeclinedEarlierText.Remove(given.Centre),
             Unconfirmed = [.. Unconfirmed.Where(other => other.Centre != given.Centre), .. OutdatedConsentsFrom(given)],
             Answered = given.IsNews is true && !Answered.Contains(given.Centre) ? Answered.Add(given.Centre) : Answered,
+            AnswerNumbers = given.IsNews is true ? WithNextAnswerNumber(given.Centre) : AnswerNumbers,
             Comments =
             [
                 .. Comments.Where(other => other.Centre != given.Centre),
                 .. given.CommentHash is { } hash ? new AnswerComment[] { new(given.Centre, hash) } : [],
             ],
         };
+
+    private ImmutableSortedDictionary<string, int> WithNextAnswerNumber(OrganisationId centre) =>
+        AnswerNumbers.SetItem(centre.Value, AnswerNumbers.Values.DefaultIfEmpty().Max() + 1);
 
     /// <summary>
     /// Each text since the publication has a revision of its own; those before it are all in the first one.

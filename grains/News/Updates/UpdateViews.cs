@@ -59,6 +59,7 @@ internal static class UpdateViews
             HasPrivateHistory = isFull && update.HasPrivateHistory,
             Unread = isFull ? update.CentresWithUnread : [],
             Answered = isForOwner ? update.Answered : [],
+            UnreadAnswers = isForOwner ? update.UnreadAnswers : [],
         };
     }
 

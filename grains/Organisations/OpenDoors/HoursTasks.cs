@@ -42,7 +42,7 @@ internal static class HoursTasks
                 hours.Hours.Checked is { } on ? NoonOf(on.AddDays(OpeningDays.DaysUntilUnchecked - 1)) : null
             )
             {
-                EnglishTitle = "Are the hours right?",
+                EnglishTitle = "Are the hours still correct?",
             };
         }
     }

@@ -55,5 +55,5 @@ public class WritingADeadline
     }
 
     private static MailText MailAt(DateTimeOffset now) =>
-        new(new(new("kbt"), "kari@kbt.example", "nb"), _ => "KBT", _ => [], "https://network.example", now);
+        new(new(new("kbt"), "kari@kbt.example", "nb"), _ => "KBT", _ => null, "https://network.example", now);
 }

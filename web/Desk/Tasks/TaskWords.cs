@@ -25,12 +25,12 @@ internal static class TaskWords
             $"Når disse er gjort, kommer {count} til.",
             $"Når desse er gjorde, kjem {count} til.",
             $"When these are done, you will see {count} more."];
-        public string NotNotifiedByMail(int count) => words[
-            $"Får ikke e-post om dette ({count})", $"Får ikkje e-post om dette ({count})", $"Not told by e-mail ({count})"];
+        public string CentresToCall(int count) => words[
+            $"Sentre å ringe ({count})", $"Senter å ringje ({count})", $"Centres to call ({count})"];
         public string TellThemYourselves => words[
-            "De ser spørsmålet først når de logger inn. Ring dem, eller send en SMS.",
-            "Dei ser spørsmålet først når dei loggar inn. Ring dei, eller send ein SMS.",
-            "They see the question only when they sign in. Ring them, or send a text message."];
+            "Disse får ikke e-post, eller har aldri logget inn. Ring dem, eller send en SMS.",
+            "Desse får ikkje e-post, eller har aldri logga inn. Ring dei, eller send ein SMS.",
+            "These centres get no e-mail, or have never signed in. Call or text them."];
         public string New => words["Ny", "Ny", "New"];
     }
 }

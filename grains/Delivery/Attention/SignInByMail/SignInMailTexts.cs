@@ -25,12 +25,12 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         var limits = say[
             "Lenken virker én gang, i 15 minutter, og bare i nettleseren der du ba om den.",
             "Lenka verkar éin gong, i 15 minutt, og berre i nettlesaren der du bad om henne.",
-            "The link works once, for 15 minutes, and only in the browser where you asked for it."
+            "The link can be used once, within 15 minutes, and only in the browser where you requested it."
         ];
         var warning = say[
             "Har du ikke bedt om den? Da skal du ikke sende den videre til noen.",
             "Har du ikkje bede om henne? Då skal du ikkje sende henne vidare til nokon.",
-            "If you did not ask for it, do not pass it on to anybody."
+            "If you did not request it, do not share it with anyone."
         ];
         var text = $"{subject}:\n{url}\n\n{limits}\n{warning}\n";
         return new($"{mailbox.Id}/confirmation", mailbox.Address, subject, text);
@@ -48,17 +48,17 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         var limits = say[
             "En lenke virker én gang. Åpne den på enheten du vil bruke.",
             "Ei lenke verkar éin gong. Opne henne på eininga du vil bruke.",
-            "A link works once. Open it on the device that you want to use."
+            "Each link can be used once. Open it on the device you want to sign in on."
         ];
         var warning = say[
             "Ikke send denne e-posten videre. Den som har lenken, kan logge inn som deg.",
             "Ikkje send denne e-posten vidare. Den som har lenka, kan logge inn som deg.",
-            "Do not forward this e-mail. Anybody who has the link can sign in as you."
+            "Do not forward this e-mail. Anyone with the link can sign in as you."
         ];
         var unasked = say[
             "Har du ikke bedt om en lenke? Da kan du slette e-posten.",
             "Har du ikkje bede om ei lenke? Då kan du slette e-posten.",
-            "If you did not ask for a link, you can delete this e-mail."
+            "If you did not request a link, you can ignore this e-mail."
         ];
 
         // The same links are another message when they are requested again, which mailboxes must not drop as a copy.
@@ -73,7 +73,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         var subject = say[
             "Innloggingsadressen din er byttet",
             "Innloggingsadressa di er bytt",
-            "Your sign-in address was replaced"
+            "Your sign-in address has been changed"
         ];
         var fact = say[
             $"Du kan ikke lenger logge inn hos {organisation} med denne adressen, fordi en annen adresse er bekreftet.",
@@ -83,7 +83,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         var advice = say[
             "Var det ikke deg? Be straks en leder eller den som drifter nettstedet, om å fjerne den nye adressen her:",
             "Var det ikkje deg? Be straks ein leiar eller den som driftar nettstaden, om å fjerne den nye adressa her:",
-            "If that was not you, ask a leader or the site’s operator at once to remove the new address here:"
+            "If this was not you, ask a leader or the site’s operator to remove the new address immediately:"
         ];
         var url = $"{post.SiteUrl}/desk/{mailbox.Organisation}/kolleger";
         return new($"{mailbox.Id}/replacement", mailbox.Address, subject, $"{fact}\n\n{advice}\n{url}\n");
@@ -97,7 +97,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         var limit = say[
             $"Lenken virker til {end}.",
             $"Lenka verkar til {end}.",
-            $"The link works until {end}, Norwegian time."
+            $"The link expires on {end}, Norwegian time."
         ];
         return $"{heading}\n{url}\n{limit}\n\n";
     }

@@ -167,6 +167,17 @@ public class WritingMail
             SignUpMail.IsStillRelevant(type, On(activity, Noon.AddDays(daysLater)), registration with { State = state })
         );
 
+    [Theory, InlineData("nb", "kommer ikke fram til"), InlineData("nn", "kjem ikkje fram til")]
+    [InlineData("en", "do not reach the organisers")]
+    public void a_participant_mail_ends_by_saying_that_replies_reach_no_organiser(string language, string warning)
+    {
+        var schedule = On(activity, Noon);
+
+        var mail = SignUpMail.Compose(ParticipantMail.SignedUp, schedule, registration, "code", "", language: language);
+
+        Assert.Contains(warning, mail.Text.TrimEnd().Split('\n')[^1], StringComparison.Ordinal);
+    }
+
     [Fact]
     public void the_mail_about_a_change_says_when_the_name_is_erased() =>
         Assert.Contains("slettes 22.9.2026", Of("activity.reshaped").Text, StringComparison.Ordinal);
@@ -197,7 +208,7 @@ public class WritingMail
     [Theory]
     [InlineData("registration.signed_up", "Appointment"), InlineData("activity.reshaped", "Changed: appointment")]
     [
-        InlineData("registration.offered", "A seat is free: appointment"),
+        InlineData("registration.offered", "Place available: appointment"),
         InlineData("activity.tomorrow", "Tomorrow: appointment")
     ]
     public void an_english_mail_also_gives_time_and_place_but_not_the_activitys_topic(string type, string what)

@@ -62,7 +62,8 @@ public class WritingMailAboutTasks
     [InlineData(WaitingTypes.Answered, "om de står bak nyhetssaken")]
     [InlineData(WaitingTypes.Joined, "en felles tekst")]
     [InlineData(WaitingTypes.Unclear, "aktiviteter og tilbud")]
-    [InlineData(WaitingTypes.Hearing, "automatisk påminnelse")]
+    [InlineData(WaitingTypes.Hearing, "Åpne oppgaven her")]
+    [InlineData(WaitingTypes.HoursUnchecked, "automatisk påminnelse")]
     public void a_task_without_a_title_or_sender_is_explained(string type, string explanation)
     {
         var (_, text) = Write(leader, new WaitingTask(type, ""));
@@ -73,9 +74,12 @@ public class WritingMailAboutTasks
     [Fact]
     public void the_body_names_every_sender_and_the_subject_only_the_first()
     {
-        MailText writer = new(leader, it => it.Value, _ => [new("varden"), new("brua")], "", TestClock.OrdinaryDay);
+        WaitingTask discussion = new(WaitingTypes.Discussion, Title)
+        {
+            Events = [new(TaskEventKind.Other, new("brua")), new(TaskEventKind.Other, new("varden"))],
+        };
 
-        var (subject, text) = writer.Compose([new(WaitingTypes.Answered, Title)]);
+        var (subject, text) = Write(leader, discussion);
 
         Assert.EndsWith("fra varden med flere", subject, StringComparison.Ordinal);
         Assert.Contains("Fra varden, brua", text, StringComparison.Ordinal);
@@ -89,25 +93,37 @@ public class WritingMailAboutTasks
         Assert.Contains("/desk/fyret/aktiviteter/act-1\n", text, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void a_public_address_gets_a_corrected_request_but_no_reminder_or_other_task()
+    [Theory]
+    [InlineData(WaitingTypes.Discussion), InlineData(WaitingTypes.Reshaped), InlineData(WaitingTypes.Submission)]
+    [InlineData(WaitingTypes.Failing), InlineData(WaitingTypes.HeldItem), InlineData(WaitingTypes.Signature)]
+    public void a_task_is_called_a_reminder_only_if_time_has_caused_it(string type)
     {
-        CentreMailbox untold = new(leader.Organisation, "post@fyret.example", "nb", MailedRequests: "");
-        var told = untold.WithRequestsMailed([request]);
+        WaitingTask task = new(type, Title);
 
-        Assert.Empty(told.UnmailedRequestsAmong([request with { Change = 1 }]));
-        Assert.Single(told.UnmailedRequestsAmong([request with { IsAskedAgain = true }]));
-        Assert.Single(told.WithRequestsMailed([]).UnmailedRequestsAmong([request]));
-        Assert.Empty(
-            untold.UnmailedRequestsAmong([request with { AskedBy = null }, request with { Type = WaitingTypes.Untold }])
+        Assert.DoesNotContain("påminnelse", Write(leader, task).Text, StringComparison.Ordinal);
+        Assert.Equal(
+            !TaskOrder.IsNotice(task),
+            Write(leader, task with { Origin = TaskOrigin.Reminder }).Text.Contains("påminnelse", StringComparison.Ordinal)
         );
+    }
+
+    [Theory, InlineData("nb", "kommer ikke fram"), InlineData("nn", "kjem ikkje fram"), InlineData("en", "do not reach")]
+    public void a_staff_mail_says_that_a_reply_reaches_no_centre(string language, string warning) =>
+        Assert.Contains(warning, Write(leader with { Language = language }, request).Text, StringComparison.Ordinal);
+
+    [Theory, InlineData("varden", true), InlineData("brua", false)]
+    public void mail_to_a_public_address_gives_the_senders_telephone_if_it_has_one(string sender, bool hasTelephone)
+    {
+        var (_, text) = Write(leader with { IsPublicAddress = true }, request with { AskedBy = new(sender) });
+
+        Assert.Equal(hasTelephone, text.Contains($"Ring {sender} på", StringComparison.Ordinal));
     }
 
     private static (string Subject, string Text) Write(TaskMailRecipient to, params WaitingTask[] tasks) =>
         new MailText(
             to,
             it => it.Value,
-            it => it.AskedBy is { } sender ? [sender] : [],
+            it => it.Value == "varden" ? "40 00 00 00" : null,
             "https://network.example",
             TestClock.OrdinaryDay
         ).Compose(tasks);

@@ -110,6 +110,11 @@ internal static class PartyWords
         public string DescribePartyChange(PartyChangeKind change, string name) => change switch
         {
             PartyChangeKind.Added => words[$"{name} er med nå.", $"{name} er med no.", $"{name} has joined."],
+            PartyChangeKind.Declined => words[$"{name} har sagt nei.", $"{name} har sagt nei.", $"{name} has declined to sign."],
+            PartyChangeKind.SignedWithReservation => words[
+                $"{name} har signert med forbehold.",
+                $"{name} har signert med atterhald.",
+                $"{name} has signed with a reservation."],
             PartyChangeKind.Left => words[$"{name} har trukket seg.", $"{name} har trekt seg.", $"{name} has left."],
             PartyChangeKind.Resumed => words[
                 $"{name} har tatt opp arbeidet igjen.",

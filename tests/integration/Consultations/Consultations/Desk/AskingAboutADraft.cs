@@ -376,8 +376,8 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await Ask();
         await Reload();
 
-        lead.Shows("Får ikke e-post om dette (1)");
-        party.ShowsNo("Får ikke e-post");
+        lead.Shows("Sentre å ringe (1)");
+        party.ShowsNo("Sentre å ringe");
     }
 
     private async Task ReadAndDismiss(string notice)

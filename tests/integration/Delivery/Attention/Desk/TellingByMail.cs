@@ -160,7 +160,7 @@ public class TellingByMail(RunningGateway gateway)
         using var lead = await Ask(centre);
 
         Assert.Equal(attempts, gateway.Post.Tried.Count(it => it == address));
-        Assert.Matches($"(?s)Får ikke e-post.*{centre}.*40 00 00 00.*Send som SMS", lead.Text);
+        Assert.Matches($"(?s)Sentre å ringe.*{centre}.*40 00 00 00.*Send som SMS", lead.Text);
     }
 
     private async Task<(string Centre, string Address)> CentreWithPublicAddress()

@@ -1,0 +1,99 @@
+using NetworkBackend.Waiting;
+
+namespace NetworkBackend.Attention;
+
+/// <summary>Decides what one recipient is e-mailed, given what it has been e-mailed before. Pure.</summary>
+/// <param name="Keys">The open tasks and events that it knows of, as a <see cref="NameColumn"/>.</param>
+/// <param name="IsPublicAddress">True for a centre's public address, which gets only what it must act on.</param>
+internal sealed record MailedTasks(string Keys, bool IsPublicAddress)
+{
+    /// <summary>
+    /// Returns the tasks to e-mail, with only their new events. A task comes once for each kind of event, so that a
+    /// no and a cancellation each get their own heading.
+    /// </summary>
+    public WaitingTask[] NewAmong(IEnumerable<WaitingTask> tasks)
+    {
+        var known = NameColumn.Split(Keys).ToHashSet();
+        return [.. tasks.Where(IsMailed).SelectMany(it => NewParts(it, known))];
+    }
+
+    /// <summary>Completed tasks are forgotten, so that they are e-mailed again if they return.</summary>
+    public MailedTasks WithAllKnown(IReadOnlyCollection<WaitingTask> tasks)
+    {
+        var current = tasks.Where(IsMailed).SelectMany(KeysOf);
+
+        // A draft stays announced while other tasks about its text come and go.
+        var drafts = tasks.Select(DraftKeyOf).Intersect(NameColumn.Split(Keys));
+        var written = tasks.Where(it => it.Type == WaitingTypes.Section).Select(DraftKeyOf);
+        return this with { Keys = NameColumn.Join(current.Union(drafts).Union(written)) };
+    }
+
+    private IEnumerable<WaitingTask> NewParts(WaitingTask task, HashSet<string> known)
+    {
+        if (task.Events.IsEmpty)
+        {
+            return KeysOf(task).All(known.Contains) ? [] : [task];
+        }
+
+        var news = task.Events.Where(it => IsMailed(task, it) && !known.Contains(KeyOf(task, it)));
+        return news.GroupBy(it => it.Kind)
+            .OrderByDescending(it => it.Last().Number)
+            .Select(it => task with { Events = [.. it] });
+    }
+
+    private bool IsMailed(WaitingTask task) =>
+        task switch
+        {
+            { Origin: TaskOrigin.OwnStep } => false,
+
+            // Staff have caused an activity's "call first" themselves, or have another task that reports its cause.
+            { Type: WaitingTypes.RingFirst, Activity: not null } => false,
+
+            // Nobody asks a lead for its own signature.
+            { Type: WaitingTypes.Signature, AskedBy: null } when IsPublicAddress => false,
+            _ => GetsKindOf(task) || task.Events.Any(IsNo),
+        };
+
+    private bool IsMailed(WaitingTask task, TaskEvent happened) =>
+        happened.Kind switch
+        {
+            TaskEventKind.Accepted => false,
+            TaskEventKind.Renamed => !IsPublicAddress,
+            _ => GetsKindOf(task) || IsNo(happened),
+        };
+
+    private bool GetsKindOf(WaitingTask task) =>
+        TaskKinds.For(task.Type).MailedTo switch
+        {
+            MailedTo.Centre => true,
+            MailedTo.Staff => !IsPublicAddress,
+            _ => false,
+        };
+
+    private static bool IsNo(TaskEvent happened) => happened.Kind is TaskEventKind.Declined or TaskEventKind.Objected;
+
+    private IEnumerable<string> KeysOf(WaitingTask task) =>
+        task.Events.IsEmpty ? [KeyOf(task)] : task.Events.Where(it => IsMailed(task, it)).Select(it => KeyOf(task, it));
+
+    private string KeyOf(WaitingTask task) =>
+        task.Type switch
+        {
+            WaitingTypes.Joined or WaitingTypes.Reading => DraftKeyOf(task),
+            WaitingTypes.Section when IsPublicAddress => DraftKeyOf(task),
+            WaitingTypes.Signature when IsPublicAddress => RequestKeyOf(task),
+            _ => task.Name,
+        };
+
+    private static string KeyOf(WaitingTask task, TaskEvent happened) => (task with { Change = happened.Number }).Name;
+
+    private static string DraftKeyOf(WaitingTask task) => $"{WaitingTypes.Reading} {task.Consultation}";
+
+    /// <summary>
+    /// A reminder is the same request. A correction that sets the centre's answer aside is a new one.
+    /// </summary>
+    private static string RequestKeyOf(WaitingTask request)
+    {
+        var name = (request with { Change = null }).Name;
+        return request.IsAskedAgain ? $"{name} again" : name;
+    }
+}

@@ -1,0 +1,84 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Tests.Desk;
+
+namespace NetworkBackend.Tests.Attention;
+
+/// <summary>A centre with a public address, a telephone number and a leader's key.</summary>
+internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Key)
+{
+    /// <summary>The text of every e-mail to its public address or its staff.</summary>
+    public string MailText => string.Concat(Mails.Select(it => it.Text));
+
+    public IEnumerable<string> Subjects => Mails.Select(it => it.Subject);
+
+    private IEnumerable<NetworkBackend.Attention.MailMessage> Mails =>
+        Gateway.Post.Sent.Where(it => it.RecipientAddress.EndsWith($"@{Id}.example", StringComparison.Ordinal));
+
+    public static async Task<MailedCentre> WhereNobodyHasSignedIn(RunningGateway gateway, string name)
+    {
+        var id = gateway.Name("centre");
+        var contact = new { telephone = "40 00 00 00", email = $"post@{id}.example" };
+        var profile = new { kind = "local", name, contact };
+        await gateway.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*")).IsStatus(201);
+        return new MailedCentre(gateway, id, await gateway.PersonFor(id, "leader"));
+    }
+
+    /// <param name="pace">The notifications that one of its staff chooses.</param>
+    public static async Task<MailedCentre> WithStaff(RunningGateway gateway, string name, string pace)
+    {
+        var centre = await WhereNobodyHasSignedIn(gateway, name);
+        using var staff = await Visitor.For(gateway, centre.Id);
+        await staff.Open($"/desk/{centre.Id}/meg");
+        await staff.Press("Lagre", ("epost", $"kari@{centre.Id}.example"), ("epostvalg", pace));
+        return centre;
+    }
+
+    /// <summary>Asserts the subjects of all its e-mails, in order.</summary>
+    public void WasMailed(string[] subjects) =>
+        Assert.True(subjects.SequenceEqual(Subjects), $"{Id} got: {string.Join(" | ", Subjects)}");
+
+    /// <summary>Waits for a request to succeed, and then for the e-mails that it causes.</summary>
+    public async Task<Reply> Does(Func<Client, Task<Reply>> request)
+    {
+        var reply = await request(Key);
+        Assert.True(reply.Status < 300, $"{reply.Status} {reply.Json}");
+
+        // Twice, because the first may only wait for a round that had begun before.
+        var mailer = Gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
+        await mailer.Start(CancellationToken.None);
+        await mailer.Start(CancellationToken.None);
+        return reply;
+    }
+
+    /// <summary>Begins a joint response with an empty section and then writes it. Returns its path.</summary>
+    public async Task<string> Drafts(IEnumerable<MailedCentre> parties)
+    {
+        var registered = await Does(it => it.Post("/v1/consultations", ExampleItems.Consultation(Id, "Ny lov")));
+        var response = $"{registered.Header("Location")}/response";
+        var sections = new[] { new { title = "Svar", text = "" } };
+        var centres = parties.Select(it => it.Id);
+        await Does(it => it.Post(response, new { lead = Id, centres, leadFinishes = true, sections }));
+        await Writes(response, "Vi har elleve stillinger.");
+        return response;
+    }
+
+    public async Task Writes(string response, string text)
+    {
+        var section = $"{response}/sections/1";
+        var before = await Key.Get(section);
+        await Does(it => it.Put(section, new { title = "Svar", text }, ("If-Match", before.Tag!)));
+    }
+
+    public Task Comments(string response) =>
+        Does(it => it.Post($"{response}/sections/1/comments", new { text = "Hva med Gunnvor?" }));
+
+    public async Task Answers(string response, string verdict, string? text = null)
+    {
+        var sections = (await Key.Get(response)).Json.GetProperty("sections").EnumerateArray();
+        var read = sections.Select(it => new { section = it.GetProperty("number"), hash = it.GetProperty("hash") });
+        await Does(it => it.Put($"{response}/verdicts/{Id}", new { verdict, text, read }));
+    }
+
+    public Task Sends(string response) =>
+        Does(it => it.Post($"{response}/submit", new { channel = "post", format = "html" }));
+}

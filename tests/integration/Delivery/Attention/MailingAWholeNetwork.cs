@@ -1,0 +1,32 @@
+namespace NetworkBackend.Tests.Attention;
+
+[Trait("Size", "rest")]
+public class MailingAWholeNetwork(RunningGateway gateway) : IClassFixture<RunningGateway>
+{
+    [Fact]
+    public async Task a_response_for_65_centres_sends_a_silent_centre_two_mails_and_the_lead_one()
+    {
+        var lead = await MailedCentre.WithStaff(gateway, "Fyret", "AtOnce");
+        List<MailedCentre> parties = [];
+        for (var number = 1; number < 65; number++)
+        {
+            parties.Add(await MailedCentre.WhereNobodyHasSignedIn(gateway, $"Senter {number}"));
+        }
+
+        var response = await lead.Drafts(parties);
+        foreach (var party in parties[..5])
+        {
+            await party.Comments(response);
+        }
+
+        await lead.Does(it => it.Post($"{response}/signing", null));
+        await parties[0].Answers(response, "sign");
+        await lead.Writes(response, "Vi har fjorten stillinger.");
+        await lead.Answers(response, "sign");
+        await lead.Sends(response);
+
+        Assert.All(parties[1..], it => Assert.Equal(2, it.Subjects.Count()));
+        Assert.Equal(3, parties[0].Subjects.Count());
+        lead.WasMailed(["Svar på forslag og kommentarer – fra Senter 1"]);
+    }
+}

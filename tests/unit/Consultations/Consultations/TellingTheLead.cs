@@ -1,0 +1,93 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Waiting;
+using static NetworkBackend.Tests.Consultations.Example;
+
+namespace NetworkBackend.Tests.Consultations;
+
+public class TellingTheLead
+{
+    private static readonly Consultation asked = Begin(TwoOfThree, leadFinishes: true)
+        .After(it => it.BeginSigning(Work(Editor(Kbt), Planning.UnlimitedPlan)));
+
+    [Theory]
+    [InlineData(Verdict.Dissent, "Nei.", TaskEventKind.Declined)]
+    [InlineData(Verdict.Abstain, null, TaskEventKind.Declined)]
+    [InlineData(Verdict.SignExcept, "Ikke alt.", TaskEventKind.Commented)]
+    [InlineData(Verdict.Sign, null, null), InlineData(Verdict.NoComment, null, null)]
+    public void a_no_or_reservation_is_a_notice_also_after_the_deadline(
+        Verdict verdict,
+        string? words,
+        TaskEventKind? kind
+    )
+    {
+        var answered = asked.After(asked.Judge(asked.Says(Varres, verdict), words));
+        var late = answered.After(answered.ApplyDueSteps(Deadline.AddDays(1)));
+
+        Assert.All([answered, late], it => Assert.Equal(kind, AnswersToLead(it).SingleOrDefault()?.Kind));
+    }
+
+    [Fact]
+    public void the_leads_own_no_and_a_no_that_became_a_yes_give_no_notice()
+    {
+        Assert.Empty(AnswersToLead(Declined(asked, Kbt)));
+        Assert.Empty(AnswersToLead(Declined(asked, Varres).Signed(Varres)));
+    }
+
+    [Fact]
+    public void a_hidden_no_is_shown_only_when_all_have_answered()
+    {
+        var hidden = Declined(asked with { Response = asked.Response with { HidesVerdicts = true } }, Varres);
+
+        Assert.Empty(AnswersToLead(hidden));
+        Assert.Empty(hidden.Response.ChangesUnseenBy(Kbt));
+        Assert.Equal(Varres, AnswersToLead(hidden.Signed(Kbt, Bikuben)).Single().From);
+    }
+
+    [Fact]
+    public void further_decisions_are_the_same_task_until_it_is_dismissed()
+    {
+        ThreadResolved resolved = new(1) { Notice = new(Kbt, [Varres]) };
+        var first = asked.Response.With(resolved);
+        var second = first.With(resolved);
+        var third = second.With(new PartyChangesSeen(Varres, 2)).With(resolved);
+
+        Assert.Equal([1, 1, 3], new[] { first, second, third }.Select(NumberOfNotice));
+
+        static int NumberOfNotice(JointResponse response) =>
+            StepsOf(Varres, asked with { Response = response }).Single(it => it.Type == WaitingTypes.Decided).Change ?? 0;
+    }
+
+    [Theory]
+    [InlineData(WaitingTypes.Signature, "", TaskOrigin.OwnStep)]
+    [InlineData(WaitingTypes.Finishing, "verdict_given commented", TaskOrigin.OwnStep)]
+    [InlineData(WaitingTypes.Finishing, "centres_reminded verdict_given", TaskOrigin.Reminder)]
+    [InlineData(WaitingTypes.Sending, "closed", TaskOrigin.Reminder)]
+    [InlineData(WaitingTypes.Submission, "", TaskOrigin.OwnStep)]
+    [InlineData(WaitingTypes.Submission, "centres_reminded verdict_given", TaskOrigin.Elsewhere)]
+    [InlineData(WaitingTypes.Signing, "section_written", TaskOrigin.Elsewhere)]
+    [InlineData(WaitingTypes.Signing, "response_frozen", TaskOrigin.Reminder)]
+    [InlineData(WaitingTypes.Signing, "lead_changed", TaskOrigin.Elsewhere)]
+    [InlineData(WaitingTypes.HearingMoved, "", TaskOrigin.OwnStep)]
+    [InlineData(WaitingTypes.HearingMoved, "changed", TaskOrigin.Elsewhere)]
+    [InlineData(WaitingTypes.Discussion, "", TaskOrigin.Elsewhere)]
+    public void the_origin_of_a_step_follows_from_the_events_since_the_lead_acted(
+        string type,
+        string events,
+        TaskOrigin origin
+    )
+    {
+        var types = events.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        EventsSinceLeadActed since = new([.. types.Select((name, index) => ($"consultation.{name}", index + 9))]);
+
+        Assert.Equal(origin, since.WithOrigin(new ResponseStep(type, Deadline)).Origin);
+    }
+
+    private static Consultation Declined(Consultation text, OrganisationId party) =>
+        text.After(text.Judge(text.Says(party, Verdict.Dissent), "Nei."));
+
+    private static IEnumerable<TaskEvent> AnswersToLead(Consultation text) =>
+        StepsOf(Kbt, text).SelectMany(it => it.Events);
+
+    private static ResponseStep[] StepsOf(OrganisationId party, Consultation text) =>
+        [.. ResponseTasks.ForParty(text, party, isAsked: false, Noon)];
+}

@@ -1,0 +1,96 @@
+using NetworkBackend.Attention;
+using NetworkBackend.Waiting;
+
+namespace NetworkBackend.Tests.Attention;
+
+public class ChoosingWhatToMail
+{
+    private static readonly MailedTasks staff = new(Keys: "", IsPublicAddress: false);
+    private static readonly MailedTasks publicAddress = new(Keys: "", IsPublicAddress: true);
+    private static readonly OrganisationId varden = new("varden");
+    private static readonly WaitingTask request = AboutText(WaitingTypes.Signature);
+
+    [Fact]
+    public void a_public_address_gets_a_corrected_request_but_no_reminder_or_other_task()
+    {
+        var told = publicAddress.WithAllKnown([request]);
+
+        Assert.Empty(told.NewAmong([request with { Change = 1 }]));
+        Assert.Single(told.NewAmong([request with { IsAskedAgain = true }]));
+        Assert.Single(told.WithAllKnown([]).NewAmong([request]));
+        Assert.Empty(publicAddress.NewAmong([request with { AskedBy = null }, AboutText(WaitingTypes.Untold)]));
+    }
+
+    [Theory]
+    [InlineData(WaitingTypes.Answered, TaskEventKind.Accepted, false, false)]
+    [InlineData(WaitingTypes.Answered, TaskEventKind.Commented, true, false)]
+    [InlineData(WaitingTypes.Answered, TaskEventKind.Declined, true, true)]
+    [InlineData(WaitingTypes.Answered, TaskEventKind.Objected, true, true)]
+    [InlineData(WaitingTypes.ResponseAnswered, TaskEventKind.Commented, true, false)]
+    [InlineData(WaitingTypes.ResponseAnswered, TaskEventKind.Declined, true, true)]
+    [InlineData(WaitingTypes.Reshaped, TaskEventKind.Renamed, true, false)]
+    [InlineData(WaitingTypes.Reshaped, TaskEventKind.Changed, true, true)]
+    [InlineData(WaitingTypes.Reshaped, TaskEventKind.Cancelled, true, true)]
+    [InlineData(WaitingTypes.Reshaped, TaskEventKind.Declined, true, true)]
+    public void an_event_after_an_unread_no_is_mailed_by_its_own_kind(
+        string type,
+        TaskEventKind kind,
+        bool toStaff,
+        bool toPublicAddress
+    )
+    {
+        TaskEvent later = new(kind, varden, Number: 2);
+        WaitingTask first = new(type, "Tur") { Events = [new(TaskEventKind.Declined, new("brua"), 1)], Change = 1 };
+        var both = first with { Events = first.Events.Add(later), Change = 2 };
+
+        Assert.Equal(toStaff ? [later] : [], MailedEvents(staff));
+        Assert.Equal(toPublicAddress ? [later] : [], MailedEvents(publicAddress));
+
+        TaskEvent[] MailedEvents(MailedTasks to) =>
+            [.. to.WithAllKnown([first]).NewAmong([both]).SelectMany(it => it.Events)];
+    }
+
+    [Theory, InlineData(WaitingTypes.Joined), InlineData(WaitingTypes.Section), InlineData(WaitingTypes.Reading)]
+    public void a_draft_is_announced_once_although_other_tasks_come_between(string announcement) =>
+        Assert.All([staff, publicAddress], recipient =>
+        {
+            WaitingTask[] first = [AboutText(announcement) with { Change = 3 }];
+            Assert.Single(recipient.NewAmong(first));
+
+            var later = recipient.WithAllKnown(first).WithAllKnown([AboutText(WaitingTypes.Discussion)]);
+
+            Assert.Empty(later.NewAmong([AboutText(WaitingTypes.Reading)]));
+        });
+
+    [Fact]
+    public void an_own_step_is_mailed_only_when_it_becomes_a_reminder()
+    {
+        var own = AboutText(WaitingTypes.Finishing) with { AskedBy = null, Origin = TaskOrigin.OwnStep };
+
+        Assert.Empty(staff.NewAmong([own]));
+        Assert.Single(staff.WithAllKnown([own]).NewAmong([own with { Origin = TaskOrigin.Reminder }]));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void the_record_of_an_earlier_release_causes_only_one_mail(bool isPublicAddress)
+    {
+        var earlier = WaitingTypes.All.Select(AboutText).ToArray();
+        var current = earlier.Select(it => it with { Events = [new(TaskEventKind.Declined, varden, 1)] }).ToArray();
+        MailedTasks stored = new(NameColumn.Join(earlier.Select(it => it.Name)), isPublicAddress);
+
+        Assert.NotEmpty(stored.NewAmong(current));
+        Assert.Empty(stored.WithAllKnown(current).NewAmong(current));
+    }
+
+    [Fact]
+    public void an_objection_stands_first_among_the_tasks()
+    {
+        WaitingTask objection = new(WaitingTypes.Answered, "Tur") { Events = [new(TaskEventKind.Objected, varden, 1)] };
+
+        Assert.False(TaskOrder.IsNotice(objection));
+        Assert.Same(objection, TaskOrder.Sort([AboutText(WaitingTypes.Consent), objection])[0]);
+    }
+
+    private static WaitingTask AboutText(string type) =>
+        new(type, "Ny lov", Consultation: new("con-1"), AskedBy: varden);
+}
