@@ -63,7 +63,9 @@ public enum MailedTo
     /// <summary>It is shown only at the desk.</summary>
     Nobody,
 
-    /// <summary>The staff who have turned on notifications. A no is always e-mailed as for <see cref="Centre"/>.</summary>
+    /// <summary>
+    /// The staff who have turned on notifications. A no is always e-mailed as for <see cref="Centre"/>.
+    /// </summary>
     Staff,
 
     /// <summary>Those staff, or the centre's public address if there are none.</summary>

@@ -19,6 +19,12 @@ public enum UpdateStatus
 
     /// <summary>A deleted draft that can be restored.</summary>
     Deleted,
+
+    /// <summary>
+    /// It was published, but all its texts are erased, so the site says that it is removed. It is listed with the
+    /// withdrawn ones.
+    /// </summary>
+    Emptied,
 }
 
 /// <summary>Selects updates of a centre. Null matches any.</summary>

@@ -24,7 +24,10 @@ internal sealed record OrganiserNotices(int Count, ImmutableArray<OrganiserNotic
         var kept = Unseen.RemoveAll(it =>
             recipients.Contains(it.Recipient) && it.Event.Kind == kind && it.Event.From == from
         );
-        return new OrganiserNotices(Count + 1, [.. kept, .. recipients.Select(it => new OrganiserNotice(it, happened))]);
+        return new OrganiserNotices(
+            Count + 1,
+            [.. kept, .. recipients.Select(it => new OrganiserNotice(it, happened))]
+        );
     }
 
     /// <summary>A new format or state outdates the earlier changes, but not a no.</summary>

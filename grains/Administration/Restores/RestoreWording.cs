@@ -11,6 +11,17 @@ internal static class RestoreWording
     public static string LostPeriodTitle(LostPeriod period, Phrases say) =>
         $"{say["Tapt", "Lost"]}: {MailDates.FormatTime(period.From, say)} – {MailDates.FormatTime(period.Until, say)}";
 
+    /// <summary>Null for an item that its name describes, such as the centre or its opening hours.</summary>
+    public static string? KindBeforeDate(string grainType, Phrases say) =>
+        grainType switch
+        {
+            "update" => say["Sak datert", "Update dated"],
+            "activity" => say["Aktivitet datert", "Activity dated"],
+            "offering" => say["Tilbud datert", "Tilbod datert", "Offering added on"],
+            "page" => say["Side datert", "Page added on"],
+            _ => null,
+        };
+
     /// <summary>The name of a <see cref="FieldText.FieldKey"/>.</summary>
     public static string FieldName(string field, Phrases say) =>
         field.Split(',') switch

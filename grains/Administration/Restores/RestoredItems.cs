@@ -19,7 +19,11 @@ internal sealed record RestoredItem(
     OrganisationId? Owner = null,
     string? DeskPath = null,
     bool HasEnded = false
-);
+)
+{
+    /// <summary>The day by which people know it, if that is not the day of its creation.</summary>
+    public DateTimeOffset? Date { get; init; }
+}
 
 /// <summary>
 /// Looks up names for the ids in <c>erased.log</c>. They are never stored, so an erasure reaches them.
@@ -94,6 +98,26 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             _ => null,
         };
 
+    /// <summary>
+    /// Names an item by its kind and date, because its title can be what a restore has emptied. The title follows if
+    /// it is still there.
+    /// </summary>
+    public async Task<string> Describe(RestoredItem item, string stream, Phrases say, CancellationToken cancellation)
+    {
+        if (RestoreWording.KindBeforeDate(stream.Split('/')[0], say) is not { } kind)
+        {
+            return item.Title;
+        }
+
+        var created = await readModel.Query(
+            $"SELECT at FROM journal WHERE stream = {stream} AND version = 1",
+            row => row.Time("at"),
+            cancellation
+        );
+        var dated = $"{kind} {MailDates.FormatDay(item.Date ?? created.Single(), say)}";
+        return item.Title is "" or ErasedTexts.Untitled ? dated : $"{dated}, {item.Title}";
+    }
+
     public async Task<string?> LoadOrganisationName(OrganisationId? organisation, CancellationToken cancellation)
     {
         if (organisation is not { } id)
@@ -120,13 +144,18 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
 
         var title = update.Content.Texts.Select(it => it.Title).FirstOrDefault(it => it.Length > 0)
             ?? ErasedTexts.Untitled;
-        return new(title, update.Owner, $"saker/{id}", HasEnded: update.State == UpdateState.Withdrawn);
+        return new(title, update.Owner, $"saker/{id}", HasEnded: update.State == UpdateState.Withdrawn)
+        {
+            Date = update.Published,
+        };
     }
 
     private async Task<RestoredItem?> FindActivity(Caller by, string id, CancellationToken cancellation)
     {
         var activity = (await grains.Activity(new(id)).Get(by, cancellation)).Value;
-        return activity is null ? null : new(activity.Profile.Title, activity.Owner, $"aktiviteter/{id}");
+        return activity is null
+            ? null
+            : new(activity.Profile.Title, activity.Owner, $"aktiviteter/{id}") { Date = activity.Starts };
     }
 
     private async Task<RestoredItem?> FindOffering(string id, CancellationToken cancellation)

@@ -138,8 +138,14 @@ internal sealed class RestoresGrain(
         string field,
         Phrases say,
         CancellationToken cancellation
-    ) =>
-        await items.Find(by, stream, say, cancellation) is { HasEnded: false, DeskPath: { } page } item
-            ? new(RestoreTaskTypes.Texts, $"{item.Title}: {RestoreWording.FieldName(field, say)}", page)
-            : null;
+    )
+    {
+        if (await items.Find(by, stream, say, cancellation) is not { HasEnded: false, DeskPath: { } page } item)
+        {
+            return null;
+        }
+
+        var name = await items.Describe(item, stream, say, cancellation);
+        return new RestoreNote(RestoreTaskTypes.Texts, $"{name}: {RestoreWording.FieldName(field, say)}", page);
+    }
 }

@@ -338,7 +338,12 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             it => it.Id
         );
         var toRenew = await SectionsWithCollisions(id, response, own, cancellation);
-        return [.. toRenew.Select(it => (it, (OrganisationId?)null)), .. toDecide.Select(it => (it.Section, it.By)), .. asking];
+        return
+        [
+            .. toRenew.Select(it => (it, (OrganisationId?)null)),
+            .. toDecide.Select(it => (it.Section, it.By)),
+            .. asking,
+        ];
     }
 
     /// <summary>The number of a comment's section; null if there is no such comment.</summary>

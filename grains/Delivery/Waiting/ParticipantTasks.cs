@@ -36,7 +36,10 @@ internal sealed class ParticipantTasks(
         if (unclear.Activities.Length + unclear.Offerings.Length > 0)
         {
             tasks.Add(
-                new(WaitingTypes.Unclear, "Det som står på programmet") { EnglishTitle = "Your upcoming activities and offerings" }
+                new(WaitingTypes.Unclear, "Det som står på programmet")
+                {
+                    EnglishTitle = "Your upcoming activities and offerings",
+                }
             );
         }
 

@@ -23,6 +23,8 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
     private const string Texts =
         "update_variant v JOIN content c ON c.stream = 'update/u:' || u.id AND c.hash = v.hash AND NOT c.redacted WHERE v.update_id = u.id AND v.revision = u.revision";
 
+    private const string IsEmptied = $"u.state = 'published' AND NOT EXISTS (SELECT 1 FROM {Texts})";
+
     private const string Captions =
         "update_picture g JOIN content c ON c.stream = 'update/u:' || u.id AND c.hash = g.hash WHERE g.update_id = u.id";
 
@@ -71,8 +73,9 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
                 {
                     UpdateStatus.Draft => "u.state IN ('draft', 'inviting') AND u.publish_at IS NULL",
                     UpdateStatus.Planned => "u.state IN ('draft', 'inviting') AND u.publish_at IS NOT NULL",
-                    UpdateStatus.Published => "u.state = 'published'",
-                    UpdateStatus.Withdrawn => "u.state = 'withdrawn'",
+                    UpdateStatus.Published => $"u.state = 'published' AND EXISTS (SELECT 1 FROM {Texts})",
+                    UpdateStatus.Withdrawn => $"u.state = 'withdrawn' OR ({IsEmptied})",
+                    UpdateStatus.Emptied => IsEmptied,
                     UpdateStatus.Deleted => "u.state = 'deleted'",
                     _ => "TRUE",
                 }
@@ -143,6 +146,7 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         var planned = row.TimeOrNull("publish_at");
         var (status, at) = row.Text("state") switch
         {
+            "published" when row.TextOrNull("title") is null => (UpdateStatus.Emptied, row.TimeOrNull("published")),
             "published" => (UpdateStatus.Published, row.TimeOrNull("published")),
             "withdrawn" => (UpdateStatus.Withdrawn, row.TimeOrNull("withdrawn")),
             "deleted" => (UpdateStatus.Deleted, row.TimeOrNull("erased")),

@@ -37,6 +37,10 @@ internal static class RestoreWords
             "Noen fjernet ord fra disse feltene etter at kopien ble tatt. Det kan ha vært et navn, så feltene er tømt.",
             "Nokon fjerna ord frå desse felta etter at kopien vart teken. Det kan ha vore eit namn, så felta er tømde.",
             "Somebody removed words from these fields after the backup. That may have been a name, so the fields were emptied."];
+        public string UpdateIsEmptied => words[
+            "Teksten er slettet, så nettstedet sier at saken er fjernet. Skriv den på nytt hvis den skal vises.",
+            "Teksten er sletta, så nettstaden seier at saka er fjerna. Skriv ho på nytt om ho skal visast.",
+            "The text has been erased, so the site shows this update as removed. Write it again to bring it back."];
         public string FieldsAreRewritten => words["Tekstene er i orden", "Tekstane er i orden", "The texts are fine"];
         public string RemovedContactsLead => words[
             "Disse fikk ny e-postadresse, nytt nummer eller ny lenke etter at kopien ble tatt. Det gamle er fjernet. Legg inn det som mangler, og gi dem en ny lenke.",

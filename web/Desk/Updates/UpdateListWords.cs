@@ -45,6 +45,7 @@ internal static class UpdateListWords
             UpdateStatus.Draft => words["Utkast", "Utkast", "Draft"],
             UpdateStatus.Planned => words["Planlagt", "Planlagt", "Scheduled"],
             UpdateStatus.Published => words["Publisert", "Publisert", "Published"],
+            UpdateStatus.Emptied => words["Teksten er fjernet", "Teksten er fjerna", "Text removed"],
             UpdateStatus.Withdrawn => words["Trukket tilbake", "Trekt tilbake", "Withdrawn"],
             _ => words["Slettet", "Sletta", "Deleted"],
         };

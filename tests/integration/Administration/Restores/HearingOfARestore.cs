@@ -66,7 +66,9 @@ public class HearingOfARestore
         Assert.All(steps, it => Assert.True(Regex.IsMatch(list, it), list));
         operating.ShowsNo("Feilskrevet");
 
-        const string Emptied = "Uten tittel: det dere rettet; Vaffeltreff: pris; Tur: det dere rettet";
+        const string Emptied =
+            "Aktivitet datert 23.11.2026: det dere rettet; Tilbud datert 3.11.2026, Vaffeltreff: pris; "
+            + "Sak datert 3.11.2026, Tur: det dere rettet";
         using var reader = await Visitor.For(server.Gateway, owner, "reader");
         await reader.Follow(Emptied);
         reader.ShowsNo("Feilskrevet");

@@ -84,7 +84,13 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
             "Dere har fått ja til den felles teksten, med forbehold – fra Varden",
         ];
         fyret.WasMailed(toLead);
-        varden.WasMailed([draft, "Se hvem som er med nå på den felles teksten", request, again, "Den felles teksten er sendt – fra Fyret"]);
+        varden.WasMailed([
+            draft,
+            "Se hvem som er med nå på den felles teksten",
+            request,
+            again,
+            "Den felles teksten er sendt – fra Fyret",
+        ]);
         brua.WasMailed([draft, request, again]);
         nausta.WasMailed(["Dere er tatt med på en felles tekst. Les den – fra Fyret", request]);
         AssertPrivacyAndTelephone();
@@ -99,7 +105,18 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
         var sections = new[] { new { title = "Svar", text = "Vi støtter forslaget." } };
         await fyret.Does(it => it.Post($"{text}/open", null));
 
-        await fyret.Does(it => it.Post($"{text}/response", new { lead = fyret.Id, centres = new[] { brua.Id }, quorum, sections }));
+        await fyret.Does(it =>
+            it.Post(
+                $"{text}/response",
+                new
+                {
+                    lead = fyret.Id,
+                    centres = new[] { brua.Id },
+                    quorum,
+                    sections,
+                }
+            )
+        );
         await fyret.Does(it => it.Put($"{text}/response/centres/{nausta.Id}", null));
         await brua.Comments($"{text}/response");
         await nausta.Comments($"{text}/response");

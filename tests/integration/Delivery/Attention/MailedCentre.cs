@@ -18,7 +18,12 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
     {
         var id = gateway.Name("centre");
         var contact = new { telephone = "40 00 00 00", email = $"post@{id}.example" };
-        var profile = new { kind = "local", name, contact };
+        var profile = new
+        {
+            kind = "local",
+            name,
+            contact,
+        };
         await gateway.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*")).IsStatus(201);
         return new MailedCentre(gateway, id, await gateway.PersonFor(id, "leader"));
     }
@@ -57,7 +62,18 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
         var response = $"{registered.Header("Location")}/response";
         var sections = new[] { new { title = "Svar", text = "" } };
         var centres = parties.Select(it => it.Id);
-        await Does(it => it.Post(response, new { lead = Id, centres, leadFinishes = true, sections }));
+        await Does(it =>
+            it.Post(
+                response,
+                new
+                {
+                    lead = Id,
+                    centres,
+                    leadFinishes = true,
+                    sections,
+                }
+            )
+        );
         await Writes(response, "Vi har elleve stillinger.");
         return response;
     }
@@ -76,7 +92,17 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
     {
         var sections = (await Key.Get(response)).Json.GetProperty("sections").EnumerateArray();
         var read = sections.Select(it => new { section = it.GetProperty("number"), hash = it.GetProperty("hash") });
-        await Does(it => it.Put($"{response}/verdicts/{Id}", new { verdict, text, read }));
+        await Does(it =>
+            it.Put(
+                $"{response}/verdicts/{Id}",
+                new
+                {
+                    verdict,
+                    text,
+                    read,
+                }
+            )
+        );
     }
 
     public Task Sends(string response) =>

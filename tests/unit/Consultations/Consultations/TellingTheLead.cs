@@ -54,7 +54,8 @@ public class TellingTheLead
         Assert.Equal([1, 1, 3], new[] { first, second, third }.Select(NumberOfNotice));
 
         static int NumberOfNotice(JointResponse response) =>
-            StepsOf(Varres, asked with { Response = response }).Single(it => it.Type == WaitingTypes.Decided).Change ?? 0;
+            StepsOf(Varres, asked with { Response = response }).Single(it => it.Type == WaitingTypes.Decided).Change
+            ?? 0;
     }
 
     [Theory]

@@ -103,11 +103,17 @@ public class WritingMailAboutTasks
         Assert.DoesNotContain("påminnelse", Write(leader, task).Text, StringComparison.Ordinal);
         Assert.Equal(
             !TaskOrder.IsNotice(task),
-            Write(leader, task with { Origin = TaskOrigin.Reminder }).Text.Contains("påminnelse", StringComparison.Ordinal)
+            Write(leader, task with { Origin = TaskOrigin.Reminder })
+                .Text.Contains("påminnelse", StringComparison.Ordinal)
         );
     }
 
-    [Theory, InlineData("nb", "kommer ikke fram"), InlineData("nn", "kjem ikkje fram"), InlineData("en", "do not reach")]
+    [
+        Theory,
+        InlineData("nb", "kommer ikke fram"),
+        InlineData("nn", "kjem ikkje fram"),
+        InlineData("en", "do not reach")
+    ]
     public void a_staff_mail_says_that_a_reply_reaches_no_centre(string language, string warning) =>
         Assert.Contains(warning, Write(leader with { Language = language }, request).Text, StringComparison.Ordinal);
 

@@ -1,0 +1,35 @@
+using Visitor = NetworkBackend.Tests.Desk.Visitor;
+
+namespace NetworkBackend.Tests.Restores;
+
+[Trait("Size", "rest")]
+public class RewritingAnEmptiedUpdate
+{
+    [Theory, OnDatabases]
+    public async Task the_task_gives_kind_date_and_link_and_the_desk_calls_the_update_removed(DatabaseKind kind)
+    {
+        await using var server = await RestartedServer.Start(kind);
+        var owner = await server.Gateway.Centre();
+        var body = ExampleItems.Update(owner, "Gunnvor på tur", "Gunnvor gikk.", publish: true);
+        var update = await server.Make("/v1/updates", body);
+        await server.BackUp();
+        var texts = ExampleItems.InBokmal("På tur", "Vi gikk.");
+        await server.Do("PATCH", update, new { texts, eraseEarlier = true });
+
+        await server.Restore(TimeSpan.FromHours(3));
+
+        const string task = "Sak datert 3.11.2026: det dere rettet";
+        using var editor = await Visitor.For(server.Gateway, owner);
+        editor.ShowsNo("Gunnvor");
+        await editor.Follow(task);
+        await editor.Follow(task);
+        Assert.Equal(update.Split('/')[^1], editor.CurrentId);
+        editor.Shows("nettstedet sier at saken er fjernet");
+        editor.ShowsNo("Publisert");
+        var id = editor.CurrentId;
+        await editor.Open($"/desk/{owner}/saker?vis=publisert");
+        Assert.Null(editor.Page.QuerySelector($"main a[href*='{id}']"));
+        await editor.Open($"/desk/{owner}/saker?vis=trukket");
+        Assert.NotNull(editor.Page.QuerySelector($"main a[href*='{id}']"));
+    }
+}
