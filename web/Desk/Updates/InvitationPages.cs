@@ -75,7 +75,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
                     ? DeskResponse.Redirect(address, SharedMessages.Deleted)
                     : TooLateResponse(address);
             case ConsentButtons.Acknowledge:
-                await update.Read(request.CreateCommand(), request.Organisation, cancellation);
+                await DismissAnswers(request, update, cancellation);
                 return DeskResponse.Redirect(request.Context.HomePath);
             case ConsentButtons.Withdraw
                 when await AnnouncementPages.FindAnnouncement(request, cancellation) is not null:
@@ -85,6 +85,18 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
                 return await AnswerInvitation(request, id, address, cancellation);
             default:
                 return DeskResponse.Redirect(address);
+        }
+    }
+
+    /// <summary>The task stays if a further answer has come meanwhile, so that nobody dismisses a no unseen.</summary>
+    private static async Task DismissAnswers(DeskRequest request, IUpdateGrain update, CancellationToken cancellation)
+    {
+        var latestShown = request.ReadNumber("siste-svar");
+        var found = await update.Get(request.By, cancellation);
+        var unread = found.Value?.UnreadAnswers ?? [];
+        if (!unread.Any(it => it.Number > latestShown))
+        {
+            await update.Read(request.CreateCommand(), request.Organisation, cancellation);
         }
     }
 

@@ -187,6 +187,21 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
         fyret.WasMailed(["Utkast til en sak. Publiser det, eller slett det", "Lag det ferdige svaret"]);
     }
 
+    [Fact]
+    public async Task dismissing_the_answers_keeps_a_no_that_came_meanwhile()
+    {
+        var update = await Publish(fyret, Others);
+        await Answer(varden, update, "accept");
+        using var lead = await Visitor.For(gateway, fyret.Id);
+        await Answer(brua, update, "decline", "Ta bort bildet.");
+
+        await lead.Press("Greit");
+
+        lead.Shows("Ta bort bildet.");
+        await lead.Press("Greit");
+        lead.ShowsNo("Ta bort bildet.");
+    }
+
     private static async Task<string> Publish(MailedCentre owner, string[] invited)
     {
         var body = ExampleItems.Update(owner.Id, "Ny lov", inviteCentres: invited, publish: true);
