@@ -72,6 +72,17 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words["Vis som manus", "Vis som manus", "Print"],
         words["Vis notatet", "Vis notatet", "Print"]);
 
+    public string DescribeText(string issuer) => PickByKind(
+        words[
+            $"Et felles høringssvar til {issuer}.",
+            $"Eit felles høyringssvar til {issuer}.",
+            $"A joint response to {issuer}."],
+        words[$"En kronikk til {issuer}.", $"Ein kronikk til {issuer}.", $"An op-ed for {issuer}."],
+        words[
+            $"Et notat til muntlig høring hos {issuer}.",
+            $"Eit notat til munnleg høyring hos {issuer}.",
+            $"Notes for an oral hearing at {issuer}."]);
+
     public string FinishHeading => PickByKind(
         words["Gjør svaret ferdig", "Gjer svaret ferdig", "Review and finish"],
         words["Send kronikken til avisen", "Send kronikken til avisa", "Send it to the newspaper"],

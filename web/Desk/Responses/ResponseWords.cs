@@ -143,9 +143,9 @@ internal static class ResponseWords
             "The text will be public. For each passage, edit the text or confirm that it can be published."];
         public string MayBePublished => words["Dette kan stå", "Dette kan stå", "Fine to publish"];
         public string HasAnswered => words["har svart", "har svart", "has answered"];
-        public string HasNotAnswered => words["har ikke svart", "har ikkje svart", "no answer yet"];
+        public string HasNotAnswered => words["har ikke svart", "har ikkje svart", "no answer"];
         public string MissingAnswersLabel(int count) => words[
-            $"Mangler svar ({count})", $"Manglar svar ({count})", $"Waiting for an answer ({count})"];
+            $"Mangler svar ({count})", $"Manglar svar ({count})", $"No answer ({count})"];
         public string TextChangedSince => words[
             "teksten er endret siden", "teksten er endra sidan", "before the last edit"];
         public string LockingMeans => words[

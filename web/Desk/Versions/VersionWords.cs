@@ -27,9 +27,9 @@ internal static class VersionWords
             "Choose, and save again. It is not saved yet."];
         public string EarlierVersions => words["Tidligere versjoner", "Tidlegare versjonar", "Earlier versions"];
         public string VersionsLead => words[
-            "Her er alt som har vært lagret, det nyeste først. Ingenting blir borte når du tar tilbake en tidligere versjon.",
-            "Her er alt som har vore lagra, det nyaste først. Ingenting blir borte når du tek tilbake ein tidlegare versjon.",
-            "Here is everything that has been saved, newest first. Nothing is lost when you restore an earlier version."];
+            "Her er alt som har vært lagret, det nyeste først.",
+            "Her er alt som har vore lagra, det nyaste først.",
+            "Here is everything that has been saved, newest first."];
         public string IsNow => words["Gjelder nå", "Gjeld no", "Current"];
         public string IsErased => words["Slettet", "Sletta", "Erased"];
         public string TakeVersionBack => words["Ta tilbake", "Ta tilbake", "Restore"];
