@@ -1,6 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
+using NetworkBackend.Attention;
 using NetworkBackend.Changes;
 using NetworkBackend.Generators;
 using NetworkBackend.Monitoring;
@@ -34,6 +36,7 @@ internal static partial class GrainServices
         services.AddSingleton<ICopiesOfTexts, UnsavedCopies>();
         services.AddSingleton<ISearchWarnings, ActivitySearchWarnings>();
         services.AddSingleton<ICentreDirectorySource>(it => it.GetRequiredService<AgendaSourcesCopy>());
+        services.AddSingleton(it => new MailAvailability(it.GetRequiredService<IMailSender>().IsConfigured));
         services.AddScoped(typeof(IJournal<,>), typeof(GrainJournal<,>));
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, VersionCheckFilter>());
         services.AddPlacementDirector<OldestSiloPlacement, OldestSiloDirector>();

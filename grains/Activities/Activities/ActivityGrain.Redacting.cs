@@ -66,14 +66,16 @@ internal sealed partial class ActivityGrain
         return ErasedTexts.DeleteReplacedStatements(Journal.Stream, messages.Except(reasons));
     }
 
-    /// <summary>A message that is still to be sent stays: it may say that people must not come.</summary>
+    /// <summary>
+    /// A message that is still to be sent stays: it may say that people must not come. Without a mail server, none is.
+    /// </summary>
     private Statement DeleteUnlessQueued(string hash) =>
         Statement.Of(
             $"""
             DELETE FROM content WHERE stream = {Journal.Stream} AND hash = {hash}
               AND NOT EXISTS (
                 SELECT 1 FROM mail m JOIN registrant r ON r.registration = m.recipient
-                WHERE r.activity = {Id.Value} AND m.type = {ParticipantMail.MessageTypeFor(
+                WHERE {mail.HasMailServer} AND r.activity = {Id.Value} AND m.type = {ParticipantMail.MessageTypeFor(
                 hash
             )} AND m.next IS NOT NULL)
             """

@@ -22,6 +22,7 @@ internal sealed partial class ActivityGrain(
     ActivityOutbox outbox,
     AgendaSourcesCopy agenda,
     FollowUpRows followUps,
+    MailAvailability mail,
     TimeProvider clock
 ) : ScheduledGrain<Activity, ActivityEvent>(journal, clock), IActivityGrain
 {

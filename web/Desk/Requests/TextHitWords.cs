@@ -85,9 +85,9 @@ internal static class TextHitWords
                 "Slett saka for godt, eller rett grunnen om namnet står der.",
                 "Erase the update permanently, or edit the reason if the name is there."],
             { Kind: TextHitKind.ActivityMessage } => words[
-                "Dette blir borte når du lagrer aktiviteten og sletter det som sto før.",
-                "Dette blir borte når du lagrar aktiviteten og slettar det som stod før.",
-                "To erase this, save the activity and erase its earlier versions."],
+                "Dette blir borte når du lagrer aktiviteten og sletter det som sto før. En beskjed må være sendt først.",
+                "Dette blir borte når du lagrar aktiviteten og slettar det som stod før. Ein beskjed må vere send først.",
+                "To erase this, save the activity and erase its earlier versions. A message is kept until it has been sent."],
             { Kind: TextHitKind.UpdateFile or TextHitKind.PageFile } => words[
                 "Fjern filen, og slett det som sto før.",
                 "Fjern fila, og slett det som stod før.",
