@@ -138,8 +138,8 @@ internal static class ActivityApiRules
             | change | the host's task |
             |---|---|
             | A day moves, is added or is dropped. | `agenda.named_host` again. A host that has said no is asked again only about a new time. |
-            | An organiser presses *It goes ahead anyway* on a closed day. The desk first asks whether the host has agreed. | `agenda.named_host` again. If the host says no, all days are marked *Call first*. |
-            | The activity is cancelled, postponed, or leaves the house. | `agenda.house_not_needed`, which *OK* or `…/accept` clears. For a cancellation, it also ends with the last planned day. |
+            | An organiser presses *Go ahead anyway* on a closed day. The desk first asks whether the host has agreed. | `agenda.named_host` again. If the host says no, all days are marked *Call first*. |
+            | The activity is cancelled, postponed, or leaves the house. | `agenda.house_not_needed`, which *Dismiss* or `…/accept` clears. For a cancellation, it also ends with the last planned day. |
 
             A host that co-organises gets the organisers' task instead.
             """
@@ -152,7 +152,7 @@ internal static class ActivityApiRules
             A day says *Call first* for these causes, until staff remove them:
 
             - **The centre where the activity takes place is closed that day, or has shorter hours.** Staff move or
-              cancel the day, or press *It goes ahead anyway* on the activity's desk page.
+              cancel the day, or press *Go ahead anyway* on the activity's desk page.
             - **The activity was created so that people can sign up for one date of a weekly offering, and that date of
               the offering is cancelled.** Staff cancel the activity too, or restore that date.
             - **The centre whose premises the activity would use (the

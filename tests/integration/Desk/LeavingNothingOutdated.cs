@@ -6,8 +6,9 @@ namespace NetworkBackend.Tests.Desk;
 [Collection("desk")]
 public class LeavingNothingOutdated(RunningGateway gateway)
 {
-    [Theory, InlineData("senteret"), InlineData("apningstider")]
-    public async Task one_save_stores_the_phone_number_the_summary_and_the_opening_hours(string page)
+    [Theory]
+    [InlineData("senteret", "Opplysningene er lagret."), InlineData("apningstider", "Åpningstidene er lagret.")]
+    public async Task one_save_stores_the_phone_number_the_summary_and_the_opening_hours(string page, string done)
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -23,7 +24,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
             );
 
             var hours = await gateway.Public.Get($"/v1/centres/{centre}/hours");
-            kari.Shows("Lagret.");
+            kari.Shows(done);
             Assert.Contains(opens, hours.Said(), StringComparison.Ordinal);
             Assert.Equal(number, hours.Text("telephone"));
             Assert.Equal($"Fra {opens}", (await gateway.Public.Get($"/v1/centres/{centre}")).Text("summary"));

@@ -53,7 +53,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     public async Task staff_can_publish_a_joint_update_and_sign_a_response_in_english()
     {
         await SignInToDemo();
-        await reader.Follow("Write a joint update.");
+        await reader.Follow("Publish together.");
         await reader.Press(
             "Publish",
             ("tittel-en", "Tea together"),
@@ -62,7 +62,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
         );
         await reader.Follow("Midt");
         await reader.Follow("Tea together");
-        await reader.Press("Yes, we stand behind it");
+        await reader.Press("Co-publish");
         await reader.Follow("Lågen");
         await reader.Follow("Sign a joint response.");
         await reader.Press("Submit answer", ("svar", "Sign"));

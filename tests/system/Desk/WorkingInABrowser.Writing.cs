@@ -31,7 +31,7 @@ public partial class WorkingInABrowser
         await page.Keyboard.PressAsync("Control+V");
         await Assertions.Expect(text.Locator("ol > li")).ToHaveCountAsync(2);
         await Press(page, "Lagre uten å publisere");
-        await page.GetByText("Lagret.").WaitForAsync();
+        await page.GetByText("Utkastet er lagret.").WaitForAsync();
         var field = page.Locator("textarea[data-editor]");
         const string written = "Bli med til **elva**\n\n1. Kaffe\n2. Tur\n\nTa med 🎉";
         Assert.Equal(written, await field.InputValueAsync());
@@ -44,7 +44,7 @@ public partial class WorkingInABrowser
         await page.Keyboard.PressAsync("End");
         await page.Keyboard.TypeAsync(" på ski");
         await Press(page, "Lagre uten å publisere");
-        await page.GetByText("Lagret.").WaitForAsync();
+        await page.GetByText("Utkastet er lagret.").WaitForAsync();
         Assert.Equal("Bli med til __elva__\n\n1. Kaffe\n2. Tur på ski\n\nTa med 🎉", await field.InputValueAsync());
 
         // A link from marked words, and undo.
@@ -113,7 +113,7 @@ public partial class WorkingInABrowser
         await firefox.Run(
             "[...document.querySelectorAll('button')].find((it) => it.textContent.trim() === 'Lagre uten å publisere').click()"
         );
-        await firefox.Until("document.body.textContent.includes('Lagret.')");
+        await firefox.Until("document.body.textContent.includes('Utkastet er lagret.')");
 
         Assert.Equal(
             "Bli med til **fjorden** nå\n\n- Kaffe og te\n- Tur\n\nTakk!",
@@ -225,7 +225,7 @@ public partial class WorkingInABrowser
         await page.GetByText("Ta et skjermbilde av det").WaitForAsync();
         await words.FillAsync(stored);
         await Press(page, "Lagre");
-        await page.GetByText("Lagret.").WaitForAsync();
+        await page.GetByText("Opplysningene er lagret.").WaitForAsync();
     }
 
     /// <summary>Three taps replace a report: on the field, on the file, and on the button.</summary>
@@ -252,7 +252,7 @@ public partial class WorkingInABrowser
         await page.GetByLabel("Ny versjon av «rapport.pdf»").SetInputFilesAsync(Report("Utgave 2"));
         await Press(page, "Lagre endringen");
 
-        await page.GetByText("Lagret.").WaitForAsync();
+        await page.GetByText("Endringen er publisert.").WaitForAsync();
         Assert.Equal(Report("Utgave 2").Buffer, (await site.Public.Get(printed!)).Body);
         Assert.Equal(390, await page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
     }

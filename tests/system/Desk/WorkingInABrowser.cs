@@ -161,14 +161,14 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
         await page.GetByLabel("Tittel").FillAsync("Tur");
         await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).FillAsync("Kl. 10.");
         await Press(page, "Lagre uten å publisere");
-        await page.GetByText("Lagret.").WaitForAsync();
+        await page.GetByText("Utkastet er lagret.").WaitForAsync();
 
         await page.GoBackAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" })).ToHaveTextAsync("Kl. 10.");
         await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).FillAsync("Kl. 11.");
         await Press(page, "Lagre uten å publisere");
 
-        await page.GetByText("Lagret.").WaitForAsync();
+        await page.GetByText("Utkastet er lagret.").WaitForAsync();
         Assert.Equal("Kl. 11.", await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).InnerTextAsync());
     }
 

@@ -13,15 +13,15 @@ internal static class AccountHelp
     {
         public ImmutableArray<HelpTopic> HelpWithAccount =>
         [
-            new(words["Slippe å be om en ny lenke", "Sleppe å be om ei ny lenke", "Avoid asking for a new link"],
+            new(words["Slippe å be om en ny lenke", "Sleppe å be om ei ny lenke", "Sign in without asking for a link"],
                 words[
                     $"Velg **{words.MakePasskey}**. Neste gang logger du inn med fingeravtrykk, ansikt eller skjermlås.",
                     $"Vel **{words.MakePasskey}**. Neste gong loggar du inn med fingeravtrykk, ansikt eller skjermlås.",
-                    $"Choose **{words.MakePasskey}**. Next time you sign in with your fingerprint, face or screen lock."],
+                    $"Choose **{words.MakePasskey}**. From then on, you can sign in with your fingerprint, face or screen lock."],
                 words[
                     "Adressen til skrivebordet er nettstedets adresse med **/desk** bak.",
                     "Adressa til skrivebordet er adressa til nettstaden med **/desk** bak.",
-                    "The address of the desk is the site’s address followed by **/desk**."]),
+                    "To reach the desk, add **/desk** to the site’s address."]),
             new(words.SignInWithMail,
                 words[
                     $"Sender nettstedet e-post, trykker du på **{words.SetSignInAddress}** innen 12 timer etter at du logget inn.",
@@ -31,19 +31,19 @@ internal static class AccountHelp
                 words[
                     $"Senere velger du **{words.MailMeALink}** når du skal logge inn, også på en annen enhet.",
                     $"Seinare vel du **{words.MailMeALink}** når du skal logge inn, òg på ei anna eining.",
-                    $"Later, choose **{words.MailMeALink}** when you sign in, also on another device."]),
+                    $"You can then choose **{words.MailMeALink}** to sign in on any device."]),
             new(words[
                 "Logge ut en telefon du har mistet",
                 "Logge ut ein telefon du har mista",
-                "Sign out of a phone that you have lost"],
+                "Sign out of a lost phone"],
                 words[
                     $"Finn den i lista, og trykk på **{words.SignOutThere}**.",
                     $"Finn han i lista, og trykk på **{words.SignOutThere}**.",
-                    $"Find it in the list, and press **{words.SignOutThere}**."],
+                    $"Find it in the list and press **{words.SignOutThere}**."],
                 words[
                     "Får telefonen innloggingslenkene dine på e-post? Bytt da passordet til e-posten først.",
                     "Får telefonen innloggingslenkene dine på e-post? Byt då passordet til e-posten først.",
-                    "If the phone gets your sign-in links by e-mail, change your e-mail password first."]),
+                    "If the phone receives your sign-in e-mails, change your e-mail password first."]),
             new(words.SomebodyElseInside,
                 words[
                     $"Velg **{words.SignOutEverywhere}**. En leder kan også gjøre det for deg, under **{words.Colleagues}**.",

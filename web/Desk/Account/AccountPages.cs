@@ -4,7 +4,6 @@ using NetworkBackend.Persons;
 using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Account;
@@ -72,7 +71,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
         );
         var chosen = await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
         return chosen.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Account, SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Account, AccountMessages.NotificationsSaved)
             : await Show(request.WithError(chosen.Refusal), cancellation);
     }
 
@@ -103,7 +102,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             : null;
         return ended is { Succeeded: false, Refusal: var refusal }
             ? await Show(request.WithError(refusal), cancellation)
-            : DeskResponse.Redirect(request.Context.Links.Account, SharedMessages.Saved);
+            : DeskResponse.Redirect(request.Context.Links.Account, AccountMessages.SignInRevoked);
     }
 
     /// <summary>

@@ -107,7 +107,8 @@ internal sealed class CentreForm : Form
             refusal = (await grain.Put(command, hours, cancellation)).Refusal;
         }
 
-        return refusal is null ? DeskResponse.Redirect(request.Path, SharedMessages.Saved) : refusal;
+        var done = model.ShowsHoursFirst ? OpenDoorsMessages.HoursSaved : ProfileMessages.DetailsSaved;
+        return refusal is null ? DeskResponse.Redirect(request.Path, done) : refusal;
     }
 
     private static async Task<Refusal?> SaveProfile(

@@ -13,15 +13,15 @@ internal static class ProfileHelp
             new(words[
                 "Rette det som står om senteret",
                 "Rette det som står om senteret",
-                "Correct what it says about the centre"],
+                "Edit your centre’s details"],
                 words[
                     "Her står telefon, adresse og hva dere gjør. Folk ser det på senterets side.",
                     "Her står telefon, adresse og kva de gjer. Folk ser det på sida til senteret.",
-                    "This has your phone number, your address and what you do. People see it on the centre’s page."],
+                    "Your phone number, address and description appear on your centre’s public page."],
                 words[
                     "Telefonnummeret er viktigst: Mange ringer før de tør å komme.",
                     "Telefonnummeret er viktigast: Mange ringjer før dei tør å kome.",
-                    "The phone number matters most: many people ring before they dare to come."]),
+                    "The phone number matters most, because many people call before they feel ready to visit."]),
         ];
     }
 }

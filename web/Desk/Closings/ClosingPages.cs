@@ -5,7 +5,6 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.PersonalData;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -148,7 +147,7 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
         return done.Succeeded
             ? DeskResponse.Redirect(
                 here,
-                answer == ClosingButtons.GoAhead ? OfferingMessages.GoesAhead : SharedMessages.Saved
+                answer == ClosingButtons.GoAhead ? OfferingMessages.GoesAhead : OfferingMessages.FollowsClosing
             )
             : await renderer.RenderDeskPage<ClosingPage>(request.Context.WithError(done.Refusal), closing);
     }

@@ -14,33 +14,33 @@ internal static class ColleagueHelp
                 words[
                     $"En leder skriver navnet under **{words.AddColleague}**, og gir lenken eller koden videre.",
                     $"Ein leiar skriv namnet under **{words.AddColleague}**, og gir lenka eller koden vidare.",
-                    $"A leader enters the name under **{words.AddColleague}**, and passes on the link or the code."],
+                    $"A leader enters their name under **{words.AddColleague}**, then gives them the link or QR code."],
                 words[
                     "Lenken kan brukes én gang, og må brukes innen en uke.",
                     "Lenka kan brukast éin gong, og må brukast innan ei veke.",
-                    "The link works once, and must be used within a week."]),
-            new(words["Hjelpe en som ikke kommer inn", "Hjelpe ein som ikkje kjem inn", "Help someone who cannot get in"],
+                    "The link can be used once and expires after a week."]),
+            new(words["Hjelpe en som ikke kommer inn", "Hjelpe ein som ikkje kjem inn", "Help someone who cannot sign in"],
                 words[
                     $"Velg **{words.Change}** ved navnet, og så **{words.NewLink}**.",
                     $"Vel **{words.Change}** ved namnet, og så **{words.NewLink}**.",
-                    $"Choose **{words.Change}** by their name, and then **{words.NewLink}**."],
+                    $"Choose **{words.Change}** next to their name, then **{words.NewLink}**."],
                 words[
                     "Er det den siste lederen? Da lager den som driver nettstedet, en ny lenke.",
                     "Er det den siste leiaren? Då lagar den som driv nettstaden, ei ny lenke.",
-                    "Is it the last leader? Then the person who runs the site makes a new link."]),
+                    "If your only leader is locked out, ask the site’s operator for a new link."]),
             new(words["Velge hva kolleger kan gjøre", "Velje kva kollegaer kan gjere", "Choose what colleagues can do"],
                 words[
                     $"**{words.RoleLabel(Role.Reader)}**: ser også utkast.",
                     $"**{words.RoleLabel(Role.Reader)}**: ser òg utkast.",
-                    $"**{words.RoleLabel(Role.Reader)}**: also sees drafts."],
+                    $"**{words.RoleLabel(Role.Reader)}**: sees drafts as well as published content."],
                 words[
                     $"**{words.RoleLabel(Role.Editor)}**: publiserer også, og svarer andre sentre.",
                     $"**{words.RoleLabel(Role.Editor)}**: publiserer òg, og svarer andre senter.",
-                    $"**{words.RoleLabel(Role.Editor)}**: also publishes, and replies to other centres."],
+                    $"**{words.RoleLabel(Role.Editor)}**: publishes, and answers invitations from other centres."],
                 words[
                     $"**{words.RoleLabel(Role.Leader)}**, og signere høringssvar.",
                     $"**{words.RoleLabel(Role.Leader)}**, og signere høyringssvar.",
-                    $"**{words.RoleLabel(Role.Leader)}**, and sign joint responses."]),
+                    $"**{words.RoleLabel(Role.Leader)}** and sign joint responses."]),
         ];
     }
 }

@@ -3,7 +3,6 @@ using NetworkBackend.Keys;
 using NetworkBackend.Persons;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -142,7 +141,8 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
                 );
         if (changed.Succeeded)
         {
-            return DeskResponse.Redirect(request.Context.Links.Colleagues, SharedMessages.Saved);
+            var done = role == Role.None ? ColleagueMessages.Removed : ColleagueMessages.RoleChanged;
+            return DeskResponse.Redirect(request.Context.Links.Colleagues, done);
         }
 
         var refused = request.Context.Words.RefusalOfRole(changed.Refusal) is { } text

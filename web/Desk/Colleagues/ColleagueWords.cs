@@ -15,39 +15,39 @@ internal static class ColleagueWords
         public string RegisterAnew => words[
             "Jobber kollegaen også på et annet senter? Legg til kollegaen her likevel.",
             "Jobbar kollegaen òg på eit anna senter? Legg til kollegaen her likevel.",
-            "Does your colleague also work at another centre? Add them here anyway."];
+            "Add your colleague here even if they already work at another centre."];
         public string OperatorRaises => words[
             "Skal denne kollegaen kunne gjøre mer? Be den driftsansvarlige om det, eller fjern kollegaen og legg til på nytt.",
             "Skal denne kollegaen kunne gjere meir? Be den driftsansvarlege om det, eller fjern kollegaen og legg til på nytt.",
-            "Should this colleague be able to do more? Ask the operator, or remove the colleague and add them again."];
+            "To give this colleague more access, ask the operator, or remove them and add them again."];
         public string RemovingMeans => words[
             "Da blir kollegaen logget ut med en gang og kommer ikke inn igjen. Det kollegaen har skrevet, blir stående.",
             "Då blir kollegaen logga ut med ein gong og kjem ikkje inn att. Det kollegaen har skrive, blir ståande.",
-            "They are signed out at once and cannot get back in. What they have written stays."];
+            "They will be signed out immediately and lose their access. Anything they have written will be kept."];
         public string Colleagues => words["Kolleger", "Kollegaer", "Colleagues"];
-        public string Change => words["Endre", "Endre", "Change"];
-        public string AddColleague => words["Ny kollega", "Ny kollega", "New colleague"];
+        public string Change => words["Endre", "Endre", "Manage"];
+        public string AddColleague => words["Ny kollega", "Ny kollega", "Add a colleague"];
         public string WhatMayTheyDo => words[
             "Hva skal kollegaen kunne gjøre?", "Kva skal kollegaen kunne gjere?", "What should they be able to do?"];
-        public string MakeLink => words["Lag lenke", "Lag lenke", "Make a link"];
+        public string MakeLink => words["Lag lenke", "Lag lenke", "Create link"];
         public string NewLink => words["Ny lenke", "Ny lenke", "New link"];
         public string OnlyOnThisMachine => words[
             "Lenken virker bare på denne maskinen, fordi du har åpnet nettstedet som localhost. Åpne det på adressen som andre bruker, og lag en ny lenke der.",
             "Lenka verkar berre på denne maskina, fordi du har opna nettstaden som localhost. Opne han på adressa som andre bruker, og lag ei ny lenke der.",
-            "The link works only on this computer, because you opened the site as localhost. Open it at the address "
-            + "that others use, and make a new link there."];
-        public string RemoveColleague => words["Fjern fra senteret", "Fjern frå senteret", "Remove from the centre"];
+            "This link will only work on this computer, because you opened the site as localhost. Open the site "
+            + "at its public address and create a new link there."];
+        public string RemoveColleague => words["Fjern fra senteret", "Fjern frå senteret", "Remove colleague"];
         public string HandItOver => words[
             "Kollegaen åpner lenken på sin egen telefon eller datamaskin, eller skanner koden.",
             "Kollegaen opnar lenka på sin eigen telefon eller datamaskin, eller skannar koden.",
-            "Your colleague opens the link on their own phone or computer, or scans the code."];
+            "Ask your colleague to open the link on their own phone or computer, or to scan the QR code."];
         public string LinkLasts => words[
             "Lenken kan brukes én gang, og må brukes innen en uke.",
             "Lenka kan brukast éin gong, og må brukast innan ei veke.",
-            "The link works once, and must be used within a week."];
-        public string QrCode => words["Koden til lenken", "Koden til lenka", "QR code of the link"];
-        public string SendAsText => words["Send som SMS", "Send som SMS", "Send as SMS"];
-        public string SendAsMail => words["Send på e-post", "Send på e-post", "Send by e-mail"];
+            "The link can be used once and expires after a week."];
+        public string QrCode => words["Koden til lenken", "Koden til lenka", "QR code for the link"];
+        public string SendAsText => words["Send som SMS", "Send som SMS", "Send SMS"];
+        public string SendAsMail => words["Send på e-post", "Send på e-post", "Send e-mail"];
         public string LinkLabel => words["Innloggingslenke", "Innloggingslenke", "Sign-in link"];
 
         public string RemoveQuestion(string name) => words[$"Fjern {name}?", $"Fjern {name}?", $"Remove {name}?"];
@@ -70,14 +70,14 @@ internal static class ColleagueWords
         /// <summary>The label of the button that grants a role.</summary>
         public string GrantRoleLabel(Role role) => role switch
         {
-            Role.Reader => words["Kan bare lese", "Kan berre lese", "Can only read"],
-            Role.Editor => words["Kan skrive", "Kan skrive", "Can write"],
-            Role.Leader => words["Gjør til leder", "Gjer til leiar", "Make a leader"],
+            Role.Reader => words["Kan bare lese", "Kan berre lese", "Make read-only"],
+            Role.Editor => words["Kan skrive", "Kan skrive", "Make editor"],
+            Role.Leader => words["Gjør til leder", "Gjer til leiar", "Make leader"],
             _ => "",
         };
 
         public string SignInLinkTitle(string name) => $"{words["Lenke til", "Lenke til", "Link for"]} {name}";
 
-        public string SignInTo(string name) => $"{words["Logg inn hos", "Logg inn hos", "Sign in at"]} {name}:";
+        public string SignInTo(string name) => $"{words["Logg inn hos", "Logg inn hos", "Sign in to"]} {name}:";
     }
 }

@@ -12,6 +12,6 @@ internal static class HelpWords
         public string HelpLead => words[
             $"Hva vil du gjøre? Sidene som ikke står øverst, finner du under «{words.More}».",
             $"Kva vil du gjere? Sidene som ikkje står øvst, finn du under «{words.More}».",
-            $"What would you like to do? Pages that are not at the top are under ‘{words.More}’."];
+            $"What would you like to do? If a page is not in the main menu, look under ‘{words.More}’."];
     }
 }

@@ -3,7 +3,6 @@ using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Pictures;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Networks;
 
@@ -75,6 +74,6 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
         }
 
         var saved = await grains.Member(member).Put(edit.Command, profile, cancellation);
-        return saved.Select(_ => DeskResponse.Redirect(edit.MergedRequest.Path, SharedMessages.Saved));
+        return saved.Select(_ => DeskResponse.Redirect(edit.MergedRequest.Path, ProfileMessages.DetailsSaved));
     }
 }

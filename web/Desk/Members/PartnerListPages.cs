@@ -1,8 +1,8 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.SignUps;
 using NetworkBackend.Web.Desk.Versions;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Members;
@@ -67,11 +67,13 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             Person: null,
             details
         );
-        var outcome = RegistrationId.TryFrom(request.ReadText("meld-av"), out var leaving)
+        var isCancelling = RegistrationId.TryFrom(request.ReadText("meld-av"), out var leaving);
+        var done = isCancelling ? SignUpMessages.ParticipantCancelled : SignUpMessages.ParticipantAdded;
+        var outcome = isCancelling
             ? await activity.Cancel(request.CreateCommand(), leaving, cancellation)
             : await activity.Enter(request.CreateCommand(), entered, cancellation);
         return outcome.Succeeded
-            ? DeskResponse.Redirect(request.Path, SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Path, done)
             : await renderer.RenderDeskPage<PartnerListPage>(request.Context.WithError(outcome.Refusal), model);
     }
 }

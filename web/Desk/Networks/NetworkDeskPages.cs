@@ -234,8 +234,18 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             ),
             _ => request.Context.Words.UnknownButton,
         };
+        var isOwn = member == request.Organisation;
+        var done = request.PressedButton switch
+        {
+            MembershipButtons.Accept => isOwn ? NetworkMessages.Joined : NetworkMessages.MemberAdded,
+            MembershipButtons.End => isOwn ? NetworkMessages.Left : NetworkMessages.MemberRemoved,
+            MembershipButtons.Apply => NetworkMessages.Applied,
+            MembershipButtons.RecordYes => NetworkMessages.AcceptanceRecorded,
+            MembershipButtons.TakeBackYes => NetworkMessages.AcceptanceUndone,
+            _ => NetworkMessages.MembersSaved,
+        };
         return outcome.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Network(id), SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Network(id), done)
             : await ShowNetwork(request.WithError(outcome.Refusal), id, cancellation);
     }
 }

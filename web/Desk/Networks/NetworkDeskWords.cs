@@ -12,15 +12,15 @@ internal static class NetworkDeskWords
     extension(DeskWords words)
     {
         public string StartNetwork => words["Start et nettverk", "Start eit nettverk", "Start a network"];
-        public string StartAndInvite => words["Start nettverket", "Start nettverket", "Start the network"];
+        public string StartAndInvite => words["Start nettverket", "Start nettverket", "Start network"];
         public string YouWillCoordinate => words[
             "Dere blir koordinator, og nettverket får en side på nettstedet.",
             "De blir koordinator, og nettverket får ei side på nettstaden.",
-            "You become its coordinator, and the network gets a page on the site."];
+            "You will be its coordinator, and it will have its own page on the site."];
         public string InNoNetwork => words[
             "Dere er ikke med i noe nettverk ennå.",
             "De er ikkje med i noko nettverk enno.",
-            "You are not in any network yet."];
+            "You have not joined any networks yet."];
         public string OtherNetworks => words["Andre nettverk", "Andre nettverk", "Other networks"];
         public string EditNetwork => words[
             "Rett formål, mål og kontakt",
@@ -30,68 +30,68 @@ internal static class NetworkDeskWords
             "Hva er nettverket til for?",
             "Kva er nettverket til for?",
             "What is the network for?"];
-        public string KindOfNetwork => words["Hva slags nettverk?", "Kva slags nettverk?", "What kind of network?"];
+        public string KindOfNetwork => words["Hva slags nettverk?", "Kva slags nettverk?", "Type of network"];
         public string GoalsAndContact => words["Mål og kontakt", "Mål og kontakt", "Goals and contact"];
         public string NetworkPeriod => words[
             "Periode. Et læringsnettverk må ha en siste dag",
             "Periode. Eit læringsnettverk må ha ein siste dag",
-            "Period. A learning network needs a last day"];
-        public string NetworkBegins => words["Første dag", "Første dag", "First day"];
-        public string NetworkEnds => words["Siste dag", "Siste dag", "Last day"];
+            "Dates (a learning network needs an end date)"];
+        public string NetworkBegins => words["Første dag", "Første dag", "Start date"];
+        public string NetworkEnds => words["Siste dag", "Siste dag", "End date"];
         public string ChooseDayOrNone => words[
             "Velg en dato, eller la feltet stå tomt.",
             "Vel ein dato, eller lat feltet stå tomt.",
-            "Choose a date, or leave the field empty."];
+            "Choose a date or leave it blank."];
         public string WhomToContact => words[
             "Hvem kan folk kontakte?",
             "Kven kan folk kontakte?",
-            "Whom can people contact?"];
+            "Who can people contact?"];
         public string LetMembersPublish => words[
             "Også de som ikke er sentre, kan legge ut saker og aktiviteter",
             "Også dei som ikkje er senter, kan leggje ut saker og aktivitetar",
-            "Members that are not centres may also post updates and activities"];
+            "Let members other than centres post updates and activities"];
         public string WhomToInvite => words[
             "Hvem vil dere invitere?",
             "Kven vil de invitere?",
-            "Whom do you want to invite?"];
-        public string InviteMore => words["Inviter flere", "Inviter fleire", "Invite more"];
-        public string SendInvitations => words["Inviter", "Inviter", "Invite"];
+            "Who would you like to invite?"];
+        public string InviteMore => words["Inviter flere", "Inviter fleire", "Invite members"];
+        public string SendInvitations => words["Inviter", "Inviter", "Send invitations"];
         public string OperatorAddsOrganisations => words[
             "Mangler noen? Den som drifter, legger til nye organisasjoner.",
             "Manglar nokon? Den som driftar, legg til nye organisasjonar.",
-            "Is someone missing? The operator adds new organisations."];
-        public string JoinNetwork => words["Ja, vi blir med", "Ja, vi blir med", "Yes, we will join"];
+            "If an organisation is missing, ask the operator to add it."];
+        public string JoinNetwork => words["Ja, vi blir med", "Ja, vi blir med", "Join network"];
         public string ApplyToJoin => words["Søk om å bli med", "Søk om å bli med", "Apply to join"];
-        public string WithdrawApplication => words["Trekk søknaden", "Trekk søknaden", "Withdraw the application"];
+        public string WithdrawApplication => words["Trekk søknaden", "Trekk søknaden", "Withdraw application"];
         public string WithdrawInvitation => words[
             "Trekk invitasjonen",
             "Trekk invitasjonen",
-            "Withdraw the invitation"];
-        public string AdmitApplicant => words["Ta dem med", "Ta dei med", "Let them join"];
+            "Withdraw invitation"];
+        public string AdmitApplicant => words["Ta dem med", "Ta dei med", "Approve"];
         public string InvitedWithoutStaff => words[
-            "Inviterte som ikke logger inn", "Inviterte som ikkje loggar inn", "Invited organisations that do not sign in"];
+            "Inviterte som ikke logger inn", "Inviterte som ikkje loggar inn", "Invited organisations with no account"];
         public string RecordingYesMeans => words[
             "Spør dem, og trykk når de har sagt ja. Da viser nettstedet at de er med «ifølge koordinatoren». De får ingen tilgang.",
             "Spør dei, og trykk når dei har sagt ja. Då viser nettstaden at dei er med «ifølgje koordinatoren». Dei får ingen tilgang.",
-            "Ask them, and press when they have said yes. The site then lists them ‘according to the coordinator’. They get no access."];
-        public string HasAcceptedInvitation(string name) => words[$"{name} har sagt ja", $"{name} har sagt ja", $"{name} has said yes"];
-        public string TakeBackYes => words["Ta tilbake svaret", "Ta tilbake svaret", "Take back the answer"];
+            "Ask them directly, and record it here when they accept. The site will list them ‘according to the coordinator’. This does not give them access."];
+        public string HasAcceptedInvitation(string name) => words[$"{name} har sagt ja", $"{name} har sagt ja", $"{name} has accepted"];
+        public string TakeBackYes => words["Ta tilbake svaret", "Ta tilbake svaret", "Undo acceptance"];
         public string DenyRecordedYes => words[
-            "Si nei, og fjern navnet for godt", "Sei nei, og fjern namnet for godt", "Say no, and remove the name for good"];
+            "Si nei, og fjern navnet for godt", "Sei nei, og fjern namnet for godt", "Decline and remove the name permanently"];
         public string CoordinatorNamesYou => words[
             "Koordinatoren har oppgitt at dere sa ja, så navnet deres står på nettverkets side. Sier en leder hos dere nei, fjerner vi det.",
             "Koordinatoren har oppgitt at de sa ja, så namnet dykkar står på sida til nettverket. Seier ein leiar hos dykk nei, fjernar vi det.",
-            "The coordinator has recorded your yes, so the network’s page names you. If your leader says no, we remove the name."];
-        public string LeaveNetwork => words["Gå ut av nettverket", "Gå ut av nettverket", "Leave the network"];
+            "The coordinator has recorded that you accepted, so you are listed on the network’s page. If your leader declines, we will remove your name."];
+        public string LeaveNetwork => words["Gå ut av nettverket", "Gå ut av nettverket", "Leave network"];
         public string LeavingNetworkMeans => words[
             "Det dere har lagt ut, blir stående. Dere kan ikke legge ut mer her, eller lese saker for medlemmer.",
             "Det de har lagt ut, blir ståande. De kan ikkje leggje ut meir her, eller lese saker for medlemmer.",
-            "What you have posted stays. You can no longer post here, or read news for members."];
+            "Your posts will stay, but you will no longer be able to post here or read members-only updates."];
         public string ConfirmLeaving => words["Ja, gå ut", "Ja, gå ut", "Yes, leave"];
         public string LeaderAnswers => words[
             "En leder hos dere svarer på dette.",
             "Ein leiar hos dykk svarar på dette.",
-            "One of your leaders answers this."];
+            "Only a leader can answer this."];
         public string InvitedAsLabel(string role) => words[
             $"Invitert som {role}",
             $"Invitert som {role}",
@@ -99,48 +99,48 @@ internal static class NetworkDeskWords
         public string AppliesAsLabel(string role) => words[
             $"Søker om å bli {role}",
             $"Søkjer om å bli {role}",
-            $"Applies to join as {role}"];
+            $"Applying as {role}"];
         public string ChangeRoleLabel(string role) => words[$"Gjør til {role}", $"Gjer til {role}", $"Make {role}"];
-        public string HasLeftOrDeclined => words["Ikke med", "Ikkje med", "Not taking part"];
-        public string NewsInNetwork => words["Saker i nettverket", "Saker i nettverket", "Updates in the network"];
+        public string HasLeftOrDeclined => words["Ikke med", "Ikkje med", "Not a member"];
+        public string NewsInNetwork => words["Saker i nettverket", "Saker i nettverket", "Network updates"];
         public string NothingPosted => words[
             "Ingen har lagt ut noe her ennå.",
             "Ingen har lagt ut noko her enno.",
-            "Nobody has posted anything here yet."];
+            "Nothing has been posted here yet."];
         public string MembersOnly => words["Bare for medlemmer", "Berre for medlemmer", "Members only"];
         public string OnlyForMembers => words[
             "Bare for dem som er med i nettverket",
             "Berre for dei som er med i nettverket",
-            "Only for those who are in the network"];
+            "Network members only"];
         public string MembersSeeIt => words[
             "Saker som bare er for medlemmer, vises ikke på nettstedet.",
             "Saker som berre er for medlemmer, blir ikkje viste på nettstaden.",
-            "Updates for members only do not appear on the site."];
+            "Members-only updates do not appear on the site."];
         public string CentresPostHere => words[
             "Her legger bare sentrene ut. Koordinatoren kan åpne for alle som er med.",
             "Her legg berre sentera ut. Koordinatoren kan opne for alle som er med.",
-            "Only centres post here. The coordinator can let all members post."];
+            "Only centres can post here, unless the coordinator opens it to all members."];
         public string NeedsOpenNetwork => words[
             "For å legge ut noe selv må dere være med i et nettverk som åpner for det. Spør koordinatoren.",
             "For å leggje ut noko sjølve må de vere med i eit nettverk som opnar for det. Spør koordinatoren.",
-            "To post under your own name, you must be in a network that allows it. Ask its coordinator."];
+            "To post under your own name, you need to be in a network that lets members post. Ask your network’s coordinator."];
         public string AlsoShowNationallyLabel(string name) => words[
             $"Vis hos {name} hvis dere spør andre sentre, og alle sentrene er med der",
             $"Vis hos {name} om de spør andre senter, og alle sentera er med der",
-            $"Show in {name} if you ask other centres, and all of these belong to it"];
+            $"Show in {name} if you invite other centres and they are all members"];
         public string TakeOut => words["Ta ut", "Ta ut", "Remove"];
         public string TakeOutOfNetwork => words[
             "Ta ut av nettverket",
             "Ta ut av nettverket",
-            "Remove from the network"];
+            "Remove from network"];
         public string WhyTakeOut => words[
             "Hvorfor? Bare de som la det ut, ser svaret.",
             "Kvifor? Berre dei som la det ut, ser svaret.",
-            "Why? Only those who posted it see your answer."];
+            "Reason (shown only to the organisation that posted it)"];
         public string TakingOutMeans => words[
             "Dette kan ikke angres. En sak fra et medlem, eller bare for medlemmer, trekkes tilbake hvis den ikke har flere nettverk.",
             "Dette kan ikkje angrast. Ei sak frå ein medlem, eller berre for medlemmer, blir trekt tilbake om ho ikkje har fleire nettverk.",
-            "This cannot be undone. An update by a member, or for members only, is withdrawn if it has no other network."];
+            "This cannot be undone. If the update is members-only or was posted by a member, and is in no other network, it will be withdrawn."];
         public string RemovedByCoordinatorNotice(string name) => words[
             $"Koordinatoren har tatt dette ut av {name}.",
             $"Koordinatoren har teke dette ut av {name}.",
@@ -157,27 +157,27 @@ internal static class NetworkDeskWords
         public string StopOrganising => words[
             "Vi er ikke med likevel",
             "Vi er ikkje med likevel",
-            "We are not taking part after all"];
+            "Stop co-organising"];
         public string OurParticipants => words[
             "De dere har meldt på",
             "Dei de har meldt på",
-            "Those you have signed up"];
+            "Your participants"];
         public string OnlyOurParticipants => words[
             "Dere ser bare dem dere selv har meldt på.",
             "De ser berre dei de sjølve har meldt på.",
-            "You see only those whom you have signed up yourselves."];
+            "You can only see the people you have signed up."];
         public string SignThemUp => words["Meld på", "Meld på", "Sign up"];
-        public string SignThemOff => words["Meld av", "Meld av", "Cancel the sign-up"];
-        public string TheyHaveASeat => words["Har plass", "Har plass", "Has a seat"];
-        public string TheyWait => words["Venter på plass", "Ventar på plass", "Waiting for a seat"];
+        public string SignThemOff => words["Meld av", "Meld av", "Cancel sign-up"];
+        public string TheyHaveASeat => words["Har plass", "Har plass", "Has a place"];
+        public string TheyWait => words["Venter på plass", "Ventar på plass", "On the waiting list"];
         public string TakingOutKeepsPage => words[
             "Dette kan ikke angres. Siden blir stående, men vises ikke lenger hos nettverket.",
             "Dette kan ikkje angrast. Sida blir ståande, men viser ikkje lenger hos nettverket.",
-            "This cannot be undone. The page stays, but the network no longer shows it."];
+            "This cannot be undone. The page will stay, but will no longer appear in the network."];
         public string AcknowledgeRemoval => words[
             "Greit, slett begrunnelsen",
             "Greitt, slett grunngivinga",
-            "Noted, erase the reason"];
+            "Dismiss and erase reason"];
         public string FindNetworks => words[
             "Bli med i et nettverk, eller start et",
             "Bli med i eit nettverk, eller start eit",
@@ -189,7 +189,7 @@ internal static class NetworkDeskWords
         public string TelephoneForActivities => words[
             "Telefon for spørsmål om aktivitetene deres",
             "Telefon for spørsmål om aktivitetane dykkar",
-            "Phone for questions about your activities"];
+            "Phone number for activity enquiries"];
         public string TakingOutActivityMeans => words[
             "Dette kan ikke angres. Aktiviteten beholder siden sin og de påmeldte.",
             "Dette kan ikkje angrast. Aktiviteten held på sida si og dei påmelde.",
@@ -198,11 +198,11 @@ internal static class NetworkDeskWords
         public string ContactsAndReach => words[
             "Recoverykontakter, og hvordan folk når dem",
             "Recoverykontaktar, og korleis folk når dei",
-            "Recovery contacts, and how people reach them"];
+            "Recovery contacts and how to reach them"];
         public string ProfileIsPublic => words[
             "Alle kan lese dette, så spør dem du nevner. Det du tar bort, slettes for godt når du lagrer.",
             "Alle kan lese dette, så spør dei du nemner. Det du tek bort, blir sletta for godt når du lagrar.",
-            "Everyone can read this, so ask those whom you name. What you remove is erased for good when you save."];
+            "This is public, so ask people before you name them. Anything you remove is erased permanently when you save."];
     }
 
     /// <summary>The state and role of a membership, in a few words.</summary>

@@ -143,7 +143,9 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         }
 
         var saved = await grains.Network(model.StoredNetwork.Id).Put(edit.Command, profile, cancellation);
-        return saved.Select(it => DeskResponse.Redirect(request.Context.Links.Network(it.Id), SharedMessages.Saved));
+        return saved.Select(it =>
+            DeskResponse.Redirect(request.Context.Links.Network(it.Id), NetworkMessages.DetailsSaved)
+        );
 
         bool IsUnreadable(string name) => request.ReadLine(name).Length > 0 && ReadDate(request, name) is null;
     }

@@ -14,61 +14,61 @@ internal static class NetworkHelp
                 words[
                     "En invitasjon står blant oppgavene. En leder svarer ja eller nei.",
                     "Ein invitasjon står blant oppgåvene. Ein leiar svarar ja eller nei.",
-                    "An invitation appears among your tasks. A leader says yes or no."],
+                    "Invitations appear in your tasks, where a leader can accept or decline them."],
                 words[
                     "En leder kan også trykke *Søk om å bli med*. Da svarer koordinatoren.",
                     "Ein leiar kan òg trykkje *Søk om å bli med*. Då svarar koordinatoren.",
-                    "A leader can also press *Apply to join*. The coordinator then answers."]),
+                    "A leader can also press *Apply to join* and wait for the coordinator’s approval."]),
             new(
                 words["Legge ut noe i et nettverk", "Leggje ut noko i eit nettverk", "Post in a network"],
                 words[
                     "Åpne nettverket og begynn der, så er det valgt for deg.",
                     "Opne nettverket og byrj der, så er det valt for deg.",
-                    "Open the network and begin there, and it is chosen for you."],
+                    "Start from the network’s page, and the network is selected for you."],
                 words[
                     "En sak kan være bare for dem som er med. De leser den her, under nettverket.",
                     "Ei sak kan vere berre for dei som er med. Dei les ho her, under nettverket.",
-                    "An update can be for members only. They read it here, under the network."],
+                    "You can make an update members-only. Members read it on the network’s page at the desk."],
                 words[
                     "Det en kommune eller forening legger ut, vises hos den og nettverket. Forsiden viser det når et senter står bak.",
                     "Det ein kommune eller ei foreining legg ut, viser hos dei og nettverket. Framsida viser det når eit senter står bak.",
-                    "A member’s post appears on its own page and the network’s. The front page shows it when a centre stands behind it."]),
+                    "A member’s post appears on its own page and the network’s. It reaches the front page once a centre co-publishes it."]),
             new(
-                words["Arrangere sammen med en kommune eller forening", "Arrangere saman med ein kommune eller ei foreining", "Organise with a member"],
+                words["Arrangere sammen med en kommune eller forening", "Arrangere saman med ein kommune eller ei foreining", "Co-organise with a member"],
                 words[
                     "Kryss av for dem i skjemaet for aktiviteten. De står som arrangør først når de har sagt ja.",
                     "Kryss av for dei i skjemaet for aktiviteten. Dei står som arrangør først når dei har sagt ja.",
-                    "Tick them in the activity’s form. They are named as an organiser only after they say yes."],
+                    "Tick them on the activity form. They are only listed as an organiser once they accept."],
                 words[
                     "De ser bare dem de selv har meldt på. På sine egne aktiviteter ser de alle.",
                     "Dei ser berre dei som dei sjølve har meldt på. På sine eigne aktivitetar ser dei alle.",
-                    "They see only those whom they signed up. At their own activities, they see everyone."]),
+                    "They only see the people they signed up, unless it is their own activity."]),
             new(
                 words["Starte og drive et nettverk", "Starte og drive eit nettverk", "Start and run a network"],
                 words[
                     "En leder trykker *Start et nettverk*, og krysser av for dem som skal inviteres.",
                     "Ein leiar trykkjer *Start eit nettverk*, og kryssar av for dei som skal inviterast.",
-                    "A leader presses *Start a network*, and ticks those to invite."],
+                    "A leader presses *Start a network* and ticks the organisations to invite."],
                 words[
                     "Kommuner og foreninger kan først legge ut noe selv når dere åpner for det under *Rett formål, mål og kontakt*. Koordinatoren kan alltid.",
                     "Kommunar og foreiningar kan først leggje ut noko sjølve når de opnar for det under *Rett føremål, mål og kontakt*. Koordinatoren kan alltid.",
-                    "Members that are not centres can post only when you allow it under *Edit purpose, goals and contact*. The coordinator always can."],
+                    "Members other than centres can only post if you allow it under *Edit purpose, goals and contact*. The coordinator can always post."],
                 words[
                     "Søknader står blant oppgavene. Mangler en organisasjon i lista, ber du den som drifter, om å legge den til.",
                     "Søknader står blant oppgåvene. Manglar ein organisasjon i lista, ber du den som driftar, om å leggje han til.",
-                    "Applications appear among your tasks. If an organisation is not in the list, ask the operator to add it."],
+                    "Applications appear in your tasks. If an organisation is not listed, ask the operator to add it."],
                 words[
                     "Trykk på et medlem for å endre rollen eller melde det ut. Den siste koordinatoren kan ikke gå ut.",
                     "Trykk på ein medlem for å endre rolla eller melde han ut. Den siste koordinatoren kan ikkje gå ut.",
-                    "Press a member to change its role or end its membership. The last coordinator cannot leave."],
+                    "Select a member to change its role or end its membership. The last coordinator cannot leave."],
                 words[
                     "Trykk *Ta ut* ved noe som ikke hører hjemme i nettverket, og skriv hvorfor.",
                     "Trykk *Ta ut* ved noko som ikkje høyrer heime i nettverket, og skriv kvifor.",
-                    "Press *Remove* beside something that does not belong in the network, and say why."],
+                    "If something does not belong in the network, press *Remove* next to it and give a reason."],
                 words[
                     "Etter siste dag viser nettstedet en sluttrapport, og koordinatoren kan fortsatt skrive saker. Bare den som drifter, kan åpne nettverket igjen.",
                     "Etter siste dag viser nettstaden ein sluttrapport, og koordinatoren kan framleis skrive saker. Berre den som driftar, kan opne nettverket att.",
-                    "After the last day, the site shows a final report, and the coordinator can still post news. Only the operator can reopen the network."]),
+                    "After the end date, the site shows a final report and the coordinator can still post updates. Only the operator can reopen the network."]),
         ];
 
         public ImmutableArray<HelpTopic> HelpWithMemberProfile => [new(words.ContactsAndReach, words.ProfileIsPublic)];

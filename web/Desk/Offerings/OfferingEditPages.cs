@@ -66,7 +66,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             var corrected = await grains
                 .Offering(ended.Id)
                 .Correct(edit.Command, EndedOfferingForm.ReadEditedTexts(stored, request), cancellation);
-            return corrected.Select(_ => RedirectToOffering(request, SharedMessages.Saved));
+            return corrected.Select(_ => RedirectToOffering(request, OfferingMessages.ChangesSaved));
         }
 
         var publishes = wasDraft && request.PressedButton == OfferingButtons.Publish;
@@ -80,7 +80,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return DeskWords.InvalidInputRefusal(error!);
         }
 
-        var done = publishes ? OfferingMessages.Published : SharedMessages.Saved;
+        var savedMessage = wasDraft ? OfferingMessages.DraftSaved : OfferingMessages.ChangesSaved;
+        var done = publishes ? OfferingMessages.Published : savedMessage;
         if (stored.StoredOffering is not { } before)
         {
             var offering = grains.Offering(request.DeriveId<OfferingId>("off"));
@@ -206,7 +207,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var message = answer switch
         {
             OfferingDateButtons.Undo => OfferingMessages.Undone,
-            OfferingDateButtons.AsUsual => SharedMessages.Saved,
+            OfferingDateButtons.AsUsual => OfferingMessages.OpenAsUsual,
             OfferingDateButtons.ChangeTime => OfferingMessages.TimeChanged,
             OfferingDateButtons.GoAhead => OfferingMessages.GoesAhead,
             _ => OfferingMessages.DateCancelled,
@@ -227,7 +228,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             ? DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople)
             : await grains.Offering(saved.Id).CountDays(request.CreateCommand(), counts, cancellation);
         return done.Succeeded
-            ? RedirectToOffering(request, SharedMessages.Saved)
+            ? RedirectToOffering(request, OfferingMessages.AttendanceSaved)
             : await Show(request.WithError(done.Refusal), cancellation);
     }
 
@@ -261,8 +262,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             OfferingButtons.Pause => (OfferingState.Paused, OfferingMessages.Paused),
             OfferingButtons.Publish => (OfferingState.Published, OfferingMessages.Published),
             OfferingButtons.End => (OfferingState.Ended, OfferingMessages.Ended),
-            _ when request.PressedButton == DeskButtons.Erase => (saved.State, SharedMessages.Deleted),
-            _ => (saved.State, SharedMessages.Saved),
+            _ when request.PressedButton == DeskButtons.Erase => (saved.State, OfferingMessages.TextsErased),
+            _ => (saved.State, OfferingMessages.Unchanged),
         };
         if (request.HasField(PersonalDataQuestion.Correct))
         {

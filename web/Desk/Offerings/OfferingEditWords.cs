@@ -16,40 +16,40 @@ internal static class OfferingEditWords
         public string Offerings => words["Tilbud", "Tilbod", "Offerings"];
         public string NewOffering => words["Nytt tilbud", "Nytt tilbod", "New offering"];
         public string Drafts => words["Utkast", "Utkast", "Drafts"];
-        public string TakesABreak => words["Har pause", "Har pause", "On a break"];
+        public string TakesABreak => words["Har pause", "Har pause", "Paused"];
         public string HasEnded => words["Avsluttet", "Avslutta", "Ended"];
         public string OnRequest => words[
-            "Folk avtaler når det passer", "Folk avtalar når det passar", "People arrange a time that suits them"];
+            "Folk avtaler når det passer", "Folk avtalar når det passar", "By appointment"];
         public string CheckLastDay => words[
             "Skal det fortsette, så se på siste dag og årstallet.",
             "Skal det halde fram, så sjå på siste dag og årstalet.",
-            "If it is to continue, check its last day and the year."];
-        public string NextTime => words["Neste gang", "Neste gong", "Next time"];
-        public string LaterTimes => words["Senere", "Seinare", "Later"];
-        public string NextTimes => words["De neste gangene", "Dei neste gongene", "The next dates"];
+            "If it is still running, check its last date, including the year."];
+        public string NextTime => words["Neste gang", "Neste gong", "Next"];
+        public string LaterTimes => words["Senere", "Seinare", "Later dates"];
+        public string NextTimes => words["De neste gangene", "Dei neste gongene", "Upcoming dates"];
         public string Cancelled => words["Avlyst", "Avlyst", "Cancelled"];
         public string CancelThisTime => words["Avlys denne gangen", "Avlys denne gongen", "Cancel this date"];
         public string CancelOrMove => words[
-            "Avlys eller endre tiden", "Avlys eller endre tida", "Cancel or change the time"];
+            "Avlys eller endre tiden", "Avlys eller endre tida", "Cancel or change time"];
         public string CancelOn => words["Avlys", "Avlys", "Cancel for"];
         public string WhyOptional => words[
             "Hvorfor? Folk kan lese det. Du kan la det stå tomt.",
             "Kvifor? Folk kan lese det. Du kan la det stå tomt.",
-            "Why? People can read this. You can leave it empty."];
+            "Reason (optional, shown publicly)"];
         public string OtherTimeThen => words[
-            "Annen tid denne gangen", "Anna tid denne gongen", "Another time on this date"];
-        public string ChangeTime => words["Endre tiden", "Endre tida", "Change the time"];
+            "Annen tid denne gangen", "Anna tid denne gongen", "New time for this date"];
+        public string ChangeTime => words["Endre tiden", "Endre tida", "Change time"];
         public string LimitSeats => words[
             "Begrens plassene, og la folk melde seg på",
             "Avgrens plassane, og lat folk melde seg på",
-            "Limit the seats, and let people sign up"];
+            "Limit places and take sign-ups"];
         public string Undo => words["Angre", "Angre", "Undo"];
-        public string ExtraDate => words["En ekstra dag", "Ein ekstra dag", "An extra day"];
+        public string ExtraDate => words["En ekstra dag", "Ein ekstra dag", "Add an extra date"];
         public string HowManyCame => words["Hvor mange kom?", "Kor mange kom?", "How many came?"];
         public string AboutCounting => words[
             "Bare dere ser tallet for hver dag.",
             "Berre de ser talet for kvar dag.",
-            "Only you see the number for each day."];
+            "Only your centre can see the daily figures."];
         public string NotANumberOfPeople => words[
             "Skriv antallet som et tall, for eksempel 12.",
             "Skriv talet på folk som eit tal, til dømes 12.",
@@ -57,39 +57,39 @@ internal static class OfferingEditWords
         public string AttendanceInYear(int year, int visits, int days) => words[
             $"{year}: {visits} besøk på {days} {(days == 1 ? "dag" : "dager")} med telling.",
             $"{year}: {visits} besøk på {days} {(days == 1 ? "dag" : "dagar")} med teljing.",
-            $"{year}: {visits} {(visits == 1 ? "visit" : "visits")} on {days} counted {(days == 1 ? "day" : "days")}."];
+            $"{year}: {visits} {(visits == 1 ? "visit" : "visits")} over {days} recorded {(days == 1 ? "day" : "days")}."];
         public string WhatIsItCalled => words["Hva heter det?", "Kva heiter det?", "What is it called?"];
         public string TitleExample => words["Kafé for alle", "Kafé for alle", "Café for everyone"];
         public string WhenIsIt => words["Når er det?", "Når er det?", "When is it?"];
         public string WhatKind => words[
-            "Hva slags tilbud er det?", "Kva slags tilbod er det?", "What kind of offering is it?"];
+            "Hva slags tilbud er det?", "Kva slags tilbod er det?", "Type of offering"];
         public string KindFromTitle => words[
             "Velger du ingenting, går vi ut fra navnet.",
             "Vel du ingenting, går vi ut frå namnet.",
-            "If you choose nothing, we go by the name."];
-        public string WhatHappens => words["Hva skjer der?", "Kva skjer der?", "What happens there?"];
-        public string InAnotherLanguage => words["På et annet språk", "På eit anna språk", "In another language"];
+            "Leave this blank and we will choose a type based on the name."];
+        public string WhatHappens => words["Hva skjer der?", "Kva skjer der?", "What happens?"];
+        public string InAnotherLanguage => words["På et annet språk", "På eit anna språk", "Other languages"];
         public string AnotherTime => words[
-            "En dag til, med annen tid", "Ein dag til, med anna tid", "Another day, at a different time"];
+            "En dag til, med annen tid", "Ein dag til, med anna tid", "Add a day with different times"];
         public string NoFixedTimes => words[
             "Ingen faste tider. Folk avtaler når det passer.",
             "Ingen faste tider. Folk avtalar når det passar.",
-            "No regular times. People arrange a time that suits them."];
+            "No regular times (by appointment)"];
         public string FirstTimeOn => words[
             "Første gang, hvis det ikke har begynt",
             "Første gong, om det ikkje har byrja",
-            "First date, if it has not started"];
+            "First date, if it has not started yet"];
         public string LastTimeOn => words[
-            "Siste gang, hvis det slutter", "Siste gong, om det sluttar", "Last date, if it ends"];
-        public string AlsoOnHolidays => words["Også på helligdager", "Også på heilagdagar", "On public holidays too"];
+            "Siste gang, hvis det slutter", "Siste gong, om det sluttar", "Last date, if there is one"];
+        public string AlsoOnHolidays => words["Også på helligdager", "Også på heilagdagar", "Also runs on public holidays"];
         public string ForWhomIsIt => words["Hvem er det for?", "Kven er det for?", "Who is it for?"];
         public string ForEverybody => words[
-            "Uten kryss er det for alle.", "Utan kryss er det for alle.", "With nothing ticked, it is for everyone."];
+            "Uten kryss er det for alle.", "Utan kryss er det for alle.", "Leave blank if it is for everyone."];
         public string WhatItCosts => words[
-            "Pris. Tomt betyr gratis.", "Pris. Tomt tyder gratis.", "Price. Empty means free."];
+            "Pris. Tomt betyr gratis.", "Pris. Tomt tyder gratis.", "Price (leave blank if free)"];
         public string HowToCome => words["Hvordan kommer folk?", "Korleis kjem folk?", "How do people join?"];
         public string WhoAndHow => words[
-            "Hvem kan komme, og hvordan?", "Kven kan kome, og korleis?", "Who can come, and how?"];
+            "Hvem kan komme, og hvordan?", "Kven kan kome, og korleis?", "Who can come and how to join"];
         public string Free => words["Gratis", "Gratis", "Free"];
         public string ForAll => words["For alle", "For alle", "For everyone"];
         public string WhereIsIt => words["Hvor er det?", "Kvar er det?", "Where is it?"];
@@ -99,63 +99,63 @@ internal static class OfferingEditWords
         public string AddressOnContact => words[
             "Adressen får folk når de tar kontakt",
             "Adressa får folk når dei tek kontakt",
-            "People get the address when they get in touch"];
+            "Only give out the address when people get in touch"];
         public string EasyToUse => words["Tilgjengelighet", "Tilgjenge", "Accessibility"];
-        public string SpokenThere => words["Vi snakker også", "Vi snakkar også", "We also speak"];
+        public string SpokenThere => words["Vi snakker også", "Vi snakkar også", "Other languages spoken"];
         public string TheFirstTime => words[
             "Hva skjer første gang noen kommer?",
             "Kva skjer første gong nokon kjem?",
-            "What happens the first time someone comes?"];
+            "What can people expect on their first visit?"];
         public string TheFirstTimeExample => words[
-            "Kari møter deg i døra.", "Kari møter deg i døra.", "Kari meets you at the door."];
-        public string TakeABreak => words["Ta en pause", "Ta ein pause", "Take a break"];
-        public string PublishAgain => words["Publiser igjen", "Publiser igjen", "Publish again"];
-        public string EndForGood => words["Avslutt tilbudet", "Avslutt tilbodet", "End the offering"];
+            "Kari møter deg i døra.", "Kari møter deg i døra.", "Kari will meet you at the door."];
+        public string TakeABreak => words["Ta en pause", "Ta ein pause", "Pause offering"];
+        public string PublishAgain => words["Publiser igjen", "Publiser igjen", "Resume offering"];
+        public string EndForGood => words["Avslutt tilbudet", "Avslutt tilbodet", "End offering"];
         public string EndingMeans => words[
             "Tilbudet forsvinner fra nettsiden, og kan ikke startes igjen. Er det bare borte en stund, kan det heller ta en pause.",
             "Tilbodet forsvinn frå nettsida, og kan ikkje startast igjen. Er det berre borte ei stund, kan det heller ta ein pause.",
-            "The offering disappears from the site, and cannot be restarted. If it is only away for a while, it can take a break instead."];
+            "The offering will be removed from the site and cannot be restarted. If it is only stopping for a while, pause it instead."];
         public string EndedButCorrectable => words[
             "Du kan rette tekstene. Det som sto før, blir slettet, og tilbudet er fortsatt avsluttet.",
             "Du kan rette tekstane. Det som stod før, blir sletta, og tilbodet er framleis avslutta.",
-            "You can correct the texts. What they said before is erased, and the offering stays ended."];
+            "You can still edit the text. The previous wording will be erased, and the offering will not restart."];
         public string TextsLostInRestore => words[
             "Tilbudet er hentet fra en sikkerhetskopi, og noe tekst mangler. Se over alt og lagre, så vises det i listene igjen.",
             "Tilbodet er henta frå ein tryggleikskopi, og noko tekst manglar. Sjå over alt og lagre, så blir det vist i listene igjen.",
-            "The offering comes from a backup, and some text is missing. Check everything and save, and it is listed again."];
+            "This offering was restored from a backup and some text is missing. Check the details and save to list it again."];
         public string StillRightOffering => words[
             "Ingen har sjekket dette på 90 dager. Etter 180 dager vises det ikke i listene på nettsiden.",
             "Ingen har sjekka dette på 90 dagar. Etter 180 dagar blir det ikkje vist i listene på nettsida.",
-            "Nobody has checked this for 90 days. After 180 days it is left out of the site’s lists."];
+            "This has not been checked for 90 days. After 180 days, it will be hidden from the site’s listings."];
         public string OpenOnChristmasEve => words[
-            "Det er julaften. Er det åpent?", "Det er julaftan. Er det ope?", "It is Christmas Eve. Are you open?"];
+            "Det er julaften. Er det åpent?", "Det er julaftan. Er det ope?", "Are you open on Christmas Eve?"];
         public string OpenOnNewYearsEve => words[
             "Det er nyttårsaften. Er det åpent?",
             "Det er nyttårsaftan. Er det ope?",
-            "It is New Year’s Eve. Are you open?"];
+            "Are you open on New Year’s Eve?"];
         public string WeAreOpen => words["Ja, som vanlig", "Ja, som vanleg", "Yes, as usual"];
         public string NoDayOrTime => words[
             "Velg en dag, og skriv når det begynner og slutter.",
             "Vel ein dag, og skriv når det byrjar og sluttar.",
-            "Choose a day, and enter when it starts and ends."];
+            "Choose a day and enter a start and end time."];
         public string NoDayYet => words[
             "Velg en dag, og skriv når det begynner og slutter. Er det ingen faste tider, krysser du av for det under «Flere valg».",
             "Vel ein dag, og skriv når det byrjar og sluttar. Er det ingen faste tider, kryssar du av for det under «Fleire val».",
-            "Choose a day, and enter when it starts and ends. If there are no regular times, tick that under ‘More options’."];
+            "Choose a day and enter a start and end time. If there are no regular times, tick the box under ‘More options’."];
         public string NoTownYet => words[
             "Skriv hvilken by eller kommune det er i, eller kryss av for nett eller telefon.",
             "Skriv kva by eller kommune det er i, eller kryss av for nett eller telefon.",
-            "Enter the town or municipality, or tick online or by phone."];
+            "Enter a town or municipality, or tick ‘Online or by phone’."];
 
         public string LabelOf(OfferingKind kind) => kind switch
         {
             OfferingKind.SelfHelpGroup => words["Selvhjelpsgruppe", "Sjølvhjelpsgruppe", "Self-help group"],
             OfferingKind.DropIn => words[
-                "Åpent for alle som vil innom", "Ope for alle som vil innom", "Open to anyone who drops in"],
+                "Åpent for alle som vil innom", "Ope for alle som vil innom", "Drop-in, open to all"],
             OfferingKind.OpenGroup => words[
-                "Gruppe som tar imot nye", "Gruppe som tek imot nye", "Group that welcomes newcomers"],
+                "Gruppe som tar imot nye", "Gruppe som tek imot nye", "Group open to newcomers"],
             OfferingKind.PeerSupport => words[
-                "Samtale med en likeperson", "Samtale med ein likeperson", "Conversation with a peer"],
+                "Samtale med en likeperson", "Samtale med ein likeperson", "One-to-one peer support"],
             OfferingKind.RecoveryContact => words[
                 "Noen som blir med deg", "Nokon som blir med deg", "Someone to go with you"],
             _ => words["Kurs", "Kurs", "Course"],
@@ -163,8 +163,8 @@ internal static class OfferingEditWords
 
         public string LabelOf(OfferingAccess access) => access switch
         {
-            OfferingAccess.WalkIn => words["Bare kom", "Berre kom", "Just come"],
-            OfferingAccess.ContactFirst => words["Ring eller skriv først", "Ring eller skriv først", "Ring or write first"],
+            OfferingAccess.WalkIn => words["Bare kom", "Berre kom", "Drop in"],
+            OfferingAccess.ContactFirst => words["Ring eller skriv først", "Ring eller skriv først", "Get in touch first"],
             OfferingAccess.SignUp => words["Meld deg på", "Meld deg på", "Sign up"],
             _ => words["Med henvisning", "Med tilvising", "By referral"],
         };
@@ -174,7 +174,7 @@ internal static class OfferingEditWords
             ForWhom.Users => words["Folk med egen erfaring", "Folk med eiga erfaring", "People with lived experience"],
             ForWhom.Relatives => words["Pårørende", "Pårørande", "Family and friends"],
             ForWhom.YoungPeople => words["Unge", "Unge", "Young people"],
-            _ => words["Ansatte i tjenestene", "Tilsette i tenestene", "Staff in the services"],
+            _ => words["Ansatte i tjenestene", "Tilsette i tenestene", "Professionals"],
         };
 
         public string LabelOf(Facility facility) => facility switch
@@ -182,7 +182,7 @@ internal static class OfferingEditWords
             Facility.StepFree => words["Uten trapper", "Utan trapper", "Step-free"],
             Facility.Toilet => words["Tilpasset toalett", "Tilpassa toalett", "Accessible toilet"],
             Facility.HearingLoop => words["Teleslynge", "Teleslynge", "Hearing loop"],
-            _ => words["Et stille rom", "Eit stille rom", "A quiet room"],
+            _ => words["Et stille rom", "Eit stille rom", "Quiet room"],
         };
 
         /// <summary>How often a time returns, as the form has it.</summary>

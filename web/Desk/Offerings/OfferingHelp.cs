@@ -12,49 +12,49 @@ internal static class OfferingHelp
     {
         public ImmutableArray<HelpTopic> HelpWithOfferings =>
         [
-            new(words["Skrive det dere har hver uke", "Skrive det de har kvar veke", "Add what you have every week"],
+            new(words["Skrive det dere har hver uke", "Skrive det de har kvar veke", "Add a weekly offering"],
                 words[
                     $"Velg **{words.EveryWeek}**. Skriv navnet, velg dagen, skriv tiden, og trykk på **{words.Publish}**.",
                     $"Vel **{words.EveryWeek}**. Skriv namnet, vel dagen, skriv tida, og trykk på **{words.Publish}**.",
-                    $"Choose **{words.EveryWeek}**. Enter the name, the day and the time, and press **{words.Publish}**."],
+                    $"Choose **{words.EveryWeek}**. Enter the name, day and time, then press **{words.Publish}**."],
                 words[
                     $"**{words.MoreChoices}** har annenhver uke, flere dager og hvem det er for.",
                     $"**{words.MoreChoices}** har annakvar veke, fleire dagar og kven det er for.",
-                    $"**{words.MoreChoices}** has every other week, more days and who it is for."],
+                    $"Under **{words.MoreChoices}**, you can make it fortnightly, add more days and say who it is for."],
                 words[
                     $"På helligdager er det stengt, hvis du ikke krysser av for **{words.AlsoOnHolidays}**.",
                     $"På heilagdagar er det stengt, om du ikkje kryssar av for **{words.AlsoOnHolidays}**.",
-                    $"It is closed on public holidays, unless you tick **{words.AlsoOnHolidays}**."]),
-            new(words["Avlyse én gang", "Avlyse éin gong", "Cancel one date"],
+                    $"It does not run on public holidays unless you tick **{words.AlsoOnHolidays}**."]),
+            new(words["Avlyse én gang", "Avlyse éin gong", "Cancel a single date"],
                 words[
                     $"**{words.CancelThisTime}** gjelder bare neste gang. **{words.Undo}** tar det tilbake.",
                     $"**{words.CancelThisTime}** gjeld berre neste gong. **{words.Undo}** tek det tilbake.",
-                    $"**{words.CancelThisTime}** is only for the next date. **{words.Undo}** takes that back."],
+                    $"**{words.CancelThisTime}** only cancels the next date. Press **{words.Undo}** if you change your mind."],
                 words[
                     $"**{words.CancelOrMove}** er for andre dager, og for å endre tiden eller antallet plasser.",
                     $"**{words.CancelOrMove}** er for andre dagar, og for å endre tida eller talet på plassar.",
-                    $"**{words.CancelOrMove}** is for other days, and for changing the time or the number of seats."]),
-            new(words["Holde lista riktig", "Halde lista rett", "Keep the list right"],
+                    $"Use **{words.CancelOrMove}** for other dates, or to change the time or the number of places."]),
+            new(words["Holde lista riktig", "Halde lista rett", "Keep your offerings up to date"],
                 words[
                     "Etter 90 dager spør vi om det fortsatt stemmer. Uten svar forsvinner tilbudet fra listene etter 180 dager.",
                     "Etter 90 dagar spør vi om det framleis stemmer. Utan svar forsvinn tilbodet frå listene etter 180 dagar.",
-                    "After 90 days we ask whether it is still right. Without an answer, the offering leaves the lists after 180 days."],
+                    "After 90 days, we ask you to check the details. If no one does, the offering is hidden from listings after 180 days."],
                 words[
                     $"**{words.TakeABreak}** skjuler det en stund. **{words.EndForGood}** avslutter det.",
                     $"**{words.TakeABreak}** gøymer det ei stund. **{words.EndForGood}** avsluttar det.",
-                    $"**{words.TakeABreak}** hides it for a while. **{words.EndForGood}** ends it for good."]),
+                    $"**{words.TakeABreak}** hides it for a while. **{words.EndForGood}** stops it permanently."]),
             new(words[
                     "Telle og rydde etterpå",
                     "Telje og rydde etterpå",
-                    "Count and tidy up afterwards"],
+                    "Record attendance and tidy up"],
                 words[
                     $"Skriv antallet under **{words.HowManyCame}** Bare senteret ser tallet for hver gang.",
                     $"Skriv talet under **{words.HowManyCame}** Berre senteret ser talet for kvar gong.",
-                    $"Enter the number under **{words.HowManyCame}** Only the centre sees the number for each date."],
+                    $"Enter the number under **{words.HowManyCame}** Only your centre can see the daily figures."],
                 words[
                     $"Du kan rette tekstene i et avsluttet tilbud, eller velge **{words.EraseTexts}**.",
                     $"Du kan rette tekstane i eit avslutta tilbod, eller velje **{words.EraseTexts}**.",
-                    $"You can correct the texts of an offering that has ended, or choose **{words.EraseTexts}**."]),
+                    $"Once an offering has ended, you can still edit its text or choose **{words.EraseTexts}**."]),
         ];
     }
 }

@@ -9,84 +9,120 @@ internal sealed class OfferingMessages : IDeskMessages
         "tilbud-publisert",
         "Publisert. Nå kan folk finne det.",
         "Publisert. No kan folk finne det.",
-        "Published. People can find it now.");
+        "Offering published. People can now find it.");
 
     public static DeskMessage Paused { get; } = new(
         "tilbud-pause",
         "Tilbudet har pause. Nettsiden sier det.",
         "Tilbodet har pause. Nettsida seier det.",
-        "The offering is on a break. The site says so.");
+        "Offering paused. The site now shows that it is on a break.");
 
     public static DeskMessage Ended { get; } =
-        new("tilbud-avsluttet", "Tilbudet er avsluttet.", "Tilbodet er avslutta.", "The offering has ended.");
+        new("tilbud-avsluttet", "Tilbudet er avsluttet.", "Tilbodet er avslutta.", "Offering ended.");
 
     public static DeskMessage Confirmed { get; } = new(
         "tilbud-stemmer",
         "Takk! Nå vet folk at det stemmer.",
         "Takk! No veit folk at det stemmer.",
-        "Thank you! Now people know that it is right.");
+        "Thank you. The offering is marked as up to date.");
 
     public static DeskMessage DateCancelled { get; } = new(
         "avlyst",
         "Avlyst denne gangen. Alle andre dager er som før.",
         "Avlyst denne gongen. Alle andre dagar er som før.",
-        "This date is cancelled. All other days are as before.");
+        "Date cancelled. Other dates are not affected.");
 
     public static DeskMessage TimeChanged { get; } = new(
         "ny-tid",
         "Tiden er endret for denne ene dagen.",
         "Tida er endra for denne eine dagen.",
-        "The time is changed for this one day.");
+        "Time changed for this date only.");
 
     public static DeskMessage SavedButClosed { get; } = new(
         "lagret-men-stengt",
         "Lagret, men senteret har ikke åpent da.",
         "Lagra, men senteret har ikkje ope då.",
-        "Saved, but the centre is not open then.");
+        "Date saved, but the centre is closed at that time.");
 
     public static DeskMessage GoesAhead { get; } = new(
         "likevel",
         "Lagret. Nettsiden sier at det går som planlagt.",
         "Lagra. Nettsida seier at det går som planlagt.",
-        "Saved. The site says that it goes ahead as planned.");
+        "The site now shows this as going ahead.");
 
     public static DeskMessage DatesRemoved { get; } = new(
         "datoer-ute",
         "Lagret. Datoer med egen tid som ikke passer med de nye dagene, er tatt ut. Legg dem inn igjen hvis de fortsatt gjelder.",
         "Lagra. Datoar med eiga tid som ikkje passar med dei nye dagane, er tekne ut. Legg dei inn igjen om dei framleis gjeld.",
-        "Saved. Dates with their own time that do not fit the new days were removed. Add them again if they still apply.");
+        "Offering saved. Some dates with their own times no longer fitted the schedule and were removed. Add them again if you still need them.");
 
     public static DeskMessage Undone { get; } = new(
         "angret",
         "Angret. Dagen er som vanlig igjen.",
         "Angra. Dagen er som vanleg igjen.",
-        "Undone. The day is back to normal.");
+        "Change undone. This date is back to normal.");
+
+    public static DeskMessage DraftSaved { get; } = new(
+        "tilbud-utkast-ok",
+        "Tilbudet er lagret som utkast.",
+        "Tilbodet er lagra som utkast.",
+        "Offering saved as a draft.");
+
+    public static DeskMessage ChangesSaved { get; } =
+        new("tilbud-ok", "Tilbudet er oppdatert.", "Tilbodet er oppdatert.", "Offering updated.");
+
+    public static DeskMessage Unchanged { get; } = new(
+        "tilbud-uendret-ok",
+        "Tilbudet er ikke endret.",
+        "Tilbodet er ikkje endra.",
+        "The offering has not changed.");
+
+    public static DeskMessage TextsErased { get; } = new(
+        "tilbud-slettet-ok",
+        "Tekstene er slettet for godt.",
+        "Tekstane er sletta for godt.",
+        "Text erased permanently.");
+
+    public static DeskMessage AttendanceSaved { get; } =
+        new("oppmote-ok", "Oppmøtet er lagret.", "Oppmøtet er lagra.", "Attendance saved.");
+
+    public static DeskMessage OpenAsUsual { get; } = new(
+        "som-vanlig-ok",
+        "Tilbudet går som vanlig denne dagen.",
+        "Tilbodet går som vanleg denne dagen.",
+        "This date is confirmed as going ahead.");
+
+    public static DeskMessage FollowsClosing { get; } = new(
+        "folger-stenging-ok",
+        "Stengingen gjelder igjen for tilbudet.",
+        "Stenginga gjeld igjen for tilbodet.",
+        "The closure applies to this offering again.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
-        new("offering.not_the_host", "Tilbudet er ikke hos dere.", "Tilbodet er ikkje hos dykk.", "It is not at your centre."),
+        new("offering.not_the_host", "Tilbudet er ikke hos dere.", "Tilbodet er ikkje hos dykk.", "This offering is not held at your centre."),
         new(
             "offering.not_in_house",
             "Adressen passer ikke med senteret du valgte. Velg «Et annet sted», eller rett adressen.",
             "Adressa passar ikkje med senteret du valde. Vel «Ein annan stad», eller rett adressa.",
-            "The address is not that of the centre you chose. Choose ‘Somewhere else’, or correct the address."),
+            "The address does not match the centre you chose. Change the address or choose ‘Somewhere else’."),
         new(
             "offering.not_found",
             "Tilbudet finnes ikke lenger.",
             "Tilbodet finst ikkje lenger.",
-            "The offering no longer exists."),
+            "This offering no longer exists."),
         new(
             "offering.ended",
             "Tilbudet er avsluttet. Du kan rette tekstene, eller lage et nytt.",
             "Tilbodet er avslutta. Du kan rette tekstane, eller lage eit nytt.",
-            "The offering has ended. You can correct its texts, or create a new one."),
-        new("offering.exists", "Tilbudet er lagret allerede.", "Tilbodet er alt lagra.", "The offering is already saved."),
+            "This offering has ended. You can edit its text or create a new one."),
+        new("offering.exists", "Tilbudet er lagret allerede.", "Tilbodet er alt lagra.", "This offering has already been saved."),
         new(
             "offering.not_editor",
             "Bare de som skriver for senteret, kan endre tilbudet.",
             "Berre dei som skriv for senteret, kan endre tilbodet.",
-            "Only those who write for the centre can change the offering."),
-        new("offering.no_text", "Skriv hva det heter.", "Skriv kva det heiter.", "Enter what it is called."),
+            "Only the centre’s editors and leaders can change this offering."),
+        new("offering.no_text", "Skriv hva det heter.", "Skriv kva det heiter.", "Enter a name."),
         new(
             "offering.language_twice",
             "Det er to tekster på samme språk. Ta bort den ene.",
@@ -101,41 +137,41 @@ internal sealed class OfferingMessages : IDeskMessages
             "offering.no_such_place",
             "Vi finner ikke stedet. Skriv en by eller kommune i Norge, eller kryss av for nett eller telefon.",
             "Vi finn ikkje staden. Skriv ein by eller kommune i Noreg, eller kryss av for nett eller telefon.",
-            "We cannot find the place. Enter a town or municipality in Norway, or tick online or by phone."),
+            "We could not find that place. Enter a town or municipality in Norway, or tick ‘Online or by phone’."),
         new(
             "offering.not_from_here",
             "Bare det som er publisert, kan ta en pause.",
             "Berre det som er publisert, kan ta ein pause.",
-            "Only something that is published can take a break."),
+            "Only a published offering can be paused."),
         new(
             "offering.no_date",
             "Det er ikke noe denne dagen. Skriv når det begynner og slutter.",
             "Det er ikkje noko denne dagen. Skriv når det byrjar og sluttar.",
-            "There is nothing on this day. Enter when it starts and ends."),
+            "Nothing is scheduled for this day. Enter a start and end time."),
         new(
             "offering.counted_early",
             "Dagen har ikke vært ennå.",
             "Dagen har ikkje vore enno.",
-            "That day has not come yet."),
+            "That date is in the future."),
         new(
             "offering.no_network",
             "Velg et nettverk som skal se det.",
             "Vel eit nettverk som skal sjå det.",
-            "Choose a network that should see it."),
+            "Choose a network to share it with."),
         new(
             "offering.not_a_member",
             "Senteret er ikke med i et av nettverkene som skal se dette.",
             "Senteret er ikkje med i eitt av nettverka som skal sjå dette.",
-            "The centre is not in one of the networks that should see this."),
+            "Your centre is not a member of one of the selected networks."),
         new(
             "weekly.period",
             "Siste gang er før første gang.",
             "Siste gong er før første gong.",
-            "The last date is before the first."),
+            "The last date cannot be before the first."),
         new(
             "weekly.no_date",
             "Det blir ingen datoer av dette. Se på dagene, og på første og siste gang.",
             "Det blir ingen datoar av dette. Sjå på dagane, og på første og siste gong.",
-            "This gives no dates. Check the days, and the first and last date."),
+            "No dates match. Check the days and the first and last dates."),
     ];
 }

@@ -80,7 +80,7 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
         );
         return saved.Refusal?.Kind == RefusalKind.Invalid
             ? noSuchTarget
-            : saved.Select(_ => DeskResponse.Redirect(edit.MergedRequest.Path, SharedMessages.Saved));
+            : saved.Select(_ => DeskResponse.Redirect(edit.MergedRequest.Path, OpenDoorsMessages.HelpWordsSaved));
     }
 
     /// <summary>The fields of an entry's form; null for a new entry.</summary>

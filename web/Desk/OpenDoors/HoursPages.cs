@@ -6,7 +6,6 @@ using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Weekly;
 
@@ -100,7 +99,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
             : affected.AffectedOfferingDates.Any(ShownClosing.IsAffected);
         return DeskResponse.Redirect(
             matters ? ShownClosing.PagePathFor(request.Context, saved.Date, saved.Last) : request.Context.Links.Hours,
-            saved.IsClosing ? OpenDoorsMessages.Closed : SharedMessages.Saved
+            saved.IsClosing ? OpenDoorsMessages.Closed : OpenDoorsMessages.HoursSaved
         );
     }
 
@@ -123,7 +122,9 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
         }
 
         var saved = await grains.Hours(model.Centre.Id).Put(edit.Command, changed, cancellation);
-        return saved.Select(_ => DeskResponse.Redirect(edit.MergedRequest.Context.Links.Hours, SharedMessages.Saved));
+        return saved.Select(_ =>
+            DeskResponse.Redirect(edit.MergedRequest.Context.Links.Hours, OpenDoorsMessages.HoursSaved)
+        );
     }
 
     /// <summary>Takes the answer to which of two telephone numbers or addresses is right.</summary>
@@ -149,7 +150,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
                 request.ReadText("side") == ProfilePaths.Segment
                     ? request.Context.Links.CentreProfile
                     : request.Context.Links.Hours,
-                SharedMessages.Saved
+                OpenDoorsMessages.ContactSaved
             )
             : await Show(request, done.Refusal, cancellation);
     }
@@ -188,7 +189,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     {
         var done = await grains.Hours(request.Organisation).Check(request.CreateCommand(), cancellation);
         return done.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Hours, SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Hours, OpenDoorsMessages.HoursConfirmed)
             : await Show(request, done.Refusal, cancellation);
     }
 }

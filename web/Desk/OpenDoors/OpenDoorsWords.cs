@@ -12,133 +12,133 @@ internal static class OpenDoorsWords
         public string HoursLead => words[
             "Folk ser på nettsiden om dere er åpne akkurat nå.",
             "Folk ser på nettsida om de er opne akkurat no.",
-            "People see on the site whether you are open right now."];
-        public string StillRight => words["Stemmer dette fortsatt?", "Stemmer dette framleis?", "Is this still right?"];
+            "The site uses your hours to show whether you are open right now."];
+        public string StillRight => words["Stemmer dette fortsatt?", "Stemmer dette framleis?", "Is this still correct?"];
         public string StillRightLead => words[
             "Når ingen har sjekket på 60 dager, står det «Ring før du kommer» på nettsiden.",
             "Når ingen har sjekka på 60 dagar, står det «Ring før du kjem» på nettsida.",
-            "When nobody has checked for 60 days, the site says ‘Ring before you come’."];
-        public string Yes => words["Ja, alt stemmer", "Ja, alt stemmer", "Yes, it is all correct"];
+            "If no one checks your hours for 60 days, the site shows ‘Call before you come’."];
+        public string Yes => words["Ja, alt stemmer", "Ja, alt stemmer", "Yes, still correct"];
         public string LastChecked => words["Sist sjekket", "Sist sjekka", "Last checked"];
         public string SameTime => words[
             "Samme tid hver dag, mandag til fredag",
             "Same tid kvar dag, måndag til fredag",
-            "The same hours every day, Monday to Friday"];
-        public string OrByDay => words["Eller dag for dag", "Eller dag for dag", "Or day by day"];
-        public string EmptyIsClosed => words["En tom dag er stengt.", "Ein tom dag er stengd.", "An empty day is closed."];
+            "Same hours Monday to Friday"];
+        public string OrByDay => words["Eller dag for dag", "Eller dag for dag", "Or set hours for each day"];
+        public string EmptyIsClosed => words["En tom dag er stengt.", "Ein tom dag er stengd.", "Leave a day blank if you are closed."];
         public string To => words["til", "til", "to"];
         public string AlsoOpen => words["Også åpent", "Også ope", "Also open"];
         public string OneMore => words[
             "En tid til, som en kveld eller etter lunsj",
             "Ei tid til, som ein kveld eller etter lunsj",
-            "More hours, such as an evening or after lunch"];
+            "Add more hours, such as an evening or after lunch"];
         public string Weekday => words["Dag", "Dag", "Day"];
         public string HowOften => words["Hvor ofte", "Kor ofte", "How often"];
         public string TakeAway => words["Ta bort", "Ta bort", "Remove"];
         public string OnHolidays => words[
-            "Vi har åpent på helligdager også", "Vi har ope på heilagdagar òg", "We are open on public holidays too"];
-        public string CanOneCome => words["Kan folk bare komme?", "Kan folk berre kome?", "Can people just come?"];
+            "Vi har åpent på helligdager også", "Vi har ope på heilagdagar òg", "We are also open on public holidays"];
+        public string CanOneCome => words["Kan folk bare komme?", "Kan folk berre kome?", "Can people drop in?"];
         public string StreetAddress => words["Gateadresse", "Gateadresse", "Street address"];
         public string FirstVisit => words[
             "Hva skjer første gang noen kommer? Ett steg på hver linje",
             "Kva skjer første gong nokon kjem? Eitt steg på kvar linje",
-            "What happens the first time someone comes? One step on each line"];
+            "What can people expect on their first visit? One step per line"];
         public string FirstVisitExample => words[
             "Bare kom\nNoen tar imot deg\nBli så lenge du vil",
             "Berre kom\nNokon tek imot deg\nBli så lenge du vil",
-            "Just come\nSomeone welcomes you\nStay as long as you like"];
+            "Come straight in\nSomeone will welcome you\nStay as long as you like"];
         public string FirstVisitHint => words[
             "Mange lurer på dette før første besøk: Må jeg si navnet mitt? Er det aldersgrense? Kan jeg komme når jeg har drukket?",
             "Mange lurer på dette før første besøk: Må eg seie namnet mitt? Er det aldersgrense? Kan eg kome når eg har drukke?",
-            "Before a first visit, many people wonder: Must I give my name? Is there an age limit? Can I come after drinking?"];
+            "First-time visitors often wonder: Do I have to give my name? Is there an age limit? Can I come if I have been drinking?"];
         public string IsEntranceStepFree => words["Er inngangen trinnfri?", "Er inngangen trinnfri?", "Is the entrance step-free?"];
-        public string OtherDays => words["Dager som er annerledes", "Dagar som er annleis", "Days that are different"];
+        public string OtherDays => words["Dager som er annerledes", "Dagar som er annleis", "Closures and special hours"];
         public string FirstDay => words["Første dag", "Første dag", "First day"];
         public string LastDay => words[
-            "Siste dag, hvis det er flere", "Siste dag, om det er fleire", "Last day, if there are several"];
-        public string ReasonOfDay => words["Det folk skal lese", "Det folk skal lese", "What people should read"];
+            "Siste dag, hvis det er flere", "Siste dag, om det er fleire", "Last day, if more than one"];
+        public string ReasonOfDay => words["Det folk skal lese", "Det folk skal lese", "Message for visitors"];
         public string ReasonExample => words["Stengt i jula", "Stengt i jula", "Closed for Christmas"];
         public string AsUsual => words["Åpent som vanlig", "Ope som vanleg", "Open as usual"];
-        public string OpenFromTo => words["Åpent fra og til", "Ope frå og til", "Open from and until"];
-        public string OpenThen => words["Åpent da", "Ope då", "Open then"];
+        public string OpenFromTo => words["Åpent fra og til", "Ope frå og til", "Opening times"];
+        public string OpenThen => words["Åpent da", "Ope då", "Save special hours"];
         public string NoSuchTime => words[
             "Skriv når det begynner og slutter, slik: 9.30.",
             "Skriv når det byrjar og sluttar, slik: 9.30.",
-            "Enter when it starts and ends, like this: 09:30."];
+            "Enter a start and end time, for example 09:30."];
         public string AboutMidnight => words[
             "Midnatt er 00:00. Hele døgnet er 00:00–00:00.",
             "Midnatt er 00:00. Heile døgnet er 00:00–00:00.",
-            "Midnight is 00:00. Day and night is 00:00–00:00."];
+            "Midnight is 00:00. For 24 hours, enter 00:00–00:00."];
         public string UntilNextDay => words[
-            "Ja, det varer til neste dag", "Ja, det varer til neste dag", "Yes, it lasts until the next day"];
+            "Ja, det varer til neste dag", "Ja, det varer til neste dag", "Yes, it ends the next day"];
         public string MondayToFriday => words["Mandag til fredag", "Måndag til fredag", "Monday to Friday"];
         public string EveryDayOfWeek => words["Alle dager", "Alle dagar", "Every day"];
         public string AllTheTime => words[
-            "La tidene gjelde hele tiden", "La tidene gjelde heile tida", "Let the hours apply all the time"];
+            "La tidene gjelde hele tiden", "La tidene gjelde heile tida", "Use these hours all year round"];
         public string AfterABreak => words[
-            "Åpent igjen etter en pause", "Ope igjen etter ein pause", "Open again after a break"];
+            "Åpent igjen etter en pause", "Ope igjen etter ein pause", "Reopen after a break"];
         public string SaveTheseDays => words["Legg inn dagene", "Legg inn dagane", "Add these days"];
         public string ClosedWithTimes => words[
             "Du har skrevet klokkeslett. Trykk «Åpent da», eller ta dem bort hvis dere har stengt.",
             "Du har skrive klokkeslett. Trykk «Ope då», eller ta dei bort om de har stengt.",
-            "You have entered times. Press ‘Open then’, or remove them if you are closed."];
+            "You have entered opening times. Press ‘Save special hours’, or clear the times if you are closed."];
         public string OpenOnClosedDays => words[
             "Har dere åpent alle disse dagene?", "Har de ope alle desse dagane?", "Are you open on all these days?"];
-        public string OnAllTheseDays => words["Åpent alle dagene", "Ope alle dagane", "Open on all of them"];
+        public string OnAllTheseDays => words["Åpent alle dagene", "Ope alle dagane", "Open on all these days"];
         public string OnlyOnOpenDays => words[
             "Bare dager dere ellers har åpent",
             "Berre dagar de elles har ope",
-            "Only on days when you are usually open"];
+            "Only on our usual opening days"];
         public string DoTheseStay => words["Gjelder dette fortsatt?", "Gjeld dette framleis?", "Does this still apply?"];
         public string NewOneOnAllDays => words[
             "Nei, det nye gjelder alle dagene",
             "Nei, det nye gjeld alle dagane",
-            "No, the new hours apply to all the days"];
+            "No, use the new hours for all these days"];
         public string TheseStay => words["Ja, behold det", "Ja, behald det", "Yes, keep it"];
         public string WhichTelephone => words[
-            "Hvilket telefonnummer er riktig?", "Kva telefonnummer er rett?", "Which phone number is right?"];
+            "Hvilket telefonnummer er riktig?", "Kva telefonnummer er rett?", "Which phone number is correct?"];
         public string WhichAddress => words[
-            "Hvilken adresse er riktig?", "Kva adresse er rett?", "Which address is right?"];
+            "Hvilken adresse er riktig?", "Kva adresse er rett?", "Which address is correct?"];
         public string NoSuchDay => words[
-            "Skriv hvilken dag det gjelder.", "Skriv kva dag det gjeld.", "Enter which day it is about."];
+            "Skriv hvilken dag det gjelder.", "Skriv kva dag det gjeld.", "Enter a date."];
         public string HelpWords => words[
-            "Ord som gir hjelp i søket", "Ord som gir hjelp i søket", "Words that bring up help in the search"];
+            "Ord som gir hjelp i søket", "Ord som gir hjelp i søket", "Search words that bring up help"];
         public string HelpWordsLead => words[
             "Når noen søker etter et av disse ordene, ser de hjelpen først. Alle sentrene deler listen. Ord om krise gir alltid 113, 116 117 og 116 123.",
             "Når nokon søkjer etter eitt av desse orda, ser dei hjelpa først. Alle sentra deler lista. Ord om krise gir alltid 113, 116 117 og 116 123.",
-            "When someone searches for one of these words, they see the help first. All centres share the list. Words "
-            + "about a crisis always give 113, 116 117 and 116 123."];
+            "Anyone who searches for one of these words sees the help first. The list is shared by all centres. "
+            + "Crisis words always bring up 113, 116 117 and 116 123."];
         public string WordsToFind => words[
-            "Ord (ett på hver linje)", "Ord (eitt på kvar linje)", "Words (one on each line)"];
+            "Ord (ett på hver linje)", "Ord (eitt på kvar linje)", "Words (one per line)"];
         public string LeadsTo => words[
             "Telefonnummer, adresse på nettsiden (som /sentre) eller navnet på et senter",
             "Telefonnummer, adresse på nettsida (som /sentre) eller namnet på eit senter",
-            "A phone number, an address on the site (such as ‘/sentre’) or the name of a centre"];
+            "A phone number, a page on the site (such as ‘/sentre’) or the name of a centre"];
         public string Heading => words["Overskrift", "Overskrift", "Heading"];
-        public string Explanation => words["En setning til", "Ei setning til", "One more sentence"];
-        public string NewWords => words["Nye ord", "Nye ord", "New words"];
+        public string Explanation => words["En setning til", "Ei setning til", "Short explanation"];
+        public string NewWords => words["Nye ord", "Nye ord", "Add words"];
         public string WordsNeedTarget => words[
             "Skriv hva ordene skal føre til. Vil du fjerne dem, tømmer du feltet med ordene.",
             "Skriv kva orda skal føre til. Vil du fjerne dei, tømmer du feltet med orda.",
-            "Enter what the words should lead to. To remove them, empty the field with the words."];
+            "Enter where these words should lead. To remove them, clear the list of words."];
         public string NoSuchTarget => words[
             "Vi fant ikke senteret. Skriv navnet som det står på nettsiden, et telefonnummer eller en adresse.",
             "Vi fann ikkje senteret. Skriv namnet som det står på nettsida, eit telefonnummer eller ei adresse.",
-            "We could not find the centre. Enter its name as it is on the site, a phone number or an address."];
+            "We could not find that centre. Enter its name as it appears on the site, a phone number or a web address."];
         public string EveryWeek => words["Hver uke", "Kvar veke", "Every week"];
         public string OtherWeeks => words["Annenhver uke", "Annakvar veke", "Every other week"];
         public string OtherWeeksWithThis => words[
-            "Annenhver uke, også denne", "Annakvar veke, også denne", "Every other week, including this one"];
+            "Annenhver uke, også denne", "Annakvar veke, også denne", "Every other week, starting this week"];
         public string OtherWeeksWithoutThis => words[
-            "Annenhver uke, fra neste", "Annakvar veke, frå neste", "Every other week, from next week"];
+            "Annenhver uke, fra neste", "Annakvar veke, frå neste", "Every other week, starting next week"];
 
         public string EveryOtherWeekFrom(string monday) => words[
-            $"Annenhver uke, fra {monday}", $"Annakvar veke, frå {monday}", $"Every other week, from {monday}"];
+            $"Annenhver uke, fra {monday}", $"Annakvar veke, frå {monday}", $"Every other week, starting {monday}"];
 
         public string TwoValuesAreStored(string? shown) => words[
             $"Vi har to ulike. Nettsiden viser {shown} til dere har valgt.",
             $"Vi har to ulike. Nettsida viser {shown} til de har valt.",
-            $"We have two different ones. The site shows {shown} until you choose."];
+            $"We have two on record. The site will show {shown} until you choose one."];
 
         /// <summary>Says from which day and until which the times apply.</summary>
         public string OnlyInPeriod(string? first, string? last)
@@ -148,21 +148,21 @@ internal static class OpenDoorsWords
             return words[
                 $"Tidene gjelder bare{days}. Ellers står det «Ring før du kommer».",
                 $"Tidene gjeld berre{days}. Elles står det «Ring før du kjem».",
-                $"The hours apply only{days}. Otherwise it says ‘Ring before you come’."];
+                $"These hours only apply{days}. At other times, the site shows ‘Call before you come’."];
         }
 
         public string LabelOf(StepFreeEntrance answer) => answer switch
         {
             StepFreeEntrance.Yes => words["Ja, trinnfri", "Ja, trinnfri", "Yes, step-free"],
-            StepFreeEntrance.No => words["Nei, den har trinn", "Nei, han har trinn", "No, it has steps"],
+            StepFreeEntrance.No => words["Nei, den har trinn", "Nei, han har trinn", "No, there are steps"],
             _ => words["Ikke oppgitt", "Ikkje oppgitt", "Not stated"],
         };
 
         public string LabelOf(Visits visits) => visits switch
         {
-            Visits.WalkIn => words["Ja, bare kom", "Ja, berre kom", "Yes, just come"],
-            Visits.RingFirst => words["Ring før du kommer", "Ring før du kjem", "Ring before you come"],
-            _ => words["Nei, vi tar ikke imot besøk", "Nei, vi tek ikkje imot besøk", "No, we do not take visitors"],
+            Visits.WalkIn => words["Ja, bare kom", "Ja, berre kom", "Yes, drop in"],
+            Visits.RingFirst => words["Ring før du kommer", "Ring før du kjem", "Call before you come"],
+            _ => words["Nei, vi tar ikke imot besøk", "Nei, vi tek ikkje imot besøk", "No, we are not open to visitors"],
         };
 
         /// <summary>The question about a season.</summary>

@@ -1,7 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Restores;
-using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Operation;
 
@@ -21,17 +20,15 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
         var isConfirmed = isTime && (await grains.Maintenance.ConfirmClock(request.By, seen, cancellation)).Value;
         return DeskResponse.Redirect(
             DeskLinks.Operation,
-            isConfirmed ? SharedMessages.Saved : RestoreMessages.ClockChanged
+            isConfirmed ? OperationMessages.ClockConfirmed : RestoreMessages.ClockChanged
         );
     }
 
     private async Task<DeskResponse> DeclareBackupLocation(DeskRequest request, CancellationToken cancellation)
     {
-        var refusal = await grains.Maintenance.DeclareBackups(
-            request.By,
-            request.ReadText("hvor") == BackupButtons.Elsewhere,
-            cancellation
-        );
-        return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? SharedMessages.Saved : null);
+        var isElsewhere = request.ReadText("hvor") == BackupButtons.Elsewhere;
+        var refusal = await grains.Maintenance.DeclareBackups(request.By, isElsewhere, cancellation);
+        var done = isElsewhere ? OperationMessages.BackupWarningsOff : OperationMessages.BackupWarningsOn;
+        return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? done : null);
     }
 }

@@ -6,10 +6,34 @@ namespace NetworkBackend.Web.Desk.Operation;
 internal sealed class OperationMessages : IDeskMessages
 {
     public static DeskMessage CentreClosed { get; } =
-        new("lagt-ned", "Senteret er lagt ned.", "Senteret er lagt ned.", "The centre is closed down.");
+        new("lagt-ned", "Senteret er lagt ned.", "Senteret er lagt ned.", "Centre closed down.");
 
     public static DeskMessage CentreReopened { get; } =
-        new("aapnet-igjen", "Senteret er med igjen.", "Senteret er med att.", "The centre is back.");
+        new("aapnet-igjen", "Senteret er med igjen.", "Senteret er med att.", "Centre reopened.");
+
+    public static DeskMessage CentreAdded { get; } =
+        new("nytt-senter-ok", "Senteret er lagt til.", "Senteret er lagt til.", "Centre added.");
+
+    public static DeskMessage OrganisationAdded { get; } =
+        new("ny-organisasjon-ok", "Organisasjonen er lagt til.", "Organisasjonen er lagd til.", "Organisation added.");
+
+    public static DeskMessage AccessRevoked { get; } =
+        new("tilgang-ok", "Tilgangen er trukket tilbake.", "Tilgangen er trekt tilbake.", "Access revoked.");
+
+    public static DeskMessage ClockConfirmed { get; } =
+        new("klokke-ok", "Klokka er bekreftet.", "Klokka er stadfesta.", "Clock confirmed.");
+
+    public static DeskMessage BackupWarningsOff { get; } = new(
+        "kopivarsel-av-ok",
+        "Varsler om manglende kopier er slått av.",
+        "Varsel om manglande kopiar er slått av.",
+        "Warnings about missing backups turned off.");
+
+    public static DeskMessage BackupWarningsOn { get; } = new(
+        "kopivarsel-pa-ok",
+        "Varsler om manglende kopier er slått på.",
+        "Varsel om manglande kopiar er slått på.",
+        "Warnings about missing backups turned on.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
@@ -17,13 +41,13 @@ internal sealed class OperationMessages : IDeskMessages
             "centre.expects_people",
             "Folk ville ha kommet forgjeves. Åpne senteret, avlys aktivitetene og avslutt tilbudene. Legg det så ned.",
             "Folk ville ha kome forgjeves. Opne senteret, avlys aktivitetane og avslutt tilboda. Legg det så ned.",
-            "People would come in vain. Open the centre’s desk, cancel its activities and end its offerings. Then close it down."),
+            "People are still expected at this centre. Open its desk, cancel its activities and end its offerings before you close it down."),
         new(
             "centre.has_sources",
             "Senteret henter fortsatt nyheter. Åpne senteret og stopp kildene. Legg det så ned.",
             "Senteret hentar framleis nyhende. Opne senteret og stopp kjeldene. Legg det så ned.",
-            "The centre still imports news. Open its desk and stop the sources. Then close it down."),
-        new("network.no_name", "Nettverket trenger et navn.", "Nettverket treng eit namn.", "The network needs a name."),
+            "This centre is still importing news. Open its desk and stop its sources before you close it down."),
+        new("network.no_name", "Nettverket trenger et navn.", "Nettverket treng eit namn.", "Enter a name for the network."),
         new(
             "centre.successor",
             "Velg et annet senter som tar over, eller ingen.",
@@ -33,6 +57,6 @@ internal sealed class OperationMessages : IDeskMessages
             "centre.closed",
             "Et senter som er lagt ned, kan ikke begynne på eller bli med på noe nytt.",
             "Eit senter som er lagt ned, kan ikkje byrje på eller bli med på noko nytt.",
-            "A centre that is closed down cannot start or join anything new."),
+            "A centre that has closed down cannot start or join anything new."),
     ];
 }

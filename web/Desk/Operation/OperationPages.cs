@@ -6,7 +6,6 @@ using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Setup;
 using NetworkBackend.Web.Desk.SignIn;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Operation;
@@ -157,7 +156,7 @@ internal sealed class OperationPages(
         );
         var made = await grains.Centre(id).Put(request.CreateCommand(expected: 0), profile, cancellation);
         return made.Succeeded
-            ? DeskResponse.Redirect(DeskLinks.Of(id).Colleagues, SharedMessages.Saved)
+            ? DeskResponse.Redirect(DeskLinks.Of(id).Colleagues, OperationMessages.CentreAdded)
             : await ShowOperatorsPage(request.WithError(made.Refusal), cancellation);
     }
 
@@ -193,7 +192,7 @@ internal sealed class OperationPages(
                 cancellation
             );
         return made.Succeeded
-            ? DeskResponse.Redirect(DeskLinks.Of(id).Colleagues, SharedMessages.Saved)
+            ? DeskResponse.Redirect(DeskLinks.Of(id).Colleagues, OperationMessages.OrganisationAdded)
             : await ShowOperatorsPage(request.WithError(made.Refusal), cancellation);
     }
 
@@ -229,7 +228,7 @@ internal sealed class OperationPages(
             };
         }
 
-        return DeskResponse.Redirect(DeskLinks.Operation, SharedMessages.Saved);
+        return DeskResponse.Redirect(DeskLinks.Operation, OperationMessages.AccessRevoked);
     }
 
     private static ImmutableArray<KeyView> ValidProgramKeys(ImmutableArray<KeyView> keys, DateTimeOffset now) =>

@@ -9,46 +9,46 @@ internal static class OperationWords
     {
         public string RegionalCentre => words[
             "Regionalt brukerstyrt senter", "Regionalt brukarstyrt senter", "Regional user-run centre"];
-        public string TheInstallation => words["Drift av nettstedet", "Drift av nettstaden", "Running the site"];
+        public string TheInstallation => words["Drift av nettstedet", "Drift av nettstaden", "Site administration"];
         public string HowTheOperatorSignsIn => words[
             "Hvordan vil du logge inn neste gang?", "Korleis vil du logge inn neste gong?", "How will you sign in next time?"];
         public string OperationLead => words[
             "Her ser du hvem som er med, og hvilke programmer som har tilgang. Åpne et senter for å gjøre det som dets folk kan gjøre.",
             "Her ser du kven som er med, og kva program som har tilgang. Opne eit senter for å gjere det som folka der kan gjere.",
-            "Here you see who takes part, and which programs have access. Open a centre to do what its own people can do."];
+            "See which organisations are on the site and which apps have access. Open a centre to work on its behalf."];
         public string LeadBy => words["Ledes av", "Blir leidd av", "Led by"];
         public string SourcesInTrouble => words[
-            "Kilder som ikke virker", "Kjelder som ikkje verkar", "Sources that do not work"];
+            "Kilder som ikke virker", "Kjelder som ikkje verkar", "Failing sources"];
         public string NewCentre => words["Nytt senter", "Nytt senter", "New centre"];
         public string PermanentAddress => words[
             "Adressen på nettstedet. Den kan ikke endres senere",
             "Adressa på nettstaden. Ho kan ikkje endrast seinare",
-            "Its address on the site. This cannot be changed later"];
+            "Web address (cannot be changed later)"];
         public string CheckTheAddress => words[
             "Se over adressen, og trykk på «Legg til» en gang til.",
             "Sjå over adressa, og trykk på «Legg til» ein gong til.",
-            "Check the address, and press ‘Add’ again."];
-        public string CloseCentre => words["Legg ned senteret", "Legg ned senteret", "Close down the centre"];
+            "Check the address, then press ‘Add’ again."];
+        public string CloseCentre => words["Legg ned senteret", "Legg ned senteret", "Close down centre"];
         public string ClosingMeans => words[
             "Senteret blir borte fra alle lister. Det som er publisert, blir stående, og adressen forklarer hvor folk kan gå i stedet. Du kan angre.",
             "Senteret blir borte frå alle lister. Det som er publisert, blir ståande, og adressa forklarer kvar folk kan gå i staden. Du kan angre.",
-            "The centre leaves all lists. What it published stays, and its page says where people can go instead. You can undo this."];
-        public string TakesOver => words["Hvem tar over?", "Kven tek over?", "Who takes over?"];
-        public string NoSuccessor => words["Ingen", "Ingen", "Nobody"];
-        public string ClosedCentres => words["Nedlagte sentre", "Nedlagde senter", "Centres that have closed down"];
+            "The centre will be removed from all listings. Anything it published will stay, and its page will tell people where to go instead. You can undo this."];
+        public string TakesOver => words["Hvem tar over?", "Kven tek over?", "Which centre is taking over?"];
+        public string NoSuccessor => words["Ingen", "Ingen", "None"];
+        public string ClosedCentres => words["Nedlagte sentre", "Nedlagde senter", "Closed centres"];
         public string ClosedSince => words["Lagt ned", "Lagt ned", "Closed down"];
-        public string ReopenCentre => words["Ta med igjen", "Ta med att", "Bring back"];
-        public string Keys => words["Programmer med nøkkel", "Program med nøkkel", "Programs with an API key"];
+        public string ReopenCentre => words["Ta med igjen", "Ta med att", "Reopen centre"];
+        public string Keys => words["Programmer med nøkkel", "Program med nøkkel", "Apps with API keys"];
         public string NeverUsed => words["aldri brukt", "aldri brukt", "never used"];
         public string Revoke => words["Trekk tilbake", "Trekk tilbake", "Revoke"];
         public string RevokingMeans => words[
             "Programmet som bruker nøkkelen, slipper ikke inn lenger.",
             "Programmet som bruker nøkkelen, slepp ikkje inn lenger.",
-            "The program that uses this key will no longer get in."];
+            "The app that uses this key will lose access."];
         public string RevokingOperator => words[
             "Programmer som bruker denne nøkkelen til drift, slipper ikke inn lenger. Er det den eneste, lager serveren en ny når den starter igjen.",
             "Program som bruker denne nøkkelen til drift, slepp ikkje inn lenger. Er det den einaste, lagar tenaren ein ny når han startar att.",
-            "Programs that use this operator key will no longer get in. If it is the only one, the server makes a new one when it restarts."];
+            "Apps that use this operator key will lose access. If it is the only one, the server will create a new one when it restarts."];
         public string OperatorSignsOut => words[
             "Uten passnøkkel trenger du en ny lenke for å logge inn igjen. Kjør «network-backend-admin --sign-in-link» på serveren. "
                 + "Bruker du ikke Debian-pakken, starter du serveren med --sign-in-link.",
@@ -59,25 +59,25 @@ internal static class OperationWords
         public string OtherOrganisationsLead => words[
             "Kommuner, foreninger og andre som er med i nettverk sammen med sentrene.",
             "Kommunar, foreiningar og andre som er med i nettverk saman med sentera.",
-            "Municipalities, associations and others who take part in networks with the centres."];
+            "Municipalities, associations and other organisations in the centres’ networks."];
         public string WhatKindOfOrganisation => words[
-            "Hva slags organisasjon?", "Kva slags organisasjon?", "What kind of organisation?"];
+            "Hva slags organisasjon?", "Kva slags organisasjon?", "Type of organisation"];
         public string OrganisationNumber => words[
             "Organisasjonsnummer, hvis dere har det",
             "Organisasjonsnummer, om de har det",
-            "Organisation number, if you have it"];
+            "Organisation number (optional)"];
         public string HasMail => words[
             "De som vil, får e-post når noe venter på dem.",
             "Dei som vil, får e-post når noko ventar på dei.",
-            "Those who wish get an e-mail when something is waiting for them."];
+            "Staff can choose to be e-mailed about new tasks."];
         public string NoMailSince => words[
             "E-postserveren har ikke tatt imot noe siden",
             "E-posttenaren har ikkje teke imot noko sidan",
-            "The mail server has accepted nothing since"];
+            "The mail server has not accepted any e-mail since"];
         public string HasNoMail => words[
             "Serveren sender ikke e-post ennå. Valget --smtp slår det på.",
             "Tenaren sender ikkje e-post enno. Valet --smtp slår det på.",
-            "The server does not send e-mail yet. The option --smtp turns it on."];
+            "E-mail is not set up yet. Turn it on with --smtp."];
 
         /// <summary>The kinds of member organisations, with their display names.</summary>
         public ImmutableArray<(string Kind, string Name)> OrganisationKinds =>

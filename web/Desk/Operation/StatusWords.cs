@@ -14,15 +14,15 @@ internal static class StatusWords
             ProxyFault.Host => words[
                 "Private lenker og feeder får feil vertsnavn. La proxyen sende med headeren Host fra nettleseren.",
                 "Private lenker og feedar får feil vertsnamn. La proxyen sende med headeren Host frå nettlesaren.",
-                "Private links and feeds get the wrong host name. Let the proxy pass the browser’s Host header."],
+                "Private links and feeds have the wrong host name. Set the proxy to forward the browser’s Host header."],
             ProxyFault.Scheme => words[
                 "Private lenker og feeder får feil protokoll. X-Forwarded-Proto fra proxyen må stemme med --public-address.",
                 "Private lenker og feedar får feil protokoll. X-Forwarded-Proto frå proxyen må stemme med --public-address.",
-                "Private links and feeds get the wrong scheme. The proxy’s X-Forwarded-Proto must match --public-address."],
+                "Private links and feeds have the wrong scheme. The proxy’s X-Forwarded-Proto must match --public-address."],
             _ => words[
                 "Private lenker og feeder får feil protokoll. Legg proxyen til i --trusted-proxies. Adressen står i loggen.",
                 "Private lenker og feedar får feil protokoll. Legg proxyen til i --trusted-proxies. Adressa står i loggen.",
-                "Private links and feeds get the wrong scheme. Add the proxy to --trusted-proxies. The log has its address."],
+                "Private links and feeds have the wrong scheme. Add the proxy to --trusted-proxies. You will find its address in the log."],
         };
 
         public string HearingsAreUnread => words[
@@ -30,33 +30,33 @@ internal static class StatusWords
                 + "Be en koordinator følge med på sidene så lenge.",
             "Tenaren får ikkje lese sidene under, så nye høyringar og fristar kan mangle. Han prøver igjen kvar time. "
                 + "Be ein koordinator følgje med på sidene så lenge.",
-            "The server cannot read the pages below, so new hearings and deadlines may be missing. It tries again "
-                + "every hour. Ask a coordinator to follow the pages meanwhile."];
+            "The server cannot read the pages below, so new consultations and deadlines may be missing. It "
+                + "retries every hour. In the meantime, ask a coordinator to keep an eye on them."];
 
         public string StateOfServers => words["Servere og database", "Tenarar og database", "Servers and database"];
         public string OnlyTheStatus => words[
             "Sentre og nøkler kan ikke vises nå. Last siden på nytt om litt.",
             "Senter og nøklar kan ikkje visast no. Last sida på nytt om litt.",
-            "Centres and keys cannot be shown just now. Reload the page in a moment."];
+            "Centres and keys are unavailable right now. Reload the page in a moment."];
         public string DatabaseIsAway => words[
             "Databasen svarer ikke. Ingen får lagret noe før den er tilbake.",
             "Databasen svarar ikkje. Ingen får lagra noko før han er tilbake.",
-            "The database is not responding. Nobody can save anything until it is back."];
+            "The database is not responding. Nothing can be saved until it is back."];
         public string Outbox => words["Utboks", "Utboks", "Outbox"];
         public string NothingInOutbox => words[
-            "Ingen meldinger venter.", "Ingen meldingar ventar.", "No messages are waiting."];
+            "Ingen meldinger venter.", "Ingen meldingar ventar.", "No messages waiting."];
         public string LastBackup => words["Siste kopi", "Siste kopi", "Last backup"];
         public string NoBackup => words[
             "Serveren har ikke tatt noen sikkerhetskopi.",
             "Tenaren har ikkje teke nokon tryggingskopi.",
-            "The server has not made a backup."];
-        public string LastTrialRestore => words["Kopi sist prøvd", "Kopi sist prøvd", "Last trial restore"];
+            "No backups yet."];
+        public string LastTrialRestore => words["Kopi sist prøvd", "Kopi sist prøvd", "Last test restore"];
         public string NoTrialRestore => words[
             "Ingen kopi er gjenopprettet på prøve. Kjør serveren med --try-restore.",
             "Ingen kopi er gjenoppretta på prøve. Køyr tenaren med --try-restore.",
-            "No backup has had a trial restore. Run the server with --try-restore."];
+            "No backup has been tested yet. Run the server with --try-restore."];
         public string ErasedData => words["Sletting", "Sletting", "Erasure"];
-        public string NotKnownNow => words["Ukjent akkurat nå.", "Ukjent akkurat no.", "Not known just now."];
+        public string NotKnownNow => words["Ukjent akkurat nå.", "Ukjent akkurat no.", "Currently unknown."];
         public string GrainsByType => words[
             "Grains i minnet, etter type", "Grains i minnet, etter type", "Grains in memory, by type"];
         public string OrleansDashboard => words[
@@ -64,12 +64,12 @@ internal static class StatusWords
         public string SiloWithoutDashboard => words[
             "Orleans-dashbordet virker når alle siloene er startet med --dashboard.",
             "Orleans-dashbordet verkar når alle siloane er starta med --dashboard.",
-            "The Orleans dashboard works when all silos are started with --dashboard."];
+            "To use the Orleans dashboard, start every silo with --dashboard."];
 
         public string RespondingSiloCount(int active, int all) => words[
             $"{active} av {all} siloer svarer. De som svarer, tar over arbeidet.",
             $"{active} av {all} siloar svarar. Dei som svarar, tek over arbeidet.",
-            $"Silos responding: {active} of {all}. Those that respond take over the work."];
+            $"Silos responding: {active} of {all}. The remaining silos take over the work."];
 
         public string VersionAndStart(string version, string started) => words[
             $"Versjon {version}, startet {started}",
@@ -88,21 +88,21 @@ internal static class StatusWords
 
         public string PendingErasures(long waiting) => waiting switch
         {
-            0 => words["Ingen slettinger venter.", "Ingen slettingar ventar.", "No erasures are waiting."],
+            0 => words["Ingen slettinger venter.", "Ingen slettingar ventar.", "No erasures pending."],
             1 => words[
                 "1 sletting venter på at serveren rydder databasefilene om natta.",
                 "1 sletting ventar på at tenaren ryddar databasefilene om natta.",
-                "1 erasure is waiting for the server to clean the database files at night."],
+                "1 erasure is waiting for the nightly clean-up of the database files."],
             _ => words[
                 $"{waiting} slettinger venter på at serveren rydder databasefilene om natta.",
                 $"{waiting} slettingar ventar på at tenaren ryddar databasefilene om natta.",
-                $"{waiting} erasures are waiting for the server to clean the database files at night."],
+                $"{waiting} erasures are waiting for the nightly clean-up of the database files."],
         };
 
         public string ErasureIsOverdue(string erased) => words[
             $"Det som ble slettet {erased}, kan fortsatt ligge i databasefilene. Ofte står en gammel transaksjon åpen. Se i loggen.",
             $"Det som vart sletta {erased}, kan framleis liggje i databasefilene. Ofte står ein gammal transaksjon open. Sjå i loggen.",
-            $"What was erased on {erased} may still be in the database files. Often an old transaction is still open. Check the log."];
+            $"Data erased on {erased} may still be in the database files. This often means an old transaction is still open. Check the log."];
 
         public string StateOf(SiloState state) => state switch
         {
@@ -117,7 +117,7 @@ internal static class StatusWords
         {
             MailState.Off => words.HasNoMail,
             MailState.Working => words.HasMail,
-            MailState.Failing => words["Ingen e-post kommer ut.", "Ingen e-post kjem ut.", "No e-mail is going out."],
+            MailState.Failing => words["Ingen e-post kommer ut.", "Ingen e-post kjem ut.", "No e-mail is being sent."],
             _ => words.NotKnownNow,
         };
 
@@ -134,7 +134,7 @@ internal static class StatusWords
             return words[
                 $"{name} {facts.Version}, {size} MB, svarer på {time} ms.",
                 $"{name} {facts.Version}, {size} MB, svarar på {time} ms.",
-                $"{name} {facts.Version}, {size} MB, responds in {time} ms."];
+                $"{name} {facts.Version}, {size} MB, responding in {time} ms."];
         }
     }
 

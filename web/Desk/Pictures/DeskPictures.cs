@@ -46,7 +46,7 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
 
         var erased = await grains.Picture(found.Picture.Id).Remove(request.CreateCommand(), cancellation);
         return erased.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Updates, SharedMessages.Deleted)
+            ? DeskResponse.Redirect(request.Context.Links.Updates, SharedMessages.PictureErased)
             : await renderer.RenderDeskPage<ErasePicturePage>(request.Context.WithError(erased.Refusal), found);
     }
 

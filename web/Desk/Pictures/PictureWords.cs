@@ -7,67 +7,67 @@ internal static class PictureWords
 {
     extension(DeskWords words)
     {
-        public string Picture => words["Bilde", "Bilde", "Picture"];
-        public string ChoosePicture => words["Legg til bilde", "Legg til bilde", "Add a picture"];
-        public string ChoosePictures => words["Legg til bilder", "Legg til bilde", "Add pictures"];
+        public string Picture => words["Bilde", "Bilde", "Photo"];
+        public string ChoosePicture => words["Legg til bilde", "Legg til bilde", "Add a photo"];
+        public string ChoosePictures => words["Legg til bilder", "Legg til bilde", "Add photos"];
         public string Caption => words["Bildetekst", "Bildetekst", "Caption"];
         public string Credit => words["Fotograf", "Fotograf", "Photographer"];
         public string Byline => words["Skrevet av", "Skriven av", "Written by"];
         public string MovePictureUp => words["Flytt opp", "Flytt opp", "Move up"];
         public string MovePictureDown => words["Flytt ned", "Flytt ned", "Move down"];
-        public string PutPictureFirst => words["Sett først", "Set først", "Put first"];
+        public string PutPictureFirst => words["Sett først", "Set først", "Move to top"];
         public string FirstPictureLeads => words[
             "Det første bildet står øverst i saken og i lister. De andre står under teksten.",
             "Det første bildet står øvst i saka og i lister. Dei andre står under teksten.",
-            "The first picture is shown at the top and in lists. The others follow the text."];
+            "The first photo appears at the top and in listings. The rest appear below the text."];
         public string SendingPicture => words["Laster opp", "Lastar opp", "Uploading"];
         public string PictureNotSent => words[
             "Bildet kom ikke fram. Velg det på nytt. Alt annet står her fortsatt.",
             "Bildet kom ikkje fram. Vel det på nytt. Alt anna står her framleis.",
-            "The picture did not arrive. Choose it again. Everything else is still here."];
+            "The photo did not upload. Choose it again. Nothing else has been lost."];
         public string PicturesHaveAddresses => words[
             "Alle som har adressen til et bilde, kan åpne det, også når saken bare er for medlemmer.",
             "Alle som har adressa til eit bilde, kan opne det, òg når saka berre er for medlemmer.",
-            "Anybody with a picture’s address can open it, even if the update is for members only."];
+            "Anyone with a link to a photo can open it, even if the update is members-only."];
         public string ErasePictureEverywhere => words[
             "Slett bildet overalt",
             "Slett bildet overalt",
-            "Erase the picture everywhere"];
+            "Erase photo everywhere"];
         public string ErasingPictureMeans => words[
             "Bildet og bildeteksten blir borte fra alle saker, aktiviteter og sider, også fra tidligere versjoner.",
             "Bildet og bildeteksten blir borte frå alle saker, aktivitetar og sider, òg frå tidlegare versjonar.",
-            "The picture and its caption disappear from all updates, activities and pages, and from their earlier versions."];
+            "The photo and its caption will be removed from all updates, activities and pages, including earlier versions."];
         public string PicturesLeftOut => words[
             "Teksten er limt inn uten disse bildene",
             "Teksten er limt inn utan desse bilda",
-            "The text was pasted without these pictures"];
+            "These images were left out when you pasted"];
         public string PicturesComeAlong => words[
             "Bildene blir også slik du ser dem her.",
             "Bilda blir òg slik du ser dei her.",
-            "The pictures also become as you see them here."];
+            "The photos shown here will be restored too."];
         public string Logo => words["Logo", "Logo", "Logo"];
-        public string RemoveLogo => words["Ta bort logoen", "Ta bort logoen", "Remove the logo"];
+        public string RemoveLogo => words["Ta bort logoen", "Ta bort logoen", "Remove logo"];
         public string LogoIsWhole => words[
             "Logoen vises alltid hel, på hvit bakgrunn.",
             "Logoen blir alltid vist heil, på kvit bakgrunn.",
-            "The logo is always shown whole, on white."];
+            "The logo is always shown uncropped on a white background."];
         public string CreditAndMore => words[
             "Fotograf og flere valg", "Fotograf og fleire val", "Photographer and more options"];
-        public string AnotherPicture => words["Velg et annet bilde", "Vel eit anna bilde", "Choose another picture"];
-        public string RemovePicture => words["Ta bort bildet", "Ta bort bildet", "Remove the picture"];
+        public string AnotherPicture => words["Velg et annet bilde", "Vel eit anna bilde", "Replace photo"];
+        public string RemovePicture => words["Ta bort bildet", "Ta bort bildet", "Remove photo"];
         public string WhatItShows => words[
             "Hva viser bildet? For dem som ikke ser det",
             "Kva viser bildet? For dei som ikkje ser det",
-            "What does the picture show? For those who cannot see it"];
+            "Describe the photo for people who cannot see it"];
         public string OnlyDecorates => words[
-            "Bildet er bare til pynt", "Bildet er berre til pynt", "The picture is only decoration"];
+            "Bildet er bare til pynt", "Bildet er berre til pynt", "This photo is decorative"];
         public string DescribePicture => words[
             "Skriv hva bildet viser, eller kryss av for at det bare er til pynt.",
             "Skriv kva bildet viser, eller kryss av for at det berre er til pynt.",
-            "Say what the picture shows, or tick that it is only decoration."];
+            "Describe the photo, or mark it as decorative."];
         public string UnreadablePicture => words[
             "Vi kan ikke lese dette bildet. Ta et skjermbilde av det og velg det, eller send bildet til deg selv på e-post fra telefonen. Da virker det.",
             "Vi kan ikkje lese dette bildet. Ta eit skjermbilde av det og vel det, eller send bildet til deg sjølv på e-post frå telefonen. Då verkar det.",
-            "We cannot read this picture. Take a screenshot of it and choose that, or e-mail the picture to yourself from your phone. Then it will work."];
+            "We cannot read this photo. Try uploading a screenshot of it, or e-mail it to yourself from your phone and upload that copy."];
     }
 }

@@ -6,15 +6,15 @@ namespace NetworkBackend.Web.Desk.Programs;
 internal sealed class ProgramMessages : IDeskMessages
 {
     public static DeskMessage KeyRevoked { get; } =
-        new("sperret", "Nøkkelen er sperret.", "Nøkkelen er sperra.", "The key is revoked.");
+        new("sperret", "Nøkkelen er sperret.", "Nøkkelen er sperra.", "Key revoked.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
-        new("key.no_label", "Skriv hva programmet heter.", "Skriv kva programmet heiter.", "Enter the name of the program."),
+        new("key.no_label", "Skriv hva programmet heter.", "Skriv kva programmet heiter.", "Enter the app’s name."),
         new(
             "key.rotated",
             "Nøkkelen er allerede byttet. Mangler du den nye, kan du bytte den også.",
             "Nøkkelen er alt bytt. Manglar du den nye, kan du byte han òg.",
-            "The key has already been replaced. If you do not have the new one, replace that too."),
+            "This key has already been replaced. If you do not have the new key, replace that one too."),
     ];
 }

@@ -13,20 +13,20 @@ internal static class ProgramWords
         public string ProgramsLead => words[
             "Med en nøkkel kan nettstedet deres eller et annet program gjøre en jobb her for dere.",
             "Med ein nøkkel kan nettstaden dykkar eller eit anna program gjere ein jobb her for dykk.",
-            "A key lets your website or another program do a job here for you."];
-        public string ConnectProgram => words["Koble til et program", "Kople til eit program", "Connect a program"];
+            "An API key lets your website or another app work here on your behalf."];
+        public string ConnectProgram => words["Koble til et program", "Kople til eit program", "Connect an app"];
         public string NameOfProgram => words[
             "Navn på programmet (ikke på en person)",
             "Namn på programmet (ikkje på ein person)",
-            "Name of the program (not of a person)"];
+            "App name (not a person’s name)"];
         public string PurposeOfProgram => words[
             "Hva skal det gjøre? Du kan velge flere.",
             "Kva skal det gjere? Du kan velje fleire.",
-            "What will it do? You can choose several."];
+            "What can it do? Tick all that apply."];
         public string ChoosePurpose => words[
             "Velg hva programmet skal gjøre.",
             "Vel kva programmet skal gjere.",
-            "Choose what the program will do."];
+            "Choose what the app can do."];
         public string ToSendPosts => words[
             "Publisere saker fra nettstedet vårt",
             "Publisere saker frå nettstaden vår",
@@ -34,15 +34,15 @@ internal static class ProgramWords
         public string ToHearOfChanges => words[
             "Få beskjed om endringer",
             "Få melding om endringar",
-            "Be told of changes"];
+            "Receive webhooks"];
         public string ToKeepActivities => words[
             "Legge inn og endre aktiviteter",
             "Leggje inn og endre aktivitetar",
-            "Add and change activities"];
+            "Add and edit activities"];
         public string ToAnswerInvitations => words[
             "Svare på invitasjoner til felles saker",
             "Svare på invitasjonar til felles saker",
-            "Answer invitations to joint updates"];
+            "Answer invitations to co-publish"];
         public string ToWorkOnResponses => words[
             "Skrive og sende høringssvar",
             "Skrive og sende høyringssvar",
@@ -50,28 +50,28 @@ internal static class ProgramWords
         public string ToKeepOfferings => words[
             "Legge inn og endre faste tilbud",
             "Leggje inn og endre faste tilbod",
-            "Add and change offerings"];
+            "Add and edit offerings"];
         public string ToRegisterPeople => words["Melde på folk", "Melde på folk", "Sign people up"];
         public string ToReadParticipants => words[
             "Melde på folk, og se hvem som deltar",
             "Melde på folk, og sjå kven som deltek",
-            "Sign people up, and see who takes part"];
+            "Sign people up and see participants"];
         public string RightsToPosts => words[
             "Kan lese utkast, invitere andre, og publisere, rette og slette saker, bilder og filer.",
             "Kan lese utkast, invitere andre, og publisere, rette og slette saker, bilete og filer.",
-            "Can read drafts, invite others, and publish, correct and erase updates, pictures and files."];
+            "Can read drafts, invite co-publishers, and publish, edit and erase updates, photos and files."];
         public string RightsToInvitations => words[
             "Kan se oppgavene deres, og si ja eller nei til at dere står bak saker fra andre.",
             "Kan sjå oppgåvene dykkar, og seie ja eller nei til at de står bak saker frå andre.",
-            "Can see your tasks, and say yes or no to co-publishing updates from others."];
+            "Can see your tasks, and accept or decline invitations to co-publish."];
         public string RightsToResponses => words[
             "Kan legge inn høringer, se oppgavene deres, og lese, skrive, publisere og slette felles tekster. Kan ikke signere. Det gjør en leder her.",
             "Kan leggje inn høyringar, sjå oppgåvene dykkar, og lese, skrive, publisere og slette felles tekstar. Kan ikkje signere. Det gjer ein leiar her.",
-            "Can add consultations, see your tasks, and read, write, publish and erase joint texts. Cannot sign. A leader does that here."];
+            "Can add consultations, see your tasks, and read, write, publish and erase joint texts. Cannot sign: a leader does that at the desk."];
         public string RightsToActivities => words[
             "Kan publisere og avlyse aktiviteter, og si ja til å arrangere med andre. Kan også lese utkast, og publisere og slette saker.",
             "Kan publisere og avlyse aktivitetar, og seie ja til å arrangere med andre. Kan òg lese utkast, og publisere og slette saker.",
-            "Can publish and cancel activities, and agree to organise with others. Can also read drafts, and publish and erase updates."];
+            "Can publish and cancel activities, and agree to co-organise. Can also read drafts, and publish and erase updates."];
         public string RightsToOfferings => words[
             "Kan publisere og avslutte tilbud, og avlyse enkelte dager.",
             "Kan publisere og avslutte tilbod, og avlyse enkelte dagar.",
@@ -79,53 +79,53 @@ internal static class ProgramWords
         public string RightsToOwnRegistrations => words[
             "Kan rette og slette påmeldingene det selv har lagt inn. Ser ingen andre deltakere.",
             "Kan rette og slette påmeldingane det sjølv har lagt inn. Ser ingen andre deltakarar.",
-            "Can correct and erase the sign-ups that it has made. Sees no other participants."];
+            "Can edit and erase the sign-ups it created. Cannot see other participants."];
         public string RightsToParticipants => words[
             "Kan se, rette og slette alle påmeldinger hos dere. Hvem som deltar, er helseopplysninger.",
             "Kan sjå, rette og slette alle påmeldingar hos dykk. Kven som deltek, er helseopplysningar.",
-            "Can see, correct and erase all your sign-ups. Taking part is health information."];
+            "Can see, edit and erase all your sign-ups. Attendance counts as health information."];
         public string RightsToWebhooks => words[
             "Kan få beskjed når noe blir publisert, rettet eller fjernet her, og velge hvor beskjedene skal gå.",
             "Kan få melding når noko blir publisert, retta eller fjerna her, og velje kvar meldingane skal gå.",
-            "Can be told when something is published, corrected or removed here, and choose where the messages go."];
-        public string MakeKey => words["Lag nøkkel", "Lag nøkkel", "Make a key"];
+            "Can be notified when something is published, edited or removed, and choose where notifications are sent."];
+        public string MakeKey => words["Lag nøkkel", "Lag nøkkel", "Create key"];
         public string ShowingNeedsNoKey => words[
             "Vis saker herfra på nettstedet deres, uten nøkkel",
             "Vis saker herifrå på nettstaden dykkar, utan nøkkel",
-            "Show updates from here on your website, without a key"];
+            "Embed updates on your website without a key"];
         public string NewKey => words["Ny nøkkel", "Ny nøkkel", "New key"];
         public string TheKey => words["Nøkkel", "Nøkkel", "Key"];
         public string KeyIsShownOnce => words[
             "Kopier nøkkelen nå. Du får ikke se den igjen.",
             "Kopier nøkkelen no. Du får ikkje sjå han att.",
-            "Copy the key now. You will not see it again."];
+            "Copy this key now. It will not be shown again."];
         public string KeyIsAPassword => words[
             "Nøkkelen er som et passord. Gi den bare til den som setter opp programmet.",
             "Nøkkelen er som eit passord. Gi han berre til den som set opp programmet.",
-            "The key is like a password. Give it only to the person who sets up the program."];
+            "Treat the key like a password. Only share it with the person setting up the app."];
         public string ForTheDeveloper => words["Til utvikleren", "Til utviklaren", "For the developer"];
         public string ReadsParticipants => words[
             "Kan lese deltakerlister.",
             "Kan lese deltakarlister.",
-            "Can read lists of participants."];
+            "Can see participant lists."];
         public string ReadsNoParticipants => words[
             "Kan ikke lese deltakerlister.",
             "Kan ikkje lese deltakarlister.",
-            "Cannot read lists of participants."];
-        public string KeyMade => words["Laget", "Laga", "Made"];
+            "Cannot see participant lists."];
+        public string KeyMade => words["Laget", "Laga", "Created"];
         public string NeverUsed => words["aldri brukt", "aldri brukt", "never used"];
         public string KeyIsReplaced => words["Byttet ut.", "Bytt ut.", "Replaced."];
-        public string KeyWorksUntil => words["Virker til", "Verkar til", "Works until"];
-        public string RotateKey => words["Bytt nøkkel", "Byt nøkkel", "Replace the key"];
+        public string KeyWorksUntil => words["Virker til", "Verkar til", "Valid until"];
+        public string RotateKey => words["Bytt nøkkel", "Byt nøkkel", "Replace key"];
         public string RotatingMeans => words[
             "Bytter du nøkkel, virker den gamle i ett døgn til.",
             "Byter du nøkkel, verkar den gamle i eitt døgn til.",
-            "If you replace the key, the old one works for another 24 hours."];
-        public string RevokeKey => words["Sperr nøkkelen", "Sperr nøkkelen", "Revoke the key"];
+            "If you replace the key, the old one keeps working for 24 hours."];
+        public string RevokeKey => words["Sperr nøkkelen", "Sperr nøkkelen", "Revoke key"];
         public string RevokingMeans => words[
             "Sperrer du nøkkelen, slutter den å virke med en gang. Det programmet har lagt inn, blir stående.",
             "Sperrar du nøkkelen, sluttar han å verke med ein gong. Det programmet har lagt inn, blir ståande.",
-            "If you revoke the key, it stops working at once. What the program has added stays."];
+            "If you revoke the key, it stops working immediately. Anything the app has added is kept."];
         public string WebhookIsRetried => words[
             "Vi fortsetter å prøve.",
             "Vi held fram med å prøve.",
@@ -142,7 +142,7 @@ internal static class ProgramWords
         public string WebhookFailureWarning(string host) => words[
             $"{host} får ikke beskjed om endringer.",
             $"{host} får ikkje melding om endringar.",
-            $"{host} is not being told of changes."];
+            $"{host} is not receiving webhooks."];
 
         public string DescribePermissions(KeyRequest key) => ProgramPurpose.MatchingKey(key) switch
         {

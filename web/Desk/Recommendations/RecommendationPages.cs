@@ -78,7 +78,8 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
             : await grains
                 .Recommendations(id)
                 .Put(request.CreateCommand(), ReadRecommendation(request, number), cancellation);
-        return await RespondToOutcome(request, id, outcome, cancellation);
+        var done = request.HasField("fjern") ? RecommendationMessages.Removed : RecommendationMessages.Saved;
+        return await RespondToOutcome(request, id, outcome, done, cancellation);
     }
 
     /// <summary>Records an answer, or what was seen.</summary>
@@ -105,7 +106,7 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         if (isAnswer)
         {
             var answered = await grain.Answer(command, number, answer, request.ErasesEarlierVersions, cancellation);
-            return await RespondToOutcome(request, id, answered, cancellation);
+            return await RespondToOutcome(request, id, answered, RecommendationMessages.AnswerSaved, cancellation);
         }
 
         var observation = request.ReadText(FieldName("sett", number), CommandTextLimits.Observation);
@@ -118,17 +119,18 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
             request.ErasesEarlierVersions,
             cancellation
         );
-        return await RespondToOutcome(request, id, outcome, cancellation);
+        return await RespondToOutcome(request, id, outcome, RecommendationMessages.FollowUpSaved, cancellation);
     }
 
     private async Task<DeskResponse> RespondToOutcome(
         DeskRequest request,
         UpdateId id,
         Outcome<RecommendationsView> outcome,
+        DeskMessage done,
         CancellationToken cancellation
     ) =>
         outcome.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Update(id).Recommendations, SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Update(id).Recommendations, done)
             : await Show(request.WithError(outcome.Refusal), cancellation);
 
     /// <summary>A name that a member has means that member.</summary>

@@ -2,12 +2,15 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Restores;
 
-/// <summary>What the desk says about a doubted clock.</summary>
+/// <summary>What the desk says about restores and a doubted clock.</summary>
 internal static class RestoreMessages
 {
     public static DeskMessage ClockChanged { get; } = new(
         "annen-tid",
         "Klokka viser en annen tid nå. Se på den en gang til.",
         "Klokka viser ei anna tid no. Sjå på henne ein gong til.",
-        "The clock shows another time now. Look at it once more.");
+        "The clock has changed again. Check the new time.");
+
+    public static DeskMessage Checked { get; } =
+        new("sjekket-ok", "Oppgaven er merket som gjort.", "Oppgåva er merkt som gjord.", "Task marked as done.");
 }

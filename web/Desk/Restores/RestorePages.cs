@@ -1,6 +1,5 @@
 using NetworkBackend.Restores;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Restores;
@@ -46,7 +45,7 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
             cancellation
         );
         return refusal is null
-            ? DeskResponse.Redirect(request.Context.HomePath, SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.HomePath, RestoreMessages.Checked)
             : await ShowRestoreTasks(request.WithError(refusal), cancellation);
     }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Networks;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Operation;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -93,7 +94,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         var added = await grains.Network(id).Put(request.CreateCommand(expected: 0), profile, cancellation);
         var next = profile.Kind == NetworkKind.National ? DeskLinks.Operation : SetupPaths.Network(id);
         return added.Succeeded
-            ? DeskResponse.Redirect(next, SharedMessages.Saved)
+            ? DeskResponse.Redirect(next, NetworkMessages.Started)
             : await ShowNewNetworkForm(request.WithError(added.Refusal));
     }
 
@@ -128,7 +129,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         var renamed = await grains
             .Network(network.Id)
             .Put(request.CreateCommand(expected: network.Version), profile, cancellation);
-        return await RespondAfterCommand(request, network, renamed.Refusal, cancellation);
+        return await RespondAfterCommand(request, network, renamed.Refusal, NetworkMessages.Renamed, cancellation);
     }
 
     private async Task<DeskResponse> SetRoleOfTickedMembers(
@@ -155,7 +156,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
             ? synced.Value.Where(it => it.Result == SyncResult.Refused).Select(it => it.Member).ToArray()
             : [];
         return refused.Length == 0
-            ? await RespondAfterCommand(request, network, synced.Refusal, cancellation)
+            ? await RespondAfterCommand(request, network, synced.Refusal, NetworkMessages.MembersSaved, cancellation)
             : await Show(
                 request.WithError(request.Context.Words.MembersNotChanged(request.Context.Site.JoinNames(refused))),
                 network,
@@ -175,16 +176,17 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         }
 
         var left = await grains.Membership(network.Id, member).Leave(request.CreateCommand(), cancellation);
-        return await RespondAfterCommand(request, network, left.Refusal, cancellation);
+        return await RespondAfterCommand(request, network, left.Refusal, NetworkMessages.MemberRemoved, cancellation);
     }
 
     private async Task<DeskResponse> RespondAfterCommand(
         DeskRequest request,
         NetworkView network,
         Refusal? refusal,
+        DeskMessage done,
         CancellationToken cancellation
     ) =>
         refusal is null
-            ? DeskResponse.Redirect(SetupPaths.Network(network.Id), SharedMessages.Saved)
+            ? DeskResponse.Redirect(SetupPaths.Network(network.Id), done)
             : await Show(request.WithError(refusal), network, cancellation);
 }

@@ -11,22 +11,22 @@ internal static class SetupWords
         public string StepIsDone => words["Gjort", "Gjort", "Done"];
         public string NameTheNetwork => words["Gi nettverket et navn", "Gi nettverket eit namn", "Name the network"];
         public string NameIsTheSites => words[
-            "Nettstedet får det samme navnet.", "Nettstaden får det same namnet.", "The site gets the same name."];
+            "Nettstedet får det samme navnet.", "Nettstaden får det same namnet.", "This will also be the name of the site."];
         public string AddTheCentres => words["Legg til sentrene", "Legg til sentera", "Add the centres"];
         public string CentresArePublic => words[
             "Et senter vises på nettstedet med en gang.",
             "Eit senter blir vist på nettstaden med ein gong.",
-            "A centre appears on the site straight away."];
+            "Centres appear on the site straight away."];
         public string GiveLeadersLinks => words[
             "Gi hver leder en lenke", "Gi kvar leiar ei lenke", "Give each leader a link"];
         public string LeadersDoTheRest => words[
             "Lederen legger inn åpningstider og kolleger selv.",
             "Leiaren legg inn opningstider og kollegaer sjølv.",
-            "Leaders add opening hours and colleagues themselves."];
+            "Leaders can then add their own opening hours and colleagues."];
         public string CentresWithoutLeader(int count) => words[
             $"Sentre uten leder: {count}.", $"Senter utan leiar: {count}.", $"Centres without a leader: {count}."];
         public string ChooseCoordinator => words[
-            "Velg hvem som koordinerer", "Vel kven som koordinerer", "Choose who coordinates"];
+            "Velg hvem som koordinerer", "Vel kven som koordinerer", "Choose the coordinators"];
         public string CoordinatorsWritePages => words[
             "Koordinatorene skriver «Om oss» og de andre faste sidene.",
             "Koordinatorane skriv «Om oss» og dei andre faste sidene.",
@@ -35,33 +35,33 @@ internal static class SetupWords
         public string CentreIsReady => words[
             "Senteret har alt det trenger for å komme i gang.",
             "Senteret har alt det treng for å kome i gang.",
-            "The centre has all it needs to get started."];
+            "This centre is ready to go."];
         public string OpenTheirDesk => words[
-            "Arbeid som dette senteret", "Arbeid som dette senteret", "Work as this centre"];
+            "Arbeid som dette senteret", "Arbeid som dette senteret", "Open this centre’s desk"];
         public string LeadersAndLinks => words["Ledere og lenker", "Leiarar og lenker", "Leaders and links"];
         public string NewNetwork => words["Nytt nettverk", "Nytt nettverk", "New network"];
         public string LastDayOfNetwork => words[
             "Siste dag, hvis det er et læringsnettverk",
             "Siste dag, om det er eit læringsnettverk",
-            "Last day, if it is a learning network"];
+            "End date (learning networks only)"];
         public string WriteLastDay => words[
             "Velg en dato som siste dag, eller la feltet stå tomt.",
             "Vel ein dato som siste dag, eller lat feltet stå tomt.",
-            "Choose a date as the last day, or leave the field empty."];
+            "Choose an end date or leave it blank."];
         public string NetworkAlreadyNamed(string name) => words[
             $"Nettverket heter allerede {name}. Du kan endre navnet under «Nettverk».",
             $"Nettverket heiter alt {name}. Du kan endre namnet under «Nettverk».",
-            $"The network is already called {name}. You can change the name under ‘Networks’."];
-        public string InTheNetwork => words["Med i nettverket", "Med i nettverket", "In the network"];
+            $"The network is already called {name}. You can rename it under ‘Networks’."];
+        public string InTheNetwork => words["Med i nettverket", "Med i nettverket", "Members"];
         public string AddOrChangeMembers => words[
             "Ta med noen, eller endre rollen deres",
             "Ta med nokon, eller endre rolla deira",
-            "Add someone, or change their role"];
+            "Add members or change roles"];
         public string MembersHaveAgreed => words[
             "De blir med uten å bli spurt her, så avtal det med dem først.",
             "Dei blir med utan å bli spurde her, så avtal det med dei først.",
-            "They join without being asked here, so agree it with them first."];
-        public string WhichMembers => words["Hvem?", "Kven?", "Who?"];
+            "They will be added without an invitation, so check with them first."];
+        public string WhichMembers => words["Hvem?", "Kven?", "Organisations"];
         public string RoleInNetwork => words["Rolle", "Rolle", "Role"];
         public string ChooseMembers => words[
             "Kryss av for minst ett senter eller én organisasjon.",
@@ -70,13 +70,13 @@ internal static class SetupWords
         public string MembersNotChanged(string names) => words[
             $"Dette gikk ikke for {names}. Prøv en gang til.",
             $"Dette gjekk ikkje for {names}. Prøv ein gong til.",
-            $"This did not work for {names}. Please try again."];
+            $"We could not update {names}. Please try again."];
         public string EndMembership => words["Meld ut", "Meld ut", "End membership"];
         public string WhoseMembershipEnds => words[
             "Hvem skal meldes ut?",
             "Kven skal meldast ut?",
-            "Whose membership should end?"];
-        public string RenameNetwork => words["Endre navnet", "Endre namnet", "Change the name"];
+            "Member to remove"];
+        public string RenameNetwork => words["Endre navnet", "Endre namnet", "Rename network"];
 
         public string NameOfGap(MissingSetupStep gap) => gap switch
         {

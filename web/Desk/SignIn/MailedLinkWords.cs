@@ -18,10 +18,10 @@ internal static class MailedLinkWords
         public string NoMailComes => words[
             "Kommer det ingen e-post?",
             "Kjem det ingen e-post?",
-            "Has no e-mail arrived?"];
+            "No e-mail?"];
         public string ConfirmMyAddress => words[
             "Bekreft adressen",
             "Stadfest adressa",
-            "Confirm the address"];
+            "Confirm address"];
     }
 }

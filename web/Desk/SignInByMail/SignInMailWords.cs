@@ -14,15 +14,15 @@ internal static class SignInMailWords
         public string AddressOnlyYouRead => words[
             "E-post som bare du leser",
             "E-post som berre du les",
-            "An e-mail address that only you read"];
+            "An e-mail address that only you can access"];
         public string MailboxSignsIn => words[
             "Alle som leser denne postkassen, kan logge inn som deg og se hvem som kommer.",
             "Alle som les denne postkassa, kan logge inn som deg og sjå kven som kjem.",
-            "Anybody who reads this mailbox can sign in as you, and see who is coming."];
+            "Anyone with access to this inbox can sign in as you and see your participants."];
         public string ColleaguesSeeAddress => words[
             "Kollegene dine kan se adressen.",
             "Kollegaene dine kan sjå adressa.",
-            "Your colleagues can see the address."];
+            "Your colleagues can see this address."];
         public string UseMail => words["Bruk e-post", "Bruk e-post", "Use e-mail"];
         public string SetSignInAddress => words[
             "Velg innloggingsadresse",
@@ -31,11 +31,11 @@ internal static class SignInMailWords
         public string ReplaceSignInAddress => words[
             "Bytt innloggingsadresse",
             "Byt innloggingsadresse",
-            "Change the sign-in address"];
+            "Change sign-in address"];
         public string RemoveSignInAddress => words[
             "Fjern innloggingsadressen",
             "Fjern innloggingsadressa",
-            "Remove the sign-in address"];
+            "Remove sign-in address"];
         public string StopMailSignIn => words[
             "Slutt å logge inn med e-post",
             "Slutt å logge inn med e-post",
@@ -43,35 +43,35 @@ internal static class SignInMailWords
         public string RemovingAddressMeans => words[
             "Da blir du logget ut overalt der du kom inn med e-post, kanskje også her. Du trenger passnøkkel eller en ny lenke for å komme inn igjen.",
             "Då blir du logga ut overalt der du kom inn med e-post, kanskje òg her. Du treng passnøkkel eller ei ny lenke for å kome inn att.",
-            "You are then signed out wherever you signed in by e-mail, perhaps here too. You need a passkey or a new link to get back in."];
+            "You will be signed out wherever you signed in by e-mail, which may include this device. You will need a passkey or a new link to sign in again."];
         public string RemovingTheirAddressMeans => words[
             "Fjerner du adressen, blir enheter som kom inn med e-post, logget ut.",
             "Fjernar du adressa, blir einingar som kom inn med e-post, logga ut.",
-            "Removing the address signs out the devices that signed in by e-mail."];
+            "Removing the address signs out any devices that were signed in by e-mail."];
         public string RemovingAddressLeaves => words[
             $"Passnøkler, andre lenker og andre innlogginger virker fortsatt. Kan noen andre ha vært inne, velger du «{words.SignOutEverywhere}».",
             $"Passnøklar, andre lenker og andre innloggingar verkar framleis. Kan nokon andre ha vore inne, vel du «{words.SignOutEverywhere}».",
-            $"Passkeys, other links and other sign-ins keep working. If somebody else may have got in, choose “{words.SignOutEverywhere}”."];
+            $"Passkeys, other links and other sign-ins will keep working. If you think someone else has used the account, choose ‘{words.SignOutEverywhere}’."];
         public string CheckSignInAddresses => words[
             "Sjekk innloggingsadressene",
             "Sjekk innloggingsadressene",
-            "Check the sign-in addresses"];
+            "Check sign-in addresses"];
         public string ColleagueMayReadOthers => words[
             $"Kollegaen kan ha satt opp sin egen postkasse for en annen. Velg i så fall «{words.SignOutEverywhere}» for den andre, under Kolleger. Kollegaens egen adresse slutter å virke av seg selv.",
             $"Kollegaen kan ha sett opp si eiga postkasse for ein annan. Vel i så fall «{words.SignOutEverywhere}» for den andre, under Kollegaer. Kollegaen si eiga adresse sluttar å verke av seg sjølv.",
-            $"This colleague may have set their own mailbox for somebody else. If so, choose “{words.SignOutEverywhere}” for that person, under Colleagues. Their own address ends by itself."];
+            $"This colleague may have set their own e-mail as someone else’s sign-in address. If so, choose ‘{words.SignOutEverywhere}’ for that person under Colleagues. Their own sign-in address is removed automatically."];
         public string AddressBecamePublic => words[
             "Innloggingsadressen står nå på den åpne siden deres, så vi sender ingen lenker dit.",
             "Innloggingsadressa står no på den opne sida dykkar, så vi sender ingen lenker dit.",
-            "The sign-in address is now on your public page, so we send no links to it."];
+            "Your sign-in address now appears on your public page, so we have stopped sending links to it."];
         public string MailSignInIsOff => words[
             "Du kan ikke logge inn med e-post her.",
             "Du kan ikkje logge inn med e-post her.",
-            "You cannot sign in by e-mail here."];
+            "Signing in by e-mail is not available here."];
         public string AlsoNotify => words[
             "Send meg også e-post når noe venter",
             "Send meg òg e-post når noko ventar",
-            "Also e-mail me when something is waiting"];
+            "Also e-mail me about new tasks"];
         public string MoveNotifications => words[
             "Bruk den nye adressen til varsler også",
             "Bruk den nye adressa til varsel òg",
@@ -79,24 +79,24 @@ internal static class SignInMailWords
         public string AlreadyConfirmedAddress => words[
             "Har du allerede bekreftet adressen?",
             "Har du allereie stadfesta adressa?",
-            "Have you already confirmed the address?"];
+            "Already confirmed your address?"];
         public string CheckSpamOrRetype => words[
             "Se i søppelposten, eller skriv adressen på nytt.",
             "Sjå i søppelposten, eller skriv adressa på nytt.",
-            "Look in your spam folder, or enter the address again."];
+            "Check your spam folder, or enter the address again."];
         public string EnterOneAddress => words[
             "Skriv én e-postadresse.",
             "Skriv éi e-postadresse.",
-            "Enter one e-mail address."];
+            "Enter a single e-mail address."];
         public string CheckYourMail => words["Sjekk e-posten din", "Sjekk e-posten din", "Check your e-mail"];
         public string LinkComesIfKnown => words[
             "Hvis dette er innloggingsadressen din, sender vi en lenke dit.",
             "Om dette er innloggingsadressa di, sender vi ei lenke dit.",
-            "If this is your sign-in address, we are sending a link to it."];
+            "If this is your sign-in address, a link is on its way."];
         public string CheckSpamOrAskAgain => words[
             "Se i søppelposten. Etter ett minutt kan du be om lenken igjen, opptil ti ganger i døgnet.",
             "Sjå i søppelposten. Etter eitt minutt kan du be om lenka att, opptil ti gonger i døgnet.",
-            "Look in your spam folder. After a minute you can ask for the link again, up to ten times a day."];
+            "Check your spam folder. You can request another link after a minute, up to ten times a day."];
         public string AskALeaderInstead => words[
             "Har du ikke valgt en innloggingsadresse? Be en leder på senteret ditt om en lenke.",
             "Har du ikkje valt ei innloggingsadresse? Be ein leiar på senteret ditt om ei lenke.",
@@ -108,35 +108,35 @@ internal static class SignInMailWords
         public string MailIsFailing => words[
             "Vi får ikke sendt e-post akkurat nå, så lenken kommer kanskje ikke fram. Bruk passnøkkel, eller be en leder eller den som drifter nettstedet, om en lenke.",
             "Vi får ikkje sendt e-post akkurat no, så lenka kjem kanskje ikkje fram. Bruk passnøkkel, eller be ein leiar eller den som driftar nettstaden, om ei lenke.",
-            "We cannot send e-mail just now, so the link may not arrive. Use a passkey, or ask a leader or the site’s operator for a link."];
+            "We are having trouble sending e-mail, so the link may not arrive. Use a passkey, or ask a leader or the site’s operator for a link."];
         public string MailedLinkEnded => words[
             "Lenken virker ikke lenger. Bruk den nyeste e-posten, eller be om en ny lenke.",
             "Lenka verkar ikkje lenger. Bruk den nyaste e-posten, eller be om ei ny lenke.",
-            "The link no longer works. Use the newest e-mail, or ask for a new link."];
+            "This link no longer works. Use the latest e-mail or request a new link."];
         public string AnotherDeviceByMail(string page) => words[
             $"Vil du logge inn på en annen enhet? Åpne {page} der, og skriv innloggingsadressen din.",
             $"Vil du logge inn på ei anna eining? Opne {page} der, og skriv innloggingsadressa di.",
-            $"To sign in on another device, open {page} there, and enter your sign-in address."];
+            $"To sign in on another device, open {page} on it and enter your sign-in address."];
         public string LinkComesTo(string address) => words[
             $"Vi sender en lenke til {address}.",
             $"Vi sender ei lenke til {address}.",
-            $"We are sending a link to {address}."];
+            $"A link is on its way to {address}."];
         public string OpenLinkSentTo(string address) => words[
             $"Vi sender en lenke til {address}. Åpne den innen 15 minutter, i nettleseren der du ba om den.",
             $"Vi sender ei lenke til {address}. Opne henne innan 15 minutt, i nettlesaren der du bad om henne.",
-            $"We are sending a link to {address}. Open it within 15 minutes, in the browser where you asked for it."];
+            $"A link is on its way to {address}. Open it within 15 minutes, in the browser you requested it from."];
         public string AskToSignInWith(string address) => words[
             $"Vil du logge inn med {address}?",
             $"Vil du logge inn med {address}?",
-            $"Do you want to sign in with {address}?"];
+            $"Use {address} to sign in?"];
         public string WorksUntilReplaced(string address) => words[
             $"{address} virker til du har bekreftet den nye adressen.",
             $"{address} verkar til du har stadfesta den nye adressa.",
-            $"{address} works until you have confirmed the new address."];
+            $"{address} will keep working until you confirm the new address."];
         public string ReplacedAddressStopsWorking(string address) => words[
             $"{address} slutter å virke, og andre enheter som kom inn med den, blir logget ut.",
             $"{address} sluttar å verke, og andre einingar som kom inn med henne, blir logga ut.",
-            $"{address} stops working, and other devices that signed in with it are signed out."];
+            $"{address} will stop working, and any other devices that used it will be signed out."];
         public string AddressConfirmedOn(string address, string day) => words[
             $"Innloggingsadresse: {address}, bekreftet {day}",
             $"Innloggingsadresse: {address}, stadfesta {day}",

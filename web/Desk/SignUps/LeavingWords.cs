@@ -8,11 +8,11 @@ internal static class LeavingWords
     extension(DeskWords words)
     {
         public string IsMachineBorrowed => words[
-            "Låner du denne maskinen?", "Låner du denne maskina?", "Are you borrowing this device?"];
+            "Låner du denne maskinen?", "Låner du denne maskina?", "Using someone else’s device?"];
         public string LeavingEndsLink => words[
             "Steng lenken før du går. Da slutter den å virke på alle enheter. Du blir ikke meldt av.",
             "Steng lenka før du går. Då sluttar ho å verke på alle einingar. Du blir ikkje meld av.",
-            "End this link before you go. It then stops working on every device. That does not cancel your sign-up."];
+            "Turn off this link before you leave, and it will stop working on every device. This will not cancel your sign-up."];
         public string NewLinkGoesTo(string address) => words[
             $"Vi sender en ny lenke til {address}.",
             $"Vi sender ei ny lenke til {address}.",
@@ -20,24 +20,24 @@ internal static class LeavingWords
         public string NewLinkGoesByMail => words[
             "Vi sender en ny lenke til e-postadressen i påmeldingen.",
             "Vi sender ei ny lenke til e-postadressa i påmeldinga.",
-            "We will send a new link to the e-mail address of the sign-up."];
+            "We will send a new link to the e-mail address you signed up with."];
         public string NoLinkByMail => words[
             "Du får ingen ny lenke på e-post.", "Du får inga ny lenke på e-post.", "You will not get a new link by e-mail."];
         public string CallForNewLink(string organiser) => words[
             $"Ring {organiser} hvis du trenger en ny.",
             $"Ring {organiser} om du treng ei ny.",
-            $"Ring {organiser} if you need a new one."];
-        public string LeaveSafely => words["Steng lenken og gå ut", "Steng lenka og gå ut", "End the link and leave"];
-        public string LinkIsEnded => words["Lenken er stengt", "Lenka er stengd", "The link has ended"];
+            $"Call {organiser} if you need a new one."];
+        public string LeaveSafely => words["Steng lenken og gå ut", "Steng lenka og gå ut", "Turn off link and leave"];
+        public string LinkIsEnded => words["Lenken er stengt", "Lenka er stengd", "Your link has been turned off"];
         public string SignUpIsUnchanged => words[
             "Påmeldingen din er som før. Lukk vinduet før du går.",
             "Påmeldinga di er som før. Lukk vindauget før du går.",
-            "Your sign-up is unchanged. Close the window before you go."];
+            "Your sign-up has not changed. Close this window before you leave."];
         public string RingWithoutNewLink => words[
             "Mangler du en ny lenke? Ring, så får du den.",
             "Manglar du ei ny lenke? Ring, så får du ho.",
-            "If you have no new link, ring to get one."];
+            "If you have not received a new link, call us for one."];
         public string LinkMayStillWork => words[
-            "Vi fikk ikke stengt lenken", "Vi fekk ikkje stengt lenka", "We could not end the link"];
+            "Vi fikk ikke stengt lenken", "Vi fekk ikkje stengt lenka", "We could not turn off your link"];
     }
 }

@@ -14,23 +14,23 @@ internal static class LostLinkWords
         public string DoNotSignUpAgain => words[
             "Er du påmeldt, trenger du ikke å melde deg på en gang til.",
             "Er du påmeld, treng du ikkje å melde deg på ein gong til.",
-            "If you are signed up, you do not need to sign up again."];
+            "If you have already signed up, there is no need to do it again."];
         public string AddressYouUsed => words[
             "E-postadressen du meldte deg på med",
             "E-postadressa du melde deg på med",
-            "The e-mail address that you signed up with"];
+            "The e-mail address you signed up with"];
         public string SendMyLink => words["Send meg lenken", "Send meg lenka", "Send me the link"];
         public string LinkMayBeOnItsWay => words[
             "Er adressen påmeldt, sender vi lenken dit. Vi sender den høyst én gang i døgnet. Se også i søppelposten.",
             "Er adressa påmeld, sender vi lenka dit. Vi sender ho høgst éin gong i døgnet. Sjå òg i søppelposten.",
-            "If the address is signed up, we send the link there. We send it at most once a day. Check your junk folder too."];
+            "If you signed up with this address, your link is on its way. We can only send it once a day, so check your spam folder too."];
         public string RingIfByTelephone => words[
             "Meldte du deg på med telefonnummer? Ring, så får du lenken.",
             "Melde du deg på med telefonnummer? Ring, så får du lenka.",
-            "Did you sign up with a phone number? Ring to get your link."];
+            "If you signed up with a phone number, call us for your link."];
         public string RingForTheLink => words[
             "Dette nettstedet sender ikke e-post. Ring, så får du lenken.",
             "Denne nettstaden sender ikkje e-post. Ring, så får du lenka.",
-            "This site does not send e-mail. Ring to get your link."];
+            "This site does not send e-mail. Call us for your link."];
     }
 }

@@ -12,13 +12,28 @@ internal sealed class SignUpMessages : IDeskMessages
         "ny-lenke",
         "Lagret. Siden har fått en ny lenke, og den gamle virker ikke mer.",
         "Lagra. Sida har fått ei ny lenke, og den gamle verkar ikkje meir.",
-        "Saved. This page has a new link, and the old one no longer works.");
+        "Your sign-up has been updated. This page has a new link, and the old one no longer works.");
 
     public static DeskMessage AgreedToMinutes { get; } = new(
         "enig",
         "Takk. Du er enig i referatet.",
         "Takk. Du er samd i referatet.",
-        "Thank you. You agree with the minutes.");
+        "Thank you for approving the minutes.");
+
+    public static DeskMessage Updated { get; } = new(
+        "oppdatert-ok",
+        "Påmeldingen din er oppdatert.",
+        "Påmeldinga di er oppdatert.",
+        "Your sign-up has been updated.");
+
+    public static DeskMessage ParticipantAdded { get; } = new(
+        "deltaker-ok",
+        "Personen er lagt til på lista.",
+        "Personen er lagd til på lista.",
+        "Person added to the list.");
+
+    public static DeskMessage ParticipantCancelled { get; } =
+        new("deltaker-av-ok", "Personen er meldt av.", "Personen er meld av.", "Sign-up cancelled.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
@@ -32,23 +47,23 @@ internal sealed class SignUpMessages : IDeskMessages
             "registration.seat_only",
             "Det går ikke med denne lenken. Si fra til dem som arrangerer.",
             "Det går ikkje med denne lenka. Sei frå til dei som arrangerer.",
-            "That is not possible with this link. Please tell the organisers."),
+            "You cannot do that with this link. Please contact the organisers."),
         new(
             "registration.not_open",
             "Det er ikke påmelding nå.",
             "Det er ikkje påmelding no.",
-            "Sign-up is not open just now."),
+            "Sign-up is not open at the moment."),
         new(
             "registration.mode_full",
             "Det er ingen ledig plass der. Du beholder plassen du har.",
             "Det er ingen ledig plass der. Du beheld plassen du har.",
-            "There is no free seat there. You keep the seat that you have."),
+            "That option is full. You still have your current place."),
         new(
             "registration.offer_expired",
             "Plassen er gitt til en annen. Meld deg på igjen.",
             "Plassen er gitt til ein annan. Meld deg på att.",
-            "The seat has gone to someone else. Please sign up again."),
-        new("registration.has_begun", "Aktiviteten har begynt.", "Aktiviteten har byrja.", "The activity has started."),
+            "The place has gone to someone else. Please sign up again."),
+        new("registration.has_begun", "Aktiviteten har begynt.", "Aktiviteten har byrja.", "This activity has already started."),
         new(
             "registration.exists",
             "Personen er allerede påmeldt.",
@@ -58,11 +73,11 @@ internal sealed class SignUpMessages : IDeskMessages
             "registration.party_too_large",
             "Det er ikke plass til så mange sammen.",
             "Det er ikkje plass til så mange saman.",
-            "There is not room for so many together."),
+            "There are not enough places for a group of that size."),
         new(
             "registration.group_full",
             "Det er ikke ledig plass til flere. Dere beholder plassene dere har.",
             "Det er ikkje ledig plass til fleire. De beheld plassane de har.",
-            "There are no free seats for more people. You keep the seats that you have."),
+            "There is no room for extra people. You still have your current places."),
     ];
 }

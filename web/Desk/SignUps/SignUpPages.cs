@@ -4,7 +4,6 @@ using NetworkBackend.Attention;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Restores;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.SignUps;
@@ -376,7 +375,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         {
             return DeskResponse.Redirect(
                 request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, request.RouteValues["kode"])),
-                SharedMessages.Saved
+                SignUpMessages.Updated
             );
         }
 

@@ -15,18 +15,18 @@ internal static class SignUpQuestionWords
         public string AnswerForAll => words[
             "Svar på det som gjelder deg eller noen du tar med. Resten kan stå tomt.",
             "Svar på det som gjeld deg eller nokon du tek med. Resten kan stå tomt.",
-            "Answer what applies to you or anyone you bring. You can leave the rest empty."];
+            "Answer for yourself and anyone you are bringing. Skip anything that does not apply."];
         public string WhatYouCannotEat => words[
             "Er det mat du ikke tåler eller ikke spiser?",
             "Er det mat du ikkje toler eller ikkje et?",
-            "Is there any food that you cannot or do not eat?"];
+            "Do you have any dietary requirements?"];
         public string DoYouNeedABed => words[
-            "Trenger du et sted å sove?", "Treng du ein stad å sove?", "Do you need somewhere to sleep?"];
+            "Trenger du et sted å sove?", "Treng du ein stad å sove?", "Do you need somewhere to stay overnight?"];
         public string INeedABed => words["Ja", "Ja", "Yes"];
         public string HowToGetThere => words[
             "Trenger du hjelp til å komme dit? For eksempel skyss fra toget",
             "Treng du hjelp til å kome dit? Til dømes skyss frå toget",
-            "Do you need help getting there? For example, a lift from the station"];
+            "Do you need help getting there, such as a lift from the station?"];
 
         /// <summary>Comes after a number of people.</summary>
         public string HaveNotAnswered => words["har ikke svart", "har ikkje svara", "did not answer"];

@@ -19,15 +19,15 @@ internal static class SourceHelp
                 words[
                     $"Lim inn adressen under **{words.News}**, **{words.Sources}**. Nye saker derfra kommer av seg selv.",
                     $"Lim inn adressa under **{words.News}**, **{words.Sources}**. Nye saker derifrå kjem av seg sjølve.",
-                    $"Paste the address under **{words.News}**, **{words.Sources}**. New items from there arrive automatically."],
+                    $"Paste its address under **{words.Sources}**. New posts are then imported automatically."],
                 words[
                     $"Vil dere lese dem først? Kryss av for **{words.HoldUpdates}**.",
                     $"Vil de lese dei først? Kryss av for **{words.HoldUpdates}**.",
-                    $"Would you like to read them first? Tick **{words.HoldUpdates}**."],
+                    $"To review them first, tick **{words.HoldUpdates}**."],
                 words[
                     $"Har nettsiden flyttet? Velg **{words.ChangeSourceAddress}**, ikke en ny kilde.",
                     $"Har nettsida flytta? Vel **{words.ChangeSourceAddress}**, ikkje ei ny kjelde.",
-                    $"Has the website moved? Choose **{words.ChangeSourceAddress}** instead of adding a new source."]),
+                    $"If the website moves, choose **{words.ChangeSourceAddress}** instead of adding a new source."]),
         ];
     }
 }

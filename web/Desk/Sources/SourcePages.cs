@@ -92,7 +92,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         var registered = await grains
             .Source(request.DeriveId<SourceId>("src"))
             .Register(request.CreateCommand(), draft, cancellation);
-        return await RespondAfterCommand(request, registered.Refusal, cancellation);
+        return await RespondAfterCommand(request, registered.Refusal, SourceMessages.Added, cancellation);
     }
 
     private async Task<DeskResponse> RunButtonCommand(DeskRequest request, SourceId id, CancellationToken cancellation)
@@ -113,12 +113,14 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             return DeskResponse.Redirect(request.Context.Links.UpdatesFrom(id), SourceMessages.Removed);
         }
 
-        if (refusal is null && request.PressedButton == SourceButtons.Move)
+        var done = request.PressedButton switch
         {
-            return DeskResponse.Redirect(request.Context.Links.Sources, SourceMessages.Moved);
-        }
-
-        return await RespondAfterCommand(request, refusal, cancellation);
+            SourceButtons.Move => SourceMessages.Moved,
+            SourceButtons.Stop => SourceMessages.Stopped,
+            SourceButtons.Resume => SourceMessages.Resumed,
+            _ => SourceMessages.Checked,
+        };
+        return await RespondAfterCommand(request, refusal, done, cancellation);
 
         async Task<Refusal?> Apply(SourceChange change) =>
             (await source.Change(request.CreateCommand(), change, cancellation)).Refusal;
@@ -127,9 +129,10 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> RespondAfterCommand(
         DeskRequest request,
         Refusal? refusal,
+        DeskMessage done,
         CancellationToken cancellation
     ) =>
         refusal is null
-            ? DeskResponse.Redirect(request.Context.Links.Sources, SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Sources, done)
             : await List(request.WithError(refusal), cancellation);
 }

@@ -12,23 +12,23 @@ internal static class SourceWords
         public string SourcesLead => words[
             "Nyheter fra disse stedene kommer av seg selv til nettstedet.",
             "Nyheiter frå desse stadene kjem av seg sjølve til nettstaden.",
-            "News from these places comes to the site automatically."];
-        public string LastRead => words["Sist lest", "Sist lese", "Last read"];
-        public string ReadNow => words["Les nå", "Les no", "Read now"];
-        public string ReadAgain => words["Les igjen", "Les att", "Read again"];
+            "News from these websites is imported automatically."];
+        public string LastRead => words["Sist lest", "Sist lese", "Last checked"];
+        public string ReadNow => words["Les nå", "Les no", "Check now"];
+        public string ReadAgain => words["Les igjen", "Les att", "Resume"];
         public string Stop => words["Stopp", "Stopp", "Stop"];
-        public string NewSource => words["Ny kilde", "Ny kjelde", "New source"];
+        public string NewSource => words["Ny kilde", "Ny kjelde", "Add a source"];
         public string SourceAddress => words[
             "Lenke til nettsiden nyhetene skal hentes fra",
             "Lenke til nettsida nyheitene skal hentast frå",
-            "Link to the website that the news comes from"];
+            "Website address"];
         public string DeletedPostsStay => words[
             "En sak som blir slettet der, må dere også trekke tilbake her.",
             "Ei sak som blir sletta der, må de òg trekkje tilbake her.",
-            "If a post is deleted there, you need to withdraw it here too."];
-        public string UpdatesFromSource => words["Saker fra kilden", "Saker frå kjelda", "Updates from the source"];
-        public string ChangeSourceAddress => words["Endre adressen", "Endre adressa", "Change the address"];
-        public string SaveSourceAddress => words["Lagre adressen", "Lagre adressa", "Save the address"];
+            "If a post is deleted from the original website, you need to withdraw it here too."];
+        public string UpdatesFromSource => words["Saker fra kilden", "Saker frå kjelda", "Updates from this source"];
+        public string ChangeSourceAddress => words["Endre adressen", "Endre adressa", "Change address"];
+        public string SaveSourceAddress => words["Lagre adressen", "Lagre adressa", "Save address"];
         public string ChangingAddressMeans => words[
             "Har nettsiden flyttet? Skriv den nye adressen her. Da husker kilden hvilke saker dere har trukket tilbake eller slettet. "
                 + "En slik sak kan likevel komme tilbake hvis den også har fått ny dato eller nytt klokkeslett. "
@@ -36,33 +36,34 @@ internal static class SourceWords
             "Har nettsida flytta? Skriv den nye adressa her. Då hugsar kjelda kva saker de har trekt tilbake eller sletta. "
                 + "Ei slik sak kan likevel kome tilbake om ho òg har fått ny dato eller nytt klokkeslett. "
                 + "Ei sak de har retta, kan bli henta på nytt, med namn eller anna de sletta frå henne. Sjå over sakene etterpå.",
-            "Has the website moved? Enter its new address here. The source then remembers which updates you have withdrawn or erased. "
-                + "Such an update can still come back if its date or time has changed too. "
-                + "An update that you corrected can be imported again, with names or other details that you erased from it. Check the updates afterwards."];
+            "If the website has moved, enter its new address here, so that the source remembers which updates "
+                + "you withdrew or erased. These may still come back if their date or time has also changed. An "
+                + "update you edited may be imported again, including any names or other details you erased. Check "
+                + "your updates afterwards."];
         public string LastReadingFailed => words[
-            "Kilden kunne ikke leses sist vi prøvde", "Kjelda kunne ikkje lesast sist vi prøvde", "The last attempt to read it failed"];
+            "Kilden kunne ikke leses sist vi prøvde", "Kjelda kunne ikkje lesast sist vi prøvde", "The last check failed"];
         public string AddressIsAPage => words[
             "Adressen går til en vanlig nettside. Bruk adressen til nyhetsstrømmen (RSS), som ofte slutter på /feed.",
             "Adressa går til ei vanleg nettside. Bruk adressa til nyheitsstraumen (RSS), som ofte sluttar på /feed.",
-            "The address leads to an ordinary web page. Use the address of its news feed (RSS), which often ends in /feed."];
-        public string RemoveSource => words["Fjern kilden", "Fjern kjelda", "Remove the source"];
+            "This is an ordinary web page. Use the address of its news feed (RSS), which often ends in /feed."];
+        public string RemoveSource => words["Fjern kilden", "Fjern kjelda", "Remove source"];
         public string RemovingSourceMeans => words[
             "Sakene fra kilden blir stående. Saker dere har slettet, kan komme tilbake med en ny kilde. Har nettsiden flyttet, endrer dere heller adressen.",
             "Sakene frå kjelda blir ståande. Saker de har sletta, kan kome tilbake med ei ny kjelde. Har nettsida flytta, endrar de heller adressa.",
-            "The updates from the source stay. Updates that you have erased can return with a new source. If the website has moved, change the address instead."];
+            "Updates from this source will stay. If you add it again, updates you erased may come back. If the website has moved, change the address instead."];
         public string HoldUpdates => words[
             "La nye saker vente til noen på senteret publiserer dem",
             "Lat nye saker vente til nokon på senteret publiserer dei",
-            "Hold new updates until someone at the centre publishes them"];
+            "Hold new updates for review before publishing"];
 
         public string DescribeSourceState(SourceState state) => state switch
         {
             SourceState.Healthy => words["Virker", "Verkar", "Working"],
-            SourceState.Failing => words["Kan ikke leses", "Kan ikkje lesast", "Cannot be read"],
+            SourceState.Failing => words["Kan ikke leses", "Kan ikkje lesast", "Not working"],
             SourceState.Silent => words[
-                "Har ikke hatt noe nytt på lenge", "Har ikkje hatt noko nytt på lenge", "Nothing new for a long time"],
+                "Har ikke hatt noe nytt på lenge", "Har ikkje hatt noko nytt på lenge", "No recent posts"],
             SourceState.Stopped => words["Stoppet", "Stoppa", "Stopped"],
-            SourceState.Unread => words["Ikke lest ennå", "Ikkje lese enno", "Not read yet"],
+            SourceState.Unread => words["Ikke lest ennå", "Ikkje lese enno", "Not checked yet"],
             _ => "",
         };
     }

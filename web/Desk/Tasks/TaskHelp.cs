@@ -13,36 +13,36 @@ internal static class TaskHelp
     {
         public ImmutableArray<HelpTopic> HelpWithTasks =>
         [
-            new(words["Se hva som haster", "Sjå kva som hastar", "See what is urgent"],
+            new(words["Se hva som haster", "Sjå kva som hastar", "See what needs doing"],
                 words[
                     $"**{words.Waiting}** viser det som trenger svar fra dere, det som haster mest først.",
                     $"**{words.Waiting}** viser det som treng svar frå dykk, det som hastar mest først.",
-                    $"**{words.Waiting}** shows what needs an answer from you, the most urgent first."],
+                    $"**{words.Waiting}** lists everything that needs your attention, most urgent first."],
                 words[
                     $"Sender nettstedet e-post, kan du velge å få vite om nye saker under **{words.Me}**.",
                     $"Sender nettstaden e-post, kan du velje å få vite om nye saker under **{words.Me}**.",
-                    $"If the site sends e-mail, you can choose to hear about new tasks under **{words.Me}**."]),
-            new(words["Finne igjen det du skrev", "Finne att det du skreiv", "Find what you were writing"],
+                    $"If the site sends e-mail, you can turn on notifications for new tasks under **{words.Me}**."]),
+            new(words["Finne igjen det du skrev", "Finne att det du skreiv", "Recover unsaved work"],
                 words[
                     "Det du skriver, blir tatt vare på mens du skriver. Åpne siden igjen, så står det der, også på en annen telefon.",
                     "Det du skriv, blir teke vare på medan du skriv. Opne sida igjen, så står det der, òg på ein annan telefon.",
-                    "What you write is kept as you type. Open the page again and it is there, even on another phone."],
+                    "Your work is kept as you type. Reopen the page to pick up where you left off, even on another device."],
                 words[
                     "Kollegene ser det ikke i skjemaet. Men en leder og de som drifter nettstedet, kan hente det fram.",
                     "Kollegaene ser det ikkje i skjemaet. Men ein leiar og dei som driftar nettstaden, kan hente det fram.",
-                    "Your colleagues do not see it in the form. But a leader and the site’s operators can retrieve it."],
+                    "Your colleagues will not see it in the form, but a leader or the site’s operators can retrieve it."],
                 words[
                     "Det blir slettet når du lagrer, når du slutter ved senteret, og senest etter 30 dager.",
                     "Det blir sletta når du lagrar, når du sluttar ved senteret, og seinast etter 30 dagar.",
-                    "It is erased when you save, when you leave the centre, and after 30 days at the latest."],
+                    "It is erased when you save, when you leave the centre or after 30 days, whichever comes first."],
                 words[
                     $"Angrer du på **{words.Discard}**? Se under **{words.Bin}**.",
                     $"Angrar du på **{words.Discard}**? Sjå under **{words.Bin}**.",
-                    $"Did you press **{words.Discard}** by mistake? Look under **{words.Bin}**."],
+                    $"If you pressed **{words.Discard}** by mistake, look under **{words.Bin}**."],
                 words[
                     $"**{words.EarlierVersions}** viser hvem som har endret hva. **{words.TakeVersionBack}** henter fram en gammel tekst.",
                     $"**{words.EarlierVersions}** viser kven som har endra kva. **{words.TakeVersionBack}** hentar fram ein gammal tekst.",
-                    $"**{words.EarlierVersions}** shows who changed what. **{words.TakeVersionBack}** brings back an old text."]),
+                    $"**{words.EarlierVersions}** shows who changed what. Choose **{words.TakeVersionBack}** to go back to one of them."]),
         ];
     }
 }

@@ -229,7 +229,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
                 );
             case UnsavedTextButtons.Erase:
                 await texts.End(by, organisation, text, continued: null, EndOfText.Discarded, cancellation);
-                return DeskResponse.Redirect(page, SharedMessages.Deleted);
+                return DeskResponse.Redirect(page, SharedMessages.UnsavedTextErased);
             default:
                 await texts.MoveToBin(by, organisation, text, request.ReadLineOrNull("fortsatt", 100), cancellation);
                 return DeskResponse.Redirect(page, SharedMessages.Discarded);

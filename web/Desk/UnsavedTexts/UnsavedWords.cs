@@ -7,31 +7,31 @@ internal static class UnsavedWords
 {
     extension(DeskWords words)
     {
-        public string Bin => words["Tekst du har kastet", "Tekst du har kasta", "Text that you discarded"];
-        public string BringTextBack => words["Hent teksten tilbake", "Hent teksten tilbake", "Bring the text back"];
-        public string EraseText => words["Slett den for godt", "Slett han for godt", "Erase it for good"];
+        public string Bin => words["Tekst du har kastet", "Tekst du har kasta", "Discarded text"];
+        public string BringTextBack => words["Hent teksten tilbake", "Hent teksten tilbake", "Restore text"];
+        public string EraseText => words["Slett den for godt", "Slett han for godt", "Erase permanently"];
         public string ChooseFilesAgain(string files) => words[
             $"Dette ble ikke tatt vare på, så du må velge det på nytt: {files}",
             $"Dette vart ikkje teke vare på, så du må velje det på nytt: {files}",
-            $"This was not kept, so you need to choose it again: {files}"];
+            $"You will need to choose these files again: {files}"];
         public string NotSavedYet => words[
             "Dette er ikke lagret ennå. Du skrev det",
             "Dette er ikkje lagra enno. Du skreiv det",
-            "This is not saved yet. You wrote it on"];
+            "You have unsaved changes from"];
         public string Discard => words["Kast", "Kast", "Discard"];
-        public string AlsoWrote => words["Du skrev også dette", "Du skreiv også dette", "You also wrote this on"];
+        public string AlsoWrote => words["Du skrev også dette", "Du skreiv også dette", "You also have unsaved text from"];
         public string HasNoField => words[
             "Dette har ikke lenger noe felt på siden:",
             "Dette har ikkje lenger noko felt på sida:",
-            "The page no longer has a field for this:"];
+            "This text no longer has a field on the page:"];
         public string NotSavedTitle => words["Ikke lagret", "Ikkje lagra", "Not saved"];
         public string PageHasChanged => words[
             "Siden som du skrev på, har ikke dette skjemaet lenger. Her er teksten, så du kan kopiere den.",
             "Sida som du skreiv på, har ikkje dette skjemaet lenger. Her er teksten, så du kan kopiere han.",
-            "The page that you were writing on no longer has this form. Here is the text, so you can copy it."];
-        public string ToThePage => words["Til siden", "Til sida", "Go to the page"];
+            "The form you were using is no longer on that page. You can copy your text from here."];
+        public string ToThePage => words["Til siden", "Til sida", "Back to the page"];
         public string WhatTheyTyped => words[
-            "Tekst som ikke er lagret ennå", "Tekst som ikkje er lagra enno", "Text that is not saved yet"];
+            "Tekst som ikke er lagret ennå", "Tekst som ikkje er lagra enno", "Unsaved text"];
 
         /// <summary>
         /// What the browser says while somebody types: that the server has the text; that only the browser has it, for
@@ -46,12 +46,12 @@ internal static class UnsavedWords
         private string NotSent => words[
             "Ikke sendt, for du har ikke nett. Det du skrev, er tatt vare på. Trykk en gang til når du har nett.",
             "Ikkje sendt, for du har ikkje nett. Det du skreiv, er teke vare på. Trykk ein gong til når du har nett.",
-            "Not sent, because you are offline. What you wrote is kept. Press again when you are back online."];
+            "Not sent, because you are offline. Your work has been kept. Try again when you are back online."];
 
         private string NotAnswered => words[
             "Ikke sendt, for serveren svarer ikke. Det du skrev, er tatt vare på. Trykk en gang til om litt.",
             "Ikkje sendt, for serveren svarar ikkje. Det du skreiv, er teke vare på. Trykk ein gong til om litt.",
-            "Not sent, because the server is not responding. What you wrote is kept. Press again in a moment."];
+            "Not sent, because the server is not responding. Your work has been kept. Try again in a moment."];
 
         private string Full => words[
             $"{words.ServerIsFull}: tatt vare på her i nettleseren. {words.TellTheOperator}",

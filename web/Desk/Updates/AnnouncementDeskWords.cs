@@ -9,35 +9,35 @@ internal static class AnnouncementDeskWords
     extension(DeskWords words)
     {
         public string NewsAboutActivity => words[
-            "Nyheten om aktiviteten", "Nyheita om aktiviteten", "The news about the activity"];
+            "Nyheten om aktiviteten", "Nyheita om aktiviteten", "Announcement of this activity"];
         public string NewsAboutJointText => words[
             "Nyheten om teksten",
             "Nyheita om teksten",
-            "The news about the text"];
+            "Announcement of this text"];
         public string PublishAnnouncement => words[
             "Publiser nyheten",
             "Publiser nyheita",
-            "Publish the news"];
+            "Publish announcement"];
         public string AnnouncementIsDraft => words[
             "Nyheten om teksten er ikke publisert. Publiserer dere den, står dere som avsender.",
             "Nyheita om teksten er ikkje publisert. Publiserer de ho, står de som avsendar.",
-            "The news about the text is not published. If you publish it, it appears under your name."];
+            "The announcement has not been published. If you publish it, it will appear under your name."];
         public string EraseAnnouncement => words[
-            "Slett nyheten for godt", "Slett nyheita for godt", "Erase the news for good"];
+            "Slett nyheten for godt", "Slett nyheita for godt", "Erase announcement permanently"];
         public string AnnouncementErased => words[
             "Avsenderen har slettet nyheten.",
             "Avsendaren har sletta nyheita.",
-            "The publisher has erased the news."];
+            "The publisher has erased the announcement."];
 
         public string OnlyAnAnnouncement(Announced source) => source.Activity is not null
             ? words[
                 "Dette er bare nyheten om en aktivitet. Endre eller avlys selve aktiviteten, så følger nyheten med.",
                 "Dette er berre nyheita om ein aktivitet. Endre eller avlys sjølve aktiviteten, så følgjer nyheita med.",
-                "This is only the news about an activity. Change or cancel the activity itself, and the news follows."]
+                "This is just the announcement of an activity. Edit or cancel the activity itself, and the announcement will update to match."]
             : words[
                 "Dette er bare nyheten om en felles tekst. Skal noe i teksten slettes, må det gjøres der.",
                 "Dette er berre nyheita om ein felles tekst. Skal noko i teksten slettast, må det gjerast der.",
-                "This is only the news about a joint text. Anything in the text has to be erased there."];
+                "This is just the announcement of a joint text. To erase something from the text, go to the text itself."];
 
         public string GoToAnnounced(Announced source) => source.Activity is not null
             ? words["Gå til aktiviteten", "Gå til aktiviteten", "Go to the activity"]
@@ -47,10 +47,10 @@ internal static class AnnouncementDeskWords
             ? words[
                 "Dette avlyser ikke aktiviteten, og siden dens blir stående. Senere endringer kommer ikke i nyhetene.",
                 "Dette avlyser ikkje aktiviteten, og sida hans blir ståande. Seinare endringar kjem ikkje i nyheitene.",
-                "This does not cancel the activity, and its page stays. Later changes will not be in the news."]
+                "This will not cancel the activity or remove its page. Future changes will not be announced."]
             : words[
                 "Dette sletter ikke selve teksten. Den og fila blir stående på nettstedet.",
                 "Dette slettar ikkje sjølve teksten. Han og fila blir ståande på nettstaden.",
-                "This does not erase the text itself. The text and its file stay on the site."];
+                "This will not erase the text itself. The text and its file will stay on the site."];
     }
 }

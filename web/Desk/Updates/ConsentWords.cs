@@ -10,79 +10,79 @@ internal static class ConsentWords
 {
     extension(DeskWords words)
     {
-        public string WhatIsChanged => words["Hva har dere endret?", "Kva har de endra?", "What have you changed?"];
-        public string OnlyCorrection => words["Bare en retting", "Berre ei retting", "Only a correction"];
+        public string WhatIsChanged => words["Hva har dere endret?", "Kva har de endra?", "What kind of change is this?"];
+        public string OnlyCorrection => words["Bare en retting", "Berre ei retting", "Minor correction"];
         public string CorrectionMeans => words[
             "Navnene blir stående. De andre ser hva som er rettet.",
             "Namna blir ståande. Dei andre ser kva som er retta.",
-            "The names stay. The others see what was corrected."];
+            "Co-publishers stay named and can see what you changed."];
         public string NewContent => words["Nytt innhold", "Nytt innhald", "New content"];
         public string NewContentMeans => words[
             "Saken får bare deres navn. De andre blir spurt igjen, og får navnet sitt tilbake når de svarer ja.",
             "Saka får berre namnet dykkar. Dei andre blir spurde igjen, og får namnet sitt tilbake når dei svarer ja.",
-            "The update will have only your name. The others are asked again, and their names return when they say yes."];
-        public string WhatTheySaid => words["Svar fra de andre", "Svar frå dei andre", "Answers from the others"];
+            "Co-publishers are invited again. Their names come off the update until they accept."];
+        public string WhatTheySaid => words["Svar fra de andre", "Svar frå dei andre", "Co-publishers"];
         public string TakeBackQuestion => words[
-            "Ta tilbake spørsmålet", "Ta tilbake spørsmålet", "Withdraw the invitation"];
-        public string EraseWords => words["Slett det som er skrevet", "Slett det som er skrive", "Erase what was written"];
+            "Ta tilbake spørsmålet", "Ta tilbake spørsmålet", "Withdraw invitation"];
+        public string EraseWords => words["Slett det som er skrevet", "Slett det som er skrive", "Erase comment"];
         public string QuestionTakenBack => words[
-            "Spørsmålet er tatt tilbake.", "Spørsmålet er teke tilbake.", "The invitation has been withdrawn."];
+            "Spørsmålet er tatt tilbake.", "Spørsmålet er teke tilbake.", "Invitation withdrawn."];
         public string AskedAgain => words[
             "spurt igjen om det nye innholdet",
             "spurde igjen om det nye innhaldet",
-            "asked again about the new content"];
+            "invited again after the content changed"];
         public string HasWrittenAnew => words[
             "har skrevet noe nytt siden dere sa ja. Navnet deres står ikke på saken nå. Står dere bak det som står her?",
             "har skrive noko nytt sidan de sa ja. Namnet dykkar står ikkje på saka no. Står de bak det som står her?",
-            "has written something new since you said yes. Your name is not on the update now. Do you stand behind what it says?"];
+            "has changed this update since you accepted, so your name has come off it. Co-publish the new version?"];
         public string HasCorrected => words[
             "har rettet saken siden dere sa ja. Navnet deres står fortsatt på den.",
             "har retta saka sidan de sa ja. Namnet dykkar står framleis på ho.",
-            "has corrected the update since you said yes. Your name is still on it."];
+            "has made a correction since you accepted. You are still a co-publisher."];
         public string WhatIsNew => words[
-            "Dette er endret siden dere sa ja", "Dette er endra sidan de sa ja", "What has changed since you said yes"];
+            "Dette er endret siden dere sa ja", "Dette er endra sidan de sa ja", "Changes since you accepted"];
         public string HasNewContent => words[
             "Saken har fått nytt innhold siden du åpnet den. Les den igjen, og svar så.",
             "Saka har fått nytt innhald sidan du opna ho. Les ho igjen, og svar så.",
-            "The update has new content since you opened it. Read it again, and then answer."];
+            "This update has changed since you opened it. Read it again before you answer."];
         public string InYourWords => words[
             "Skriv noe til dem som eier saken",
             "Skriv noko til dei som eig saka",
-            "Write to the centre that owns the update"];
+            "Add a comment for the publisher"];
         public string InYourWordsLead => words[
             "Bare de og dere ser det. Skriv ikke om enkeltpersoner.",
             "Berre dei og de ser det. Skriv ikkje om enkeltpersonar.",
-            "Only they and you see it. Do not write about individuals."];
+            "Only your two organisations can see this. Do not include personal details."];
         public string IsPublicAlready => words[
             "Saken er allerede publisert, og alle kan lese den.",
             "Saka er alt publisert, og alle kan lese ho.",
-            "The update is already published, and anyone can read it."];
+            "This update is already published, and anyone can read it."];
         public string IsOutForMembers => words[
             "Saken er allerede publisert for medlemmene.",
             "Saka er alt publisert for medlemmene.",
-            "The update is already published for the members."];
+            "This update is already published to members."];
         public string IsNotPublicYet => words[
             "Saken er ikke publisert ennå.",
             "Saka er ikkje publisert enno.",
-            "The update is not published yet."];
+            "This update has not been published yet."];
         public string YesMeans => words[
             "Et ja setter navnet deres på teksten slik den står. Må noe endres først, svar nei og skriv hva.",
             "Eit ja set namnet dykkar på teksten slik han står. Må noko endrast først, svar nei og skriv kva.",
-            "A yes puts your name on the text as it stands. If it must change first, say no and write how."];
+            "Co-publishing puts your name on the text as it stands. If you want changes first, decline and say what they are."];
         public string ReadInvitation => words["Les og svar", "Les og svar", "Read and answer"];
-        public string InviteAgain => words["Spør igjen", "Spør igjen", "Ask again"];
+        public string InviteAgain => words["Spør igjen", "Spør igjen", "Invite again"];
         public string InviteAgainAfterChange => words[
             "Endrer dere teksten, kan dere spørre dem igjen.",
             "Endrar de teksten, kan de spørje dei igjen.",
-            "If you change the text, you can ask them again."];
+            "You can invite them again once you have changed the text."];
         public string YouWrote => words["Dere skrev:", "De skreiv:", "You wrote:"];
-        public string Noted => words["Greit", "Greitt", "OK"];
-        public string WeStandBehindIt => words["Ja, vi står bak", "Ja, vi står bak", "Yes, we stand behind it"];
+        public string Noted => words["Greit", "Greitt", "Dismiss"];
+        public string WeStandBehindIt => words["Ja, vi står bak", "Ja, vi står bak", "Co-publish"];
         public string AsksWhetherYouStandBehindIt => words[
             "spør om dere står bak denne saken.",
             "spør om de står bak denne saka.",
-            "asks whether you stand behind this update."];
-        public string TakeOurNameAway => words["Ta bort navnet vårt", "Ta bort namnet vårt", "Remove our name"];
+            "invites you to co-publish this update."];
+        public string TakeOurNameAway => words["Ta bort navnet vårt", "Ta bort namnet vårt", "Stop co-publishing"];
 
         /// <summary>Says that nobody at a centre can answer at the desk.</summary>
         /// <param name="telephone">The centre's telephone number; null if it is unknown.</param>
@@ -90,11 +90,11 @@ internal static class ConsentWords
             ? words[
                 "Ingen der bruker skrivebordet ennå: ring dem",
                 "Ingen der bruker skrivebordet enno: ring dei",
-                "Nobody there uses the desk yet: ring them"]
+                "No one there uses the desk yet, so give them a call"]
             : words[
                 $"Ingen der bruker skrivebordet ennå: ring dem på {telephone}",
                 $"Ingen der bruker skrivebordet enno: ring dei på {telephone}",
-                $"Nobody there uses the desk yet: ring them on {telephone}"];
+                $"No one there uses the desk yet, so call them on {telephone}"];
 
         /// <summary>Says which centres are asked and have not answered.</summary>
         /// <param name="names">Their names, as a list in a sentence.</param>
@@ -104,15 +104,15 @@ internal static class ConsentWords
             > 3 => words[
                 $"{count} sentre er spurt om de står bak saken.",
                 $"{count} senter er spurde om dei står bak saka.",
-                $"We have asked {count} centres whether they stand behind the update."],
+                $"We have invited {count} centres to co-publish it."],
             1 => words[
                 $"{names} er spurt om de står bak saken.",
                 $"{names} er spurd om dei står bak saka.",
-                $"We have asked {names} whether they stand behind the update."],
+                $"We have invited {names} to co-publish it."],
             _ => words[
                 $"{names} er spurt om de står bak saken.",
                 $"{names} er spurde om dei står bak saka.",
-                $"We have asked {names} whether they stand behind the update."],
+                $"We have invited {names} to co-publish it."],
         };
 
         /// <summary>Says what has happened to the picture, to each file, and to films and sound.</summary>
@@ -136,8 +136,8 @@ internal static class ConsentWords
             foreach (var (index, picture) in after.Index().Where(it => !before.Contains(it.Item)))
             {
                 var change = before.Any(it => it.Id == picture.Id)
-                    ? words["Ny bildetekst eller fotograf.", "Ny bildetekst eller fotograf.", "New caption or photographer."]
-                    : words["Nytt bilde.", "Nytt bilde.", "New picture."];
+                    ? words["Ny bildetekst eller fotograf.", "Ny bildetekst eller fotograf.", "Caption or photographer changed."]
+                    : words["Nytt bilde.", "Nytt bilde.", "New photo."];
                 yield return after.Count == 1 ? change : $"{words.Picture} {index + 1}: {change}";
             }
 
@@ -150,7 +150,7 @@ internal static class ConsentWords
 
             if (!oldIds.Intersect(newIds).SequenceEqual(newIds.Intersect(oldIds)))
             {
-                yield return words["Bildene har ny rekkefølge.", "Bilda har ny rekkjefølgje.", "The pictures are in a new order."];
+                yield return words["Bildene har ny rekkefølge.", "Bilda har ny rekkjefølgje.", "Photos reordered."];
             }
         }
 
@@ -159,19 +159,19 @@ internal static class ConsentWords
         /// <summary>What the centre itself has answered.</summary>
         public string DescribeOwnConsent(ConsentState consent) => consent switch
         {
-            ConsentState.Accepted => words["Dere står bak saken.", "De står bak saka.", "You stand behind the update."],
+            ConsentState.Accepted => words["Dere står bak saken.", "De står bak saka.", "You are a co-publisher of this update."],
             ConsentState.Withdrawn => words[
-                "Dere tok bort navnet deres.", "De tok bort namnet dykkar.", "You removed your name."],
-            _ => words["Dere har svart nei.", "De har svart nei.", "You have said no."],
+                "Dere tok bort navnet deres.", "De tok bort namnet dykkar.", "You stopped co-publishing this update."],
+            _ => words["Dere har svart nei.", "De har svart nei.", "You declined."],
         };
 
         public string ConsentLabel(ConsentState consent) => consent switch
         {
             ConsentState.Owner => words["eier", "eigar", "owner"],
-            ConsentState.Invited => words["har ikke svart", "har ikkje svart", "has not answered"],
-            ConsentState.Accepted => words["står bak", "står bak", "stands behind it"],
-            ConsentState.Declined => words["sa nei", "sa nei", "said no"],
-            _ => words["tok bort navnet sitt", "tok bort namnet sitt", "removed its name"],
+            ConsentState.Invited => words["har ikke svart", "har ikkje svart", "no answer yet"],
+            ConsentState.Accepted => words["står bak", "står bak", "accepted"],
+            ConsentState.Declined => words["sa nei", "sa nei", "declined"],
+            _ => words["tok bort navnet sitt", "tok bort namnet sitt", "withdrew"],
         };
     }
 }

@@ -107,7 +107,10 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
     {
         var erased = await grains.Update(update.Id).EraseEarlier(request.CreateCommand(), revision: null, cancellation);
         return erased.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Update(update.Id).Versions, SharedMessages.Deleted)
+            ? DeskResponse.Redirect(
+                request.Context.Links.Update(update.Id).Versions,
+                UpdateMessages.EarlierVersionsErased
+            )
             : await List(request.WithError(erased.Refusal), update, cancellation);
     }
 
@@ -137,7 +140,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
                 .Update(found.Update.Id)
                 .Revise(request.CreateCommand(expected: found.Update.Version), change, cancellation);
             return taken.Succeeded
-                ? DeskResponse.Redirect(request.Context.Links.Update(found.Update.Id), SharedMessages.Saved)
+                ? DeskResponse.Redirect(request.Context.Links.Update(found.Update.Id), SharedMessages.VersionRestored)
                 : await renderer.RenderDeskPage<EarlierVersionPage>(request.Context.WithError(taken.Refusal), found);
         }
 
@@ -145,7 +148,10 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             .Update(found.Update.Id)
             .EraseEarlier(request.CreateCommand(), found.Version.Number, cancellation);
         return erased.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Update(found.Update.Id).Versions, SharedMessages.Deleted)
+            ? DeskResponse.Redirect(
+                request.Context.Links.Update(found.Update.Id).Versions,
+                UpdateMessages.VersionErased
+            )
             : await renderer.RenderDeskPage<EarlierVersionPage>(request.Context.WithError(erased.Refusal), found);
     }
 

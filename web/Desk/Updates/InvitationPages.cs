@@ -72,7 +72,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
             case ConsentButtons.EraseWords:
                 var erased = await update.RedactComments(request.CreateCommand(), about, cancellation);
                 return erased.Succeeded
-                    ? DeskResponse.Redirect(address, SharedMessages.Deleted)
+                    ? DeskResponse.Redirect(address, UpdateMessages.CommentErased)
                     : TooLateResponse(address);
             case ConsentButtons.Acknowledge:
                 await DismissAnswers(request, update, cancellation);

@@ -48,7 +48,7 @@ internal static class OriginalFields
             words[
                 "Opprinnelig dato (kan ikke endres etter publisering)",
                 "Opphavleg dato (kan ikkje endrast etter publisering)",
-                "Original date (cannot change after publication)"
+                "Original date (cannot be changed after publishing)"
             ];
         public string MirroredNotice =>
             words[
@@ -56,8 +56,8 @@ internal static class OriginalFields
                     + "Når noen har endret noe annet, følger den ikke lenger rettinger der.",
                 "Denne saka kom frå nettstaden dykkar. De kan endre emneord, tema og nettverk her. "
                     + "Når nokon har endra noko anna, følgjer ho ikkje lenger rettingar der.",
-                "This update came from your website. You can change its tags, topics and networks here. "
-                    + "Once someone has changed anything else, it no longer follows corrections there."
+                "This update was imported from your website. You can change its tags, topics and networks "
+                    + "here. If you edit anything else, it will stop picking up changes from your website."
             ];
     }
 }

@@ -1,7 +1,6 @@
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
@@ -138,7 +137,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
                 ? update
                 : await grains.Update(update.Id).Withdraw(request.CreateCommand(), ReadReason(request), cancellation);
         return corrected.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Update(update.Id).RemovedPage, SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Update(update.Id).RemovedPage, UpdateMessages.ReasonSaved)
             : await RenderRemovedUpdate(request.WithError(corrected.Refusal), update, cancellation);
     }
 
@@ -183,7 +182,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         var id = request.DeriveId<UpdateId>("upd");
         var drafted = await grains.Update(id).Draft(request.CreateCommand(), copy, cancellation);
         return drafted.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Update(id), SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Update(id), UpdateMessages.Copied)
             : await RenderRemovedUpdate(request.WithError(drafted.Refusal), update, cancellation);
     }
 

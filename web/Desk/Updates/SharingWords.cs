@@ -14,8 +14,8 @@ internal static class SharingWords
             $"Hei! Vi har et spørsmål til dere: {link}",
             $"Hei! Vi har eit spørsmål til dykk: {link}",
             $"Hello! We have a question for you: {link}"];
-        public string AddressOfUpdate => words["Adressen til saken", "Adressa til saka", "The update’s address"];
-        public string CopyLink => words["Kopier lenke", "Kopier lenke", "Copy the link"];
+        public string AddressOfUpdate => words["Adressen til saken", "Adressa til saka", "Link to this update"];
+        public string CopyLink => words["Kopier lenke", "Kopier lenke", "Copy link"];
         public string Copied => words["Kopiert", "Kopiert", "Copied"];
         public string Share => words["Del", "Del", "Share"];
     }

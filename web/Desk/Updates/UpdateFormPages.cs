@@ -290,7 +290,9 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                 {
                     { PublishAt: not null } => UpdateMessages.Scheduled,
                     _ when publishes => UpdateMessages.Published,
-                    _ => request.ReadText("nar").Length > 0 ? UpdateMessages.NotScheduled : SharedMessages.Saved,
+                    { State: UpdateState.Published } => UpdateMessages.ChangesPublished,
+                    _ when request.ReadText("nar").Length > 0 => UpdateMessages.NotScheduled,
+                    _ => UpdateMessages.DraftSaved,
                 }
             )
         );

@@ -17,134 +17,134 @@ internal static class UpdateHelp
                 words[
                     $"Velg **{words.WriteAnUpdate}**. Skriv, eller lim inn fra Word eller e-post. Legg til et bilde hvis du har.",
                     $"Vel **{words.WriteAnUpdate}**. Skriv, eller lim inn frå Word eller e-post. Legg til eit bilde om du har.",
-                    $"Choose **{words.WriteAnUpdate}**. Type, or paste from Word or an e-mail. Add a picture if you have one."],
+                    $"Choose **{words.WriteAnUpdate}**. Type your text, or paste it from Word or an e-mail. Add a photo if you have one."],
                 words[
                     $"Trykk på **{words.Publish}**. Saken er på nettstedet med en gang, fra senteret deres alene.",
                     $"Trykk på **{words.Publish}**. Saka er på nettstaden med ein gong, frå senteret dykkar åleine.",
-                    $"Press **{words.Publish}**. The update is on the site at once, from your centre alone."],
+                    $"Press **{words.Publish}**. The update appears on the site straight away, under your centre’s name."],
                 words[
                     $"**{words.SaveDraft}** lar den vente. **{words.LanguagesAndMore}** har flere språk og et tidspunkt for å publisere.",
                     $"**{words.SaveDraft}** lèt ho vente. **{words.LanguagesAndMore}** har fleire språk og eit tidspunkt for å publisere.",
-                    $"**{words.SaveDraft}** lets it wait. **{words.LanguagesAndMore}** has more languages and a time to publish."],
+                    $"Choose **{words.SaveDraft}** to finish it later. You can also add translations or set a time to publish."],
                 words[
                     $"**{words.Share}** gir deg adressen til Facebook eller e-post.",
                     $"**{words.Share}** gir deg adressa til Facebook eller e-post.",
-                    $"**{words.Share}** gives you the address for Facebook or an e-mail."]),
-            new(words["Ha bilder i saken", "Ha bilde i saka", "Put pictures in an update"],
+                    $"**{words.Share}** gives you a link to post on Facebook or send by e-mail."]),
+            new(words["Ha bilder i saken", "Ha bilde i saka", "Add photos to an update"],
                 words[
                     $"Trykk på **{words.ChoosePictures}**, og velg opptil 30. Skriv hva hvert bilde viser, eller en bildetekst.",
                     $"Trykk på **{words.ChoosePictures}**, og vel opptil 30. Skriv kva kvart bilde viser, eller ein bildetekst.",
-                    $"Press **{words.ChoosePictures}**, and choose up to 30. Say what each one shows, or give it a caption."],
+                    $"Press **{words.ChoosePictures}** and choose up to 30. Give each one a description or a caption."],
                 words[
                     $"Pilene endrer rekkefølgen. **{words.RemovePicture}** gjelder bare denne saken.",
                     $"Pilene endrar rekkjefølgja. **{words.RemovePicture}** gjeld berre denne saka.",
-                    $"The arrows change the order. **{words.RemovePicture}** applies only to this update."],
+                    $"Use the arrows to reorder them. **{words.RemovePicture}** only affects this update."],
                 words[
                     $"Vil noen ikke være med på et bilde, velg **{words.ErasePictureEverywhere}**.",
                     $"Vil nokon ikkje vere med på eit bilde, vel **{words.ErasePictureEverywhere}**.",
-                    $"If somebody does not want to be in a picture, choose **{words.ErasePictureEverywhere}**."]),
-            new(words["Få andre sentre med på saken", "Få andre senter med på saka", "Get other centres behind an update"],
+                    $"If someone does not want to appear in a photo, choose **{words.ErasePictureEverywhere}**."]),
+            new(words["Få andre sentre med på saken", "Få andre senter med på saka", "Co-publish with other centres"],
                 words[
                     $"Velg **{words.ChooseCentres}**. De som svarer ja, får navnet sitt på saken.",
                     $"Vel **{words.ChooseCentres}**. Dei som svarer ja, får namnet sitt på saka.",
-                    $"Choose **{words.ChooseCentres}**. Those who say yes get their name on the update."],
+                    $"Tick the centres under **{words.ChooseCentres}**. Each one is named on the update once it accepts."],
                 words[
                     "Du trenger ikke å vente på svar før du publiserer.",
                     "Du treng ikkje å vente på svar før du publiserer.",
-                    "You need not wait for answers before you publish."],
+                    "You do not have to wait for their answers before you publish."],
                 words[
                     $"Sa noen nei? Når du har endret teksten, kan du velge **{words.InviteAgain}**.",
                     $"Sa nokon nei? Når du har endra teksten, kan du velje **{words.InviteAgain}**.",
-                    $"Did somebody say no? Once you have changed the text, you can choose **{words.InviteAgain}**."]),
+                    $"If a centre declines, you can change the text and choose **{words.InviteAgain}**."]),
             new(words[
-                "Svare når et annet senter spør", "Svare når eit anna senter spør", "Answer when another centre asks"],
+                "Svare når et annet senter spør", "Svare når eit anna senter spør", "Answer an invitation to co-publish"],
                 words[
-                    $"Les saken under **{words.Waiting}**, og velg **{words.WeStandBehindIt}** eller **{words.No}**.",
-                    $"Les saka under **{words.Waiting}**, og vel **{words.WeStandBehindIt}** eller **{words.No}**.",
-                    $"Read the update under **{words.Waiting}**, and choose **{words.WeStandBehindIt}** or **{words.No}**."],
+                    $"Les saken under **{words.Waiting}**, og velg **{words.WeStandBehindIt}** eller **{words.DeclineInvitation}**.",
+                    $"Les saka under **{words.Waiting}**, og vel **{words.WeStandBehindIt}** eller **{words.DeclineInvitation}**.",
+                    $"Open the update from **{words.Waiting}**, then choose **{words.WeStandBehindIt}** or **{words.DeclineInvitation}**."],
                 words[
                     $"Dere kan ombestemme dere: **{words.TakeOurNameAway}**.",
                     $"De kan ombestemme dykk: **{words.TakeOurNameAway}**.",
-                    $"You can change your minds: **{words.TakeOurNameAway}**."]),
-            new(words["Rette en feil", "Rette ein feil", "Correct a mistake"],
+                    $"If you change your mind, choose **{words.TakeOurNameAway}**."]),
+            new(words["Rette en feil", "Rette ein feil", "Fix a mistake"],
                 words[
                     $"Åpne saken under **{words.News}**, velg **{words.CorrectUpdate}**, og trykk til slutt på **{words.SaveChange}**.",
                     $"Opne saka under **{words.News}**, vel **{words.CorrectUpdate}**, og trykk til slutt på **{words.SaveChange}**.",
-                    $"Open the update under **{words.News}**, choose **{words.CorrectUpdate}**, and finish with **{words.SaveChange}**."],
+                    $"Open the update under **{words.News}**, choose **{words.CorrectUpdate}**, then press **{words.SaveChange}**."],
                 words[
                     $"Står andre sentre bak saken? Velg **{words.OnlyCorrection}** for skrivefeil. Navnene deres blir stående.",
                     $"Står andre senter bak saka? Vel **{words.OnlyCorrection}** for skrivefeil. Namna deira blir ståande.",
-                    $"Do other centres stand behind it? Choose **{words.OnlyCorrection}** for typing mistakes. Their names stay."],
+                    $"If it has co-publishers, choose **{words.OnlyCorrection}** for typos. Their names stay on the update."],
                 words[
                     $"Velg **{words.NewContent}** når meningen er en annen. Da blir de spurt igjen.",
                     $"Vel **{words.NewContent}** når meininga er ei anna. Då blir dei spurde igjen.",
-                    $"Choose **{words.NewContent}** when the meaning changes. Then they are asked again."],
+                    $"Choose **{words.NewContent}** if the meaning changes. They will be invited again."],
                 words[
                     $"Alle kan fortsatt lese det som sto før. Skal det bort, krysser dere av for **{words.EraseOld}**.",
                     $"Alle kan framleis lese det som stod før. Skal det bort, kryssar de av for **{words.EraseOld}**.",
-                    $"Anyone can still read what it said before. If that must go, tick **{words.EraseOld}**."]),
+                    $"Earlier versions stay public. To remove them, tick **{words.EraseOld}**."]),
             new(words["Ta bort en sak", "Ta bort ei sak", "Remove an update"],
                 words[
                     $"**{words.TakeBack}** fjerner den fra nettstedet. Andre nettsteder kan vise den i opptil ett døgn.",
                     $"**{words.TakeBack}** fjernar ho frå nettstaden. Andre nettstader kan vise ho i opptil eitt døgn.",
-                    $"**{words.TakeBack}** takes it off the site. Other websites may show it for up to a day."],
+                    $"**{words.TakeBack}** takes it off the site. Other websites may still show it for up to a day."],
                 words[
                     $"**{words.DeleteDraft}** sletter et utkast. I 30 dager kan dere bruke **{words.Restore}**.",
                     $"**{words.DeleteDraft}** slettar eit utkast. I 30 dagar kan de bruke **{words.Restore}**.",
-                    $"**{words.DeleteDraft}** removes a draft. For 30 days you can use **{words.Restore}**."]),
-            new(words["Slette noe om en person", "Slette noko om ein person", "Erase something about a person"],
+                    $"**{words.DeleteDraft}** removes a draft. You have 30 days to change your mind and press **{words.Restore}**."]),
+            new(words["Slette noe om en person", "Slette noko om ein person", "Erase personal details"],
                 words[
                     $"Alle kan lese det som har stått før. Kryss derfor av for **{words.EraseOld}** når du retter.",
                     $"Alle kan lese det som har stått før. Kryss difor av for **{words.EraseOld}** når du rettar.",
-                    $"Anyone can read what it said before. So tick **{words.EraseOld}** when you correct it."],
+                    $"Earlier versions stay public, so tick **{words.EraseOld}** when you take the details out."],
                 words[
                     $"Tar du bort hele saken, krysser du av for **{words.EraseTextToo}**.",
                     $"Tek du bort heile saka, kryssar du av for **{words.EraseTextToo}**.",
-                    $"If you remove the whole update, tick **{words.EraseTextToo}**."],
+                    $"If you are removing the whole update, tick **{words.EraseTextToo}**."],
                 words[
                     "Før du publiserer, spør vi om navn og nummer som kan være private. Vi finner ikke alt, så les selv også.",
                     "Før du publiserer, spør vi om namn og nummer som kan vere private. Vi finn ikkje alt, så les sjølv òg.",
-                    "Before you publish, we ask about names and numbers that may be private. We miss some, above all in English, so read it yourself too."]),
+                    "Before you publish, we flag names and numbers that may be private. We can miss some, especially in English, so check the text yourself too."]),
             new(words[
                 "Legge ut en rapport eller et hefte",
                 "Leggje ut ein rapport eller eit hefte",
-                "Publish a report or a booklet"],
+                "Publish a report or booklet"],
                 words[
                     $"Velg fila under **{words.AttachFile}**. Den kan være på 100 MB.",
                     $"Vel fila under **{words.AttachFile}**. Ho kan vere på 100 MB.",
-                    $"Choose the file under **{words.AttachFile}**. It can be up to 100 MB."],
+                    $"Choose **{words.AttachFile}**. Files can be up to 100 MB."],
                 words[
                     $"Svar på **{words.IsMaterial}** Da står den også under Ressurser.",
                     $"Svar på **{words.IsMaterial}** Då står ho òg under Ressursar.",
-                    $"Answer **{words.IsMaterial}** Then it is also under Materials."],
+                    $"To list it under Materials too, choose a type under **{words.IsMaterial}**"],
                 words[
                     "En ny versjon får samme adresse som den gamle.",
                     "Ein ny versjon får same adresse som den gamle.",
-                    "A new version gets the same address as the old one."]),
+                    "The link stays the same when you upload a new version."]),
             new(words[
                     "Finne igjen en sak",
                     "Finne att ei sak",
-                    "Find an update again"],
+                    "Find an update"],
                 words[
                     $"Søk under **{words.News}** med ord eller med adressen til saken. Du finner også utkast og det dere har tatt bort.",
                     $"Søk under **{words.News}** med ord eller med adressa til saka. Du finn òg utkast og det de har teke bort.",
-                    $"Search under **{words.News}** by words or by the update’s address. You also find drafts and what you have removed."],
+                    $"Search **{words.News}** by keyword, or paste the update’s link. The results include drafts and removed updates."],
                 words[
                     $"Er saken tatt bort, gir **{words.CopyUpdate}** et nytt utkast. **{words.EraseNow}** sletter den med en gang.",
                     $"Er saka teken bort, gjev **{words.CopyUpdate}** eit nytt utkast. **{words.EraseNow}** slettar henne med ein gong.",
-                    $"If it was removed, **{words.CopyUpdate}** gives a new draft. **{words.EraseNow}** erases it at once."],
+                    $"If it was removed, **{words.CopyUpdate}** creates a new draft, and **{words.EraseNow}** erases it straight away."],
                 words[
                     $"**{words.CorrectReason}** endrer det dere skrev om hvorfor den ble tatt bort.",
                     $"**{words.CorrectReason}** endrar det de skreiv om kvifor ho vart teken bort.",
-                    $"**{words.CorrectReason}** changes what you wrote about why it was removed."]),
+                    $"Choose **{words.CorrectReason}** to change the reason you gave for removing it."]),
             new(words[
                     "Formatere teksten",
                     "Formatere teksten",
-                    "Format the text"],
+                    "Format text"],
                 words[
                     "Overskrifter, lister, lenker og tabeller blir med når du limer inn. Shift+Tab går fra teksten til knappene over den.",
                     "Overskrifter, lister, lenker og tabellar blir med når du limer inn. Shift+Tab går frå teksten til knappane over han.",
-                    "Headings, lists, links and tables are kept when you paste. Shift+Tab moves from the text to the buttons above it."]),
+                    "Headings, lists, links and tables are kept when you paste. Press Shift+Tab to move from the text to the toolbar."]),
         ];
     }
 }

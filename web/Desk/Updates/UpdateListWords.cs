@@ -8,26 +8,26 @@ internal static class UpdateListWords
 {
     extension(DeskWords words)
     {
-        public string Find => words["Finn en sak", "Finn ei sak", "Find an update"];
+        public string Find => words["Finn en sak", "Finn ei sak", "Search updates"];
         public string SearchJointTextsToo => words[
             "Søk også i høringssvar og kronikker",
             "Søk òg i høyringssvar og kronikkar",
-            "Also search responses and op-eds"];
+            "Search responses and op-eds too"];
         public string FindBy => words[
             "Skriv ord fra tittelen eller teksten, eller lim inn adressen til saken på nettstedet.",
             "Skriv ord frå tittelen eller teksten, eller lim inn adressa til saka på nettstaden.",
-            "Enter words from the title or text, or paste the update’s address on the site."];
+            "Enter words from the title or text, or paste a link to the update."];
         public string All => words["Alle", "Alle", "All"];
         public string ShowAll => words["Vis alle", "Vis alle", "Show all"];
-        public string Older => words["Eldre saker", "Eldre saker", "Older updates"];
-        public string NothingFound => words["Vi fant ingen saker.", "Vi fann ingen saker.", "We found no updates."];
+        public string Older => words["Eldre saker", "Eldre saker", "Show older updates"];
+        public string NothingFound => words["Vi fant ingen saker.", "Vi fann ingen saker.", "No updates found."];
         public string FoundInEarlierVersion => words[
             "Funnet i en tidligere versjon", "Funne i ein tidlegare versjon", "Found in an earlier version"];
         public string NothingHere => words[
-            "Det er ingen saker her nå.", "Det er ingen saker her no.", "There are no updates here just now."];
+            "Det er ingen saker her nå.", "Det er ingen saker her no.", "No updates to show."];
 
         /// <summary>Before a time: when a deleted draft is erased.</summary>
-        public string GoneOn => words["Borte for godt", "Borte for godt", "Gone for good on"];
+        public string GoneOn => words["Borte for godt", "Borte for godt", "Will be erased on"];
         public string News => words["Saker", "Saker", "Updates"];
         public string NoUpdates => words[
             "Dere har ikke skrevet noen saker ennå.",
@@ -38,7 +38,7 @@ internal static class UpdateListWords
         public string BelongsToCentre(string centre) => words[
             $"Saken er til {centre}. Bare de kan endre den.",
             $"Saka er til {centre}. Berre dei kan endre ho.",
-            $"This update belongs to {centre}. Only they can change it."];
+            $"This update belongs to {centre}, so only they can edit it."];
 
         public string LabelOf(UpdateStatus status) => status switch
         {

@@ -8,53 +8,53 @@ internal static class UpdateWords
     extension(DeskWords words)
     {
         public string WriteAnUpdate => words["Skriv en sak", "Skriv ei sak", "Write an update"];
-        public string FinishUpdate => words["Skriv ferdig", "Skriv ferdig", "Finish writing"];
-        public string CorrectUpdate => words["Rett saken", "Rett saka", "Edit the update"];
+        public string FinishUpdate => words["Skriv ferdig", "Skriv ferdig", "Continue writing"];
+        public string CorrectUpdate => words["Rett saken", "Rett saka", "Edit update"];
         public string WithoutTitle => words["Uten tittel", "Utan tittel", "Untitled"];
-        public string ComesOut => words["Publiseres", "Blir publisert", "To be published on"];
+        public string ComesOut => words["Publiseres", "Blir publisert", "Scheduled for"];
         public string Preview => words["Forhåndsvis", "Førehandsvis", "Preview"];
         public string PreviewTitle => words[
-            "Forhåndsvisning, ikke publisert", "Førehandsvising, ikkje publisert", "Preview, not published"];
+            "Forhåndsvisning, ikke publisert", "Førehandsvising, ikkje publisert", "Preview (not published)"];
         public string AskingLead => words[
             "De som sier ja, får navnet sitt på saken. De blir spurt også om du lagrer uten å publisere.",
             "Dei som seier ja, får namnet sitt på saka. Dei blir spurde òg om du lagrar utan å publisere.",
-            "Those who say yes get their name on the update. They are also asked if you save without publishing."];
+            "Each centre is named once it accepts. Saving a draft invites them too."];
         public string AllRegional => words[
-            "Spør alle de regionale sentrene", "Spør alle dei regionale sentera", "Ask all the regional centres"];
+            "Spør alle de regionale sentrene", "Spør alle dei regionale sentera", "Invite all regional centres"];
         public string ChooseCentres => words[
             "Spør andre om de står bak",
             "Spør andre om dei står bak",
-            "Ask others to stand behind it"];
+            "Co-publishers"];
         public string TranslationsAreUnchanged(string languages) => words[
             $"Du endret originalen, men ikke teksten på {languages}. Se om den fortsatt stemmer.",
             $"Du endra originalen, men ikkje teksten på {languages}. Sjå om han framleis stemmer.",
-            $"You changed the original, but not the text in {languages}. Check whether that is still right."];
+            $"You changed the original but not the text in {languages}. Check that it still matches."];
         public string LanguagesAndMore => words[
             "Emneord, språk og flere valg", "Emneord, språk og fleire val", "Tags, languages and more options"];
         public string PublishLater => words["Publiser senere", "Publiser seinare", "Publish later"];
-        public string AnotherLanguage => words["Skriv saken også på:", "Skriv saka òg på:", "Also write it in:"];
+        public string AnotherLanguage => words["Skriv saken også på:", "Skriv saka òg på:", "Add a translation:"];
         public string WhoSeesIt => words[
             "Når du publiserer, ser alle saken på nettstedet, og de som følger nyhetene, får den.",
             "Når du publiserer, ser alle saka på nettstaden, og dei som følgjer nyheitene, får ho.",
-            "When you publish, everyone sees the update on the site, and those who follow the news receive it."];
-        public string SaveDraft => words["Lagre uten å publisere", "Lagre utan å publisere", "Save without publishing"];
+            "Anyone can read it on the site, and followers of the news receive it."];
+        public string SaveDraft => words["Lagre uten å publisere", "Lagre utan å publisere", "Save draft"];
         public string PublishNow => words["Publiser nå", "Publiser no", "Publish now"];
         public string ChangesShowAtOnce => words[
             "Saken er publisert. Alle ser endringen med en gang.",
             "Saka er publisert. Alle ser endringa med ein gong.",
-            "The update is published. Everyone sees the change at once."];
-        public string KeepTheirs => words["Behold den andre teksten", "Behald den andre teksten", "Keep the other text"];
+            "This update is published, so your changes will appear straight away."];
+        public string KeepTheirs => words["Behold den andre teksten", "Behald den andre teksten", "Keep their version"];
         public string YoursIsPutAside => words[
             "Da legges alle endringene dine til side, og du kan hente dem fram senere.",
             "Då blir alle endringane dine lagde til side, og du kan hente dei fram seinare.",
-            "That puts all your changes aside, and you can return to them later."];
+            "Your changes will be set aside, and you can come back to them later."];
         public string GiveTime => words[
             "Skriv tidspunktet som dato og klokkeslett, eller la det stå tomt.",
             "Skriv tidspunktet som dato og klokkeslett, eller lat det stå tomt.",
-            "Enter a date and a time, or leave it empty."];
-        public string TakeBack => words["Trekk saken tilbake", "Trekk saka tilbake", "Withdraw the update"];
-        public string DeleteDraft => words["Slett utkastet", "Slett utkastet", "Delete the draft"];
+            "Enter a date and time, or leave it blank."];
+        public string TakeBack => words["Trekk saken tilbake", "Trekk saka tilbake", "Withdraw update"];
+        public string DeleteDraft => words["Slett utkastet", "Slett utkastet", "Delete draft"];
         public string ForNetworks => words[
-            "Vis saken hos disse nettverkene", "Vis saka hos desse nettverka", "Show the update in these networks"];
+            "Vis saken hos disse nettverkene", "Vis saka hos desse nettverka", "Show in these networks"];
     }
 }

@@ -145,7 +145,7 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
             request.ReadNumber("versjon") == text.CurrentVersion ? text.ExpectedVersion : -1
         ) switch
         {
-            null => DeskResponse.Redirect(text.DeskPageUrl, SharedMessages.Saved),
+            null => DeskResponse.Redirect(text.DeskPageUrl, SharedMessages.VersionRestored),
             { Kind: RefusalKind.Stale } => await Show(
                 request.WithError(request.Context.Words.ChangedSinceYouLooked),
                 text,

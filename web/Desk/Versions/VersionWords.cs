@@ -13,48 +13,48 @@ internal static class VersionWords
     {
         public string TwoVersions => words[
             "Det er to versjoner av dette", "Det er to versjonar av dette", "There are two versions of this"];
-        public string Yours => words["Det du skrev nå", "Det du skreiv no", "What you just wrote"];
-        public string Stored => words["Det som er lagret", "Det som er lagra", "What is saved"];
+        public string Yours => words["Det du skrev nå", "Det du skreiv no", "Your version"];
+        public string Stored => words["Det som er lagret", "Det som er lagra", "Saved version"];
         public string KeepBoth => words[
             "Behold begge. De står etter hverandre i teksten under, så du kan rette dem sammen",
             "Behald begge. Dei står etter kvarandre i teksten under, så du kan rette dei saman",
-            "Keep both. They follow each other in the text below, so you can combine them"];
-        public string KeepMine => words["Behold det du skrev nå", "Behald det du skreiv no", "Keep what you just wrote"];
-        public string KeepStored => words["Behold det som er lagret", "Behald det som er lagra", "Keep what is saved"];
+            "Keep both, one after the other, so I can combine them below"];
+        public string KeepMine => words["Behold det du skrev nå", "Behald det du skreiv no", "Keep my version"];
+        public string KeepStored => words["Behold det som er lagret", "Behald det som er lagra", "Keep the saved version"];
         public string NothingSaved => words[
             "Velg, og lagre igjen. Det er ikke lagret ennå.",
             "Vel, og lagre igjen. Det er ikkje lagra enno.",
-            "Choose, and save again. It is not saved yet."];
+            "Your changes have not been saved yet. Choose a version, then save again."];
         public string EarlierVersions => words["Tidligere versjoner", "Tidlegare versjonar", "Earlier versions"];
         public string VersionsLead => words[
             "Her er alt som har vært lagret, det nyeste først.",
             "Her er alt som har vore lagra, det nyaste først.",
-            "Here is everything that has been saved, newest first."];
+            "Every saved version is listed here, newest first."];
         public string IsNow => words["Gjelder nå", "Gjeld no", "Current"];
         public string IsErased => words["Slettet", "Sletta", "Erased"];
         public string TakeVersionBack => words["Ta tilbake", "Ta tilbake", "Restore"];
         public string TakingVersionBackMeans => words[
             "Tar du teksten tilbake, gjelder den igjen. Den som gjelder nå, blir en tidligere versjon.",
             "Tek du teksten tilbake, gjeld han igjen. Den som gjeld no, blir ein tidlegare versjon.",
-            "If you restore this text, it applies again. The current one stays here as an earlier version."];
+            "Restoring makes this the current version. The one it replaces is kept as an earlier version."];
         public string ChangedSinceYouLooked => words[
             "Teksten er endret siden du åpnet denne siden. Se på den, og ta så tilbake versjonen hvis du fortsatt vil.",
             "Teksten er endra sidan du opna denne sida. Sjå på han, og ta så tilbake versjonen om du framleis vil.",
-            "The text has changed since you opened this page. Look at it, and then restore the version if you still want to."];
+            "The text has changed since you opened this page. Review it, then restore this version if you still want to."];
         public string Somebody => words["noen andre", "nokon andre", "someone else"];
         public string ReplacedMeans => words[
             "Dere skrev samtidig. Deres tekst ligger under tidligere versjoner, og dere kan ta den tilbake.",
             "De skreiv samstundes. Teksten dykkar ligg under tidlegare versjonar, og de kan ta han tilbake.",
-            "You were writing at the same time. Your text is under earlier versions, and you can restore it."];
-        public string SeeOurText => words["Se teksten vår", "Sjå teksten vår", "See our text"];
-        public string Fine => words["Det er greit", "Det er greitt", "That is fine"];
+            "You were both editing at the same time. You can restore your text from the earlier versions."];
+        public string SeeOurText => words["Se teksten vår", "Sjå teksten vår", "View our version"];
+        public string Fine => words["Det er greit", "Det er greitt", "Dismiss"];
 
         /// <summary>Says who replaced the organisation's text; null for somebody without an organisation.</summary>
         public string ReplacedByNotice(string? name) => (name ?? NorwegianDates.Capitalise(words.Somebody))
             + words[
                 " valgte sin egen tekst i stedet for deres",
                 " valde sin eigen tekst i staden for dykkar",
-                " chose their own text instead of yours"];
+                " replaced your text with their own"];
 
         /// <summary>Says who changed what the caller has changed, too, and when.</summary>
         public string ConcurrentChangeNotice(Authorship? author, ImmutableDictionary<PersonId, string> colleagues, DeskContext at)
@@ -71,12 +71,12 @@ internal static class VersionWords
             return AuthorNameLookup.IsCaller(author, at) ? words[
                 $"Du har selv lagret her {when}.",
                 $"Du har sjølv lagra her {when}.",
-                $"You saved here yourself, {when}."]
+                $"You saved another version {when}."]
                 : (AuthorNameLookup.NameOf(author, colleagues, at) ?? NorwegianDates.Capitalise(words.Somebody))
                     + words[
                         $" lagret her mens du skrev, {when}.",
                         $" lagra her medan du skreiv, {when}.",
-                        $" saved here while you were writing, {when}."];
+                        $" saved changes {when}, while you were editing."];
         }
     }
 }

@@ -11,19 +11,31 @@ internal sealed class SharedMessages : IDeskMessages
         "kastet",
         "Teksten er kastet. Du kan hente den tilbake i 30 dager.",
         "Teksten er kasta. Du kan hente han tilbake i 30 dagar.",
-        "The text is discarded. You can bring it back for 30 days.");
+        "Text discarded. You can restore it for 30 days.");
 
     public static DeskMessage Accepted { get; } =
-        new("ja", "Dere har svart ja.", "De har svart ja.", "You have said yes.");
+        new("ja", "Dere har svart ja.", "De har svart ja.", "You have accepted.");
 
     public static DeskMessage Declined { get; } =
-        new("nei", "Dere har svart nei.", "De har svart nei.", "You have said no.");
+        new("nei", "Dere har svart nei.", "De har svart nei.", "You have declined.");
 
     public static DeskMessage TooLateToAnswer { get; } = new(
         "endret",
         "Dette kan ikke besvares lenger.",
         "Dette kan ikkje svarast på lenger.",
-        "This can no longer be answered.");
+        "It is too late to answer this.");
+
+    public static DeskMessage VersionRestored { get; } =
+        new("versjon-ok", "Versjonen er tatt tilbake.", "Versjonen er teken tilbake.", "Version restored.");
+
+    public static DeskMessage PictureErased { get; } =
+        new("bilde-slettet-ok", "Bildet er slettet overalt.", "Biletet er sletta overalt.", "Photo erased everywhere.");
+
+    public static DeskMessage UnsavedTextErased { get; } = new(
+        "tekst-slettet-ok",
+        "Teksten er slettet for godt.",
+        "Teksten er sletta for godt.",
+        "Text erased permanently.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
@@ -31,12 +43,12 @@ internal sealed class SharedMessages : IDeskMessages
             "text.too_long",
             "En av tekstene eller linjene er for lang. Gjør den kortere.",
             "Ein av tekstane eller linjene er for lang. Gjer han kortare.",
-            "One of the texts or lines is too long. Make it shorter."),
+            "One of the fields or lines is too long. Please shorten it."),
         new(
             "text.too_many",
             "En av listene er for lang. Ta bort noe.",
             "Ei av listene er for lang. Ta bort noko.",
-            "One of the lists is too long. Remove something."),
+            "One of the lists is too long. Remove some items."),
         new("precondition.exists", "Dette finnes allerede.", "Dette finst alt.", "This already exists."),
     ];
 }

@@ -8,12 +8,12 @@ namespace NetworkBackend.Attention.SignInByMail;
 /// <summary>Writes the queued e-mails to sign-in addresses, and issues the keys of their links.</summary>
 /// <remarks>
 /// <para>Within 12 hours of a sign-in, the person enters the e-mail address for signing in (the sign-in address) on the
-/// desk's first page, or under "Me".</para>
+/// desk's first page, or under "My account".</para>
 /// <para>The server e-mails them a link. They open it within 15 minutes, in the browser where they entered the address,
-/// and press "Confirm the address".</para>
-/// <para>From then on, they can press "Send me a link" on the sign-in page, or on the page "Is it you?", which appears
-/// when an action requires a recent sign-in. The e-mailed link works once, on any device, and expires 15 minutes after
-/// it was requested.</para>
+/// and press "Confirm address".</para>
+/// <para>From then on, they can press "Send me a link" on the sign-in page, or on the page "Confirm your identity",
+/// which appears when an action requires a recent sign-in. The e-mailed link works once, on any device, and expires 15
+/// minutes after it was requested.</para>
 /// <para>The sign-in address is stored separately from the address for notifications about tasks.</para>
 /// <para>If a person has confirmed the same sign-in address at several organisations, they get one e-mail with a link
 /// for each organisation. Asking again after a minute sends the links that are still valid once more. That does not

@@ -14,9 +14,11 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         Assert.Equal("missing", await StateOf("backup"));
 
         await visitor.Press("Vi tar kopier på en annen måte");
+        visitor.Shows("Varsler om manglende kopier er slått av.");
         Assert.Equal("elsewhere", await StateOf("backup"));
         visitor.ShowsNo("Uten sikkerhetskopi");
         await visitor.Press("Si fra når kopier mangler");
+        visitor.Shows("Varsler om manglende kopier er slått på.");
         visitor.Shows("Uten sikkerhetskopi");
 
         foreach (var (days, state) in new[] { (-3, "old"), (365, "old"), (-1, "recent") })

@@ -86,7 +86,7 @@ public class AttachingFiles(RunningGateway gateway)
             ($"fil-ny-{first.GetProperty("id").GetString()}", File(newer, "hefte-2.pdf"))
         );
 
-        writer.Shows("Lagret.");
+        writer.Shows("Endringen er publisert.");
         Assert.Equal(newer, (await gateway.Public.Get(url)).IsStatus(200).Body);
         await writer.Press(
             "Lagre endringen",

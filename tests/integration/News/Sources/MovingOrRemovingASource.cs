@@ -41,6 +41,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
         using var staff = await OpenSources();
         await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/moved").AbsoluteUri));
         await staff.Press("Les nå");
+        staff.Shows("Statusen til kilden er oppdatert.");
         Serve(moved, "/moved");
         await staff.Press("Les nå");
 

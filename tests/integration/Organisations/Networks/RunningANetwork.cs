@@ -88,6 +88,7 @@ public class RunningANetwork(RunningGateway gateway)
         using var applicant = await Visitor.For(gateway, other, "leader");
         await applicant.Open($"/desk/{other}/nettverk/{network.Id}");
         await applicant.Press("Søk om å bli med");
+        applicant.Shows("Søknaden er sendt.");
         using var coordinator = await Visitor.For(gateway, network.Centre, "leader");
         coordinator.Shows("Noen søker om å bli med");
         var mail = await TaskMail.About(gateway, network.Centre, "membership.applied");
@@ -95,6 +96,7 @@ public class RunningANetwork(RunningGateway gateway)
         await coordinator.Follow("Nettverk");
         await coordinator.Follow(network.Id);
         await coordinator.Press("Ta dem med");
+        coordinator.Shows("Organisasjonen er nå med i nettverket.");
 
         await applicant.Press("Trekk søknaden");
 
@@ -123,6 +125,7 @@ public class RunningANetwork(RunningGateway gateway)
 
         await reader.Open($"/desk/{network.Member}/nettverk/{network.Id}");
         await reader.Press("Ja, gå ut");
+        reader.Shows("Dere står ikke lenger på lista til nettverket.");
         reader.ShowsNo("Internt referat");
         Assert.Empty((await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items);
     }

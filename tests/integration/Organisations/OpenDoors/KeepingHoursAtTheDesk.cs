@@ -14,7 +14,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
         using var person = await Visitor.For(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"), ("fra-5", "12"), ("til-5", "14.30"));
-        Assert.Equal($"/desk/{centre}/apningstider?gjort=lagret", person.Address);
+        Assert.Equal($"/desk/{centre}/apningstider?gjort=apningstider-ok", person.Address);
         Assert.Equal(["mon tue wed thu fri 09:00–15:00", "sat 12:00–14:30"], await Times(centre));
 
         // Friday closes earlier, the other days later, and Saturday not at all.

@@ -17,11 +17,11 @@ internal static class ImportHelp
                 words[
                     "Velg en fil fra Excel eller Word, eller lim inn tabellen. Den kan ha 500 rader.",
                     "Vel ei fil frå Excel eller Word, eller lim inn tabellen. Ho kan ha 500 rader.",
-                    "Choose an Excel or Word file, or paste the table. It can have 500 rows. Headings, days and times must be in Norwegian."],
+                    "Choose an Excel or Word file, or paste a table of up to 500 rows. Headings, days and times must be in Norwegian."],
                 words[
                     $"Trykk på **{words.ReadTheList}**. Det som er skjult eller overstrøket, blir ikke tatt med. Rett det som ikke stemmer, før du lagrer.",
                     $"Trykk på **{words.ReadTheList}**. Det som er skjult eller overstroke, blir ikkje teke med. Rett det som ikkje stemmer, før du lagrar.",
-                    $"Press **{words.ReadTheList}**. Anything hidden or struck through is left out. Correct what is wrong before you save."],
+                    $"Press **{words.ReadTheList}**. Anything hidden or struck through is skipped. Fix any mistakes before you save."],
                 words[
                     $"**{words.SaveAllAsDrafts}** lar dere se over alt før noen andre ser det.",
                     $"**{words.SaveAllAsDrafts}** lèt dykk sjå over alt før nokon andre ser det.",
@@ -29,7 +29,7 @@ internal static class ImportHelp
             new(words[
                     "Gjøre lista klar",
                     "Gjere lista klar",
-                    "Prepare the list"],
+                    "Prepare your list"],
                 words[
                     "Bruk overskrifter som «Navn», «Dag», «Tid» og «Sted», eller én kolonne for hver ukedag.",
                     "Bruk overskrifter som «Namn», «Dag», «Tid» og «Stad», eller éin kolonne for kvar vekedag.",
@@ -41,19 +41,19 @@ internal static class ImportHelp
                 words[
                     "Fila kan være på 2 MB (20 MB utpakket) og ha 100 ark eller tabeller. Lista kan ha 60 kolonner og 500 000 tegn.",
                     "Fila kan vere på 2 MB (20 MB utpakka) og ha 100 ark eller tabellar. Lista kan ha 60 kolonnar og 500 000 teikn.",
-                    "The file can be 2 MB (20 MB unpacked), with 100 sheets or tables. The list can have 60 columns and 500,000 characters."],
+                    "The file can be up to 2 MB (20 MB uncompressed), with up to 100 sheets or tables. The list can have up to 60 columns and 500,000 characters."],
                 words[
                     "Vi leser arket som var åpent da du lagret, eller det som ligner mest på en liste. Tabeller i Word med like overskrifter blir én liste.",
                     "Vi les arket som var ope då du lagra, eller det som liknar mest på ei liste. Tabellar i Word med like overskrifter blir éi liste.",
-                    "We read the sheet that was open when you saved, or the one most like a list. Word tables with the same headings are one list."]),
+                    "We use the sheet that was open when you saved, or the one that looks most like a list. Word tables with the same headings are combined."]),
             new(words[
                     "Forstå hvordan vi leser lista",
                     "Forstå korleis vi les lista",
-                    "Understand how we read the list"],
+                    "How we read your list"],
                 words[
                     "Vi spør når noe er uklart, som «15-9», «#REF!» eller et sted over 60 km unna. Du kan publisere de andre radene uten å svare.",
                     "Vi spør når noko er uklart, som «15-9», «#REF!» eller ein stad over 60 km unna. Du kan publisere dei andre radene utan å svare.",
-                    "We ask when something is unclear, such as ‘15-9’, ‘#REF!’ or a place over 60 km away. You can publish the other rows without answering."],
+                    "We flag anything unclear, such as ‘15-9’, ‘#REF!’ or a location over 60 km away. You can still publish the other rows."],
                 words[
                     "En sammenslått celle gjelder alle rader og dager den dekker. Tekst utenfor tabellen blir ikke publisert.",
                     "Ei samanslått celle gjeld alle rader og dagar ho dekkjer. Tekst utanfor tabellen blir ikkje publisert.",
@@ -61,19 +61,19 @@ internal static class ImportHelp
                 words[
                     "Mangler årstallet, regner vi med start fra 3 måneder tilbake til 6 måneder fram, og slutt innen 9 måneder.",
                     "Manglar årstalet, reknar vi med start frå 3 månader tilbake til 6 månader fram, og slutt innan 9 månader.",
-                    "Without a year, we assume a start between 3 months ago and 6 months ahead, and an end within 9 months."],
+                    "If a date has no year, we assume a start between 3 months ago and 6 months from now, and an end within 9 months."],
                 words[
                     "Partallsuker og oddetallsuker bytter plass etter uke 53, så tilbudet slutter der. Er det under 8 uker til, spør vi.",
                     "Partalsveker og oddetalsveker byter plass etter veke 53, så tilbodet sluttar der. Er det under 8 veker til, spør vi.",
-                    "Odd and even weeks swap after week 53, so the offering ends there. If that is less than 8 weeks away, we ask."],
+                    "Odd and even weeks swap after week 53, so the offering ends then. If that is less than 8 weeks away, we check with you."],
                 words[
                     "«22-02» varer til neste dag. I en timeplan uten sluttider varer en rad til neste begynner, hvis det er innen 3 timer.",
                     "«22-02» varer til neste dag. I ein timeplan utan sluttider varer ei rad til neste byrjar, om det er innan 3 timar.",
-                    "‘22-02’ lasts until the next day. In a timetable without end times, a row lasts until the next begins, if that is within 3 hours."],
+                    "‘22-02’ runs overnight. In a timetable without end times, each row ends when the next begins, if that is within 3 hours."],
                 words[
                     "Står det bare et rom, eller ikke noe sted, bruker vi senterets adresse. Skriv fylke eller postnummer når flere steder heter det samme.",
                     "Står det berre eit rom, eller ingen stad, bruker vi adressa til senteret. Skriv fylke eller postnummer når fleire stader heiter det same.",
-                    "With only a room, or no place, we use the centre’s address. Add the county or postcode when several towns share a name."],
+                    "If a row gives only a room, or no location, we use the centre’s address. Add the county or postcode if several towns share a name."],
                 words[
                     $"Rader med «avlyst», «utgår» eller «stengt» får kryss for **{words.LeaveOut}**.",
                     $"Rader med «avlyst», «utgår» eller «stengt» får kryss for **{words.LeaveOut}**.",
@@ -81,7 +81,7 @@ internal static class ImportHelp
                 words[
                     "Stoppet det underveis? Legg inn lista på nytt. Vi hopper over tilbud dere alt har med samme navn, sted og tid.",
                     "Stoppa det undervegs? Legg inn lista på nytt. Vi hoppar over tilbod de alt har med same namn, stad og tid.",
-                    "Did it stop halfway? Add the list again. We skip offerings that you already have with the same name, town and times."]),
+                    "If the import stops halfway, run it again. We skip offerings you already have with the same name, town and times."]),
         ];
     }
 }

@@ -16,11 +16,11 @@ internal static class ImportWords
 
     extension(DeskWords words)
     {
-        public string FromAList => words["Tilbud fra en liste", "Tilbod frå ei liste", "Offerings from a list"];
+        public string FromAList => words["Tilbud fra en liste", "Tilbod frå ei liste", "Import offerings"];
         public string FromAListLead => words[
             "Har dere ukeplanen i Excel eller Word? Velg filen, eller lim inn tabellen. Dere ser alt før noe blir lagret.",
             "Har de vekeplanen i Excel eller Word? Vel fila, eller lim inn tabellen. De ser alt før noko blir lagra.",
-            "Is your weekly plan in Excel or Word? Choose the file, or paste the table. You see everything before it is saved."];
+            "Is your weekly timetable in Excel or Word? Upload the file or paste the table. You can check everything before it is saved."];
         public string ListFile => words[
             "Fil fra Excel eller Word, eller CSV", "Fil frå Excel eller Word, eller CSV", "Excel, Word or CSV file"];
         public string PastedList => words[
@@ -32,85 +32,85 @@ internal static class ImportWords
         public string AboutHeadings => words[
             "Øverst i tabellen står overskriftene: Navn, Dag, Tid, Sted. Dere kan også ha For hvem, Pris, Kontakt, Påmelding, By, Adresse og Beskrivelse.",
             "Øvst i tabellen står overskriftene: Namn, Dag, Tid, Stad. De kan òg ha For kven, Pris, Kontakt, Påmelding, By, Adresse og Beskriving.",
-            "Headings, days and times must be in Norwegian. The top row has ‘Navn’, ‘Dag’, ‘Tid’ and ‘Sted’ (name, day,"
-            + " time and place). You can add ‘For hvem’, ‘Pris’, ‘Kontakt’, ‘Påmelding’, ‘By’, ‘Adresse’ and "
-            + "‘Beskrivelse’."];
+            "Headings, days and times must be in Norwegian. The top row needs ‘Navn’, ‘Dag’, ‘Tid’ and ‘Sted’ "
+            + "(name, day, time and location). You can also add ‘For hvem’, ‘Pris’, ‘Kontakt’, ‘Påmelding’, ‘By’, "
+            + "‘Adresse’ and ‘Beskrivelse’."];
         public string OrAPlan => words[
             "En ukeplan med en kolonne for hver dag går også bra.",
             "Ein vekeplan med ei kolonne for kvar dag går òg bra.",
-            "A weekly plan with a column for each day works too."];
-        public string ReadTheList => words["Les listen", "Les lista", "Read the list"];
-        public string ReadAgainWithChanges => words["Les på nytt", "Les på nytt", "Read it again"];
+            "A timetable with a column for each day also works."];
+        public string ReadTheList => words["Les listen", "Les lista", "Preview list"];
+        public string ReadAgainWithChanges => words["Les på nytt", "Les på nytt", "Update preview"];
         public string AnotherList => words["Velg en annen liste", "Vel ei anna liste", "Choose another list"];
-        public string ListAsText => words["Hele listen som tekst", "Heile lista som tekst", "The whole list as text"];
+        public string ListAsText => words["Hele listen som tekst", "Heile lista som tekst", "Edit the list as text"];
         public string SaveAllAsDrafts => words["Lagre som utkast", "Lagre som utkast", "Save as drafts"];
         public string NothingSavedYet => words[
-            "Ingenting er lagret ennå.", "Ingenting er lagra enno.", "Nothing is saved yet."];
+            "Ingenting er lagret ennå.", "Ingenting er lagra enno.", "Nothing has been saved yet."];
         public string HowPeopleCome => words[
             "Hvordan kommer folk, når listen ikke sier det?",
             "Korleis kjem folk, når lista ikkje seier det?",
-            "How do people join, where the list does not say?"];
+            "How do people join, if the list does not say?"];
         public string RowWhen => words["Dag og tid", "Dag og tid", "Day and time, in Norwegian"];
-        public string RowKind => words["Hva er det?", "Kva er det?", "What is it?"];
-        public string CorrectRow => words["Rett", "Rett", "Correct"];
+        public string RowKind => words["Hva er det?", "Kva er det?", "Type"];
+        public string CorrectRow => words["Rett", "Rett", "Edit"];
         public string LeaveOut => words["Ikke ta med", "Ikkje ta med", "Leave out"];
         public string InTheList => words["I listen står det", "I lista står det", "The list says"];
         public string SeeOfferings => words["Se alle tilbudene", "Sjå alle tilboda", "See all offerings"];
         public string RowIsStored => words[
             "Finnes fra før med samme dag og tid. Det blir ikke lagt inn på nytt.",
             "Finst frå før med same dag og tid. Det blir ikkje lagt inn på nytt.",
-            "Already there, with the same day and time. It will not be added again."];
+            "You already have this at the same day and time, so it will be skipped."];
         public string RowIsPublished => words["Publisert", "Publisert", "Published"];
-        public string RowIsDraft => words["Lagret som utkast", "Lagra som utkast", "Saved as a draft"];
+        public string RowIsDraft => words["Lagret som utkast", "Lagra som utkast", "Saved as draft"];
         public string RowIsLeftOut => words["Blir ikke tatt med", "Blir ikkje teken med", "Will be left out"];
         public string RowPeriod => words["Periode", "Periode", "Period"];
         public string RowAccess => words["Oppmøte", "Oppmøte", "How to join"];
         public string RowForWhom => words["For hvem", "For kven", "Who it is for"];
         public string RowAbout => words["Omtale", "Omtale", "Description"];
-        public string RowType => words["Type", "Type", "Kind"];
+        public string RowType => words["Type", "Type", "Type"];
         public string NotOnHolidays => words[
             "Tilbudene står ikke på nettsiden på helligdager. Det kan dere endre for hvert tilbud etterpå.",
             "Tilboda står ikkje på nettsida på heilagdagar. Det kan de endre for kvart tilbod etterpå.",
-            "The offerings are not shown on the site on public holidays. You can change that for each one afterwards."];
+            "These offerings will be hidden on public holidays. You can change this for each one afterwards."];
         public string LookOnceMore => words[
             "Vi har lest endringene, men ikke lagret noe ennå. Se over radene, og trykk på knappen en gang til.",
             "Vi har lese endringane, men ikkje lagra noko enno. Sjå over radene, og trykk på knappen ein gong til.",
-            "We have read the changes, but saved nothing yet. Check the rows, and press the button again."];
+            "The preview has been updated, but nothing has been saved yet. Check the rows, then press the button again."];
         public string MarksInText => words[
             $"{CellMarks.MarkAsStruck("Slik")} er overstrøket tekst. {CellMarks.Merged} er en celle som er slått sammen med den til venstre.",
             $"{CellMarks.MarkAsStruck("Slik")} er overstroken tekst. {CellMarks.Merged} er ei celle som er slått saman med den til venstre.",
-            $"{CellMarks.MarkAsStruck("This")} is text that is struck through. {CellMarks.Merged} is a cell merged with the one to its left."];
+            $"{CellMarks.MarkAsStruck("This")} marks struck-through text. {CellMarks.Merged} marks a cell merged with the one to its left."];
         public string NothingToSave => words[
             "Ingen rader er klare til å lagres. Svar på spørsmålene ved radene først.",
             "Ingen rader er klare til å lagrast. Svar på spørsmåla ved radene først.",
-            "No rows are ready to save. Answer the questions by the rows first."];
+            "No rows are ready to save. Answer the question on each row first."];
         public string ListIsStored => words[
-            "Tilbudene er lagret allerede.", "Tilboda er alt lagra.", "The offerings are already saved."];
+            "Tilbudene er lagret allerede.", "Tilboda er alt lagra.", "These offerings have already been saved."];
         public string NoListYet => words[
             "Velg en fil, eller lim inn en tabell.",
             "Vel ei fil, eller lim inn ein tabell.",
-            "Choose a file, or paste a table."];
+            "Choose a file or paste a table."];
         public string NoHeadings => words[
             "Vi fant ikke overskriftene. En rad øverst må si hva som står under, for eksempel Navn, Dag, Tid og Sted.",
             "Vi fann ikkje overskriftene. Ei rad øvst må seie kva som står under, til dømes Namn, Dag, Tid og Stad.",
-            "We could not find the headings. A row at the top must say in Norwegian what is below, such as ‘Navn’, ‘Dag’, ‘Tid’ and ‘Sted’."];
+            "We could not find any headings. Add a top row with Norwegian headings, such as ‘Navn’, ‘Dag’, ‘Tid’ and ‘Sted’."];
         public string NoRowsBelow => words[
             "Det står ingenting under overskriftene.",
             "Det står ingenting under overskriftene.",
-            "There is nothing below the headings."];
+            "There are no rows below the headings."];
 
         public string RowLabel(string name) => words[$"Rad {name}", $"Rad {name}", $"Row {name}"];
 
         /// <summary>Says what was read, e.g. "12 rader er lest. 2 trenger svar."</summary>
         public string RowsReadText(int all, int asked) =>
             (all == 1
-                ? words["Én rad er lest.", "Éi rad er lesen.", "We read one row."]
-                : words[$"{all} rader er lest.", $"{all} rader er lesne.", $"We read {all} rows."])
+                ? words["Én rad er lest.", "Éi rad er lesen.", "We found 1 row."]
+                : words[$"{all} rader er lest.", $"{all} rader er lesne.", $"We found {all} rows."])
             + asked switch
             {
                 0 => "",
-                1 => words[" Én trenger svar.", " Éi treng svar.", " One needs an answer."],
-                _ => words[$" {asked} trenger svar.", $" {asked} treng svar.", $" {asked} need an answer."],
+                1 => words[" Én trenger svar.", " Éi treng svar.", " 1 needs your attention."],
+                _ => words[$" {asked} trenger svar.", $" {asked} treng svar.", $" {asked} need your attention."],
             };
 
         public string PublishCountLabel(int number) => words[
@@ -133,35 +133,35 @@ internal static class ImportWords
             ListFileError.TooLargeUnpacked => words[
                 $"Filen har mer enn {Unpacked} MB innhold når den er pakket ut, kanskje mange tomme rader. Kopier tabellen, og lim den inn her.",
                 $"Fila har meir enn {Unpacked} MB innhald når ho er pakka ut, kanskje mange tomme rader. Kopier tabellen, og lim han inn her.",
-                $"Unpacked, the file holds more than {Unpacked} MB, perhaps many empty rows. Copy the table, and paste it here."],
+                $"The file is over {Unpacked} MB when uncompressed, possibly because of empty rows. Copy the table and paste it here instead."],
             ListFileError.TooManyTables => words[
                 $"Filen har mer enn {ListFiles.MostTables} ark eller tabeller. Kopier den tabellen dere vil ha, og lim den inn her.",
                 $"Fila har meir enn {ListFiles.MostTables} ark eller tabellar. Kopier den tabellen de vil ha, og lim han inn her.",
-                $"The file has more than {ListFiles.MostTables} sheets or tables. Copy the table that you want, and paste it here."],
+                $"The file has more than {ListFiles.MostTables} sheets or tables. Copy the one you want and paste it here."],
             ListFileError.TooManyRows => words[
                 $"Listen har mer enn {ListedTable.MostRows} rader. Del den i flere.",
                 $"Lista har meir enn {ListedTable.MostRows} rader. Del ho i fleire.",
-                $"The list has more than {ListedTable.MostRows} rows. Split it up."],
+                $"The list has more than {ListedTable.MostRows} rows. Split it into shorter lists."],
             ListFileError.TooManyColumns => words[
                 $"Listen har tekst til høyre for kolonne nummer {VisibleTable.MostColumns}. Ta den bort, eller lim inn bare tabellen her.",
                 $"Lista har tekst til høgre for kolonne nummer {VisibleTable.MostColumns}. Ta han bort, eller lim inn berre tabellen her.",
-                $"The list has text to the right of column {VisibleTable.MostColumns}. Remove it, or paste only the table here."],
+                $"The list has text beyond column {VisibleTable.MostColumns}. Remove it, or paste just the table here."],
             ListFileError.TooMuchText => words[
                 $"Listen har mer enn {VisibleTable.MostCharacters / 1000} 000 tegn. Del den i flere.",
                 $"Lista har meir enn {VisibleTable.MostCharacters / 1000} 000 teikn. Del ho i fleire.",
-                $"The list has more than {VisibleTable.MostCharacters / 1000},000 characters. Split it up."],
+                $"The list has more than {VisibleTable.MostCharacters / 1000},000 characters. Split it into shorter lists."],
             ListFileError.OldOrLocked => words[
                 "Filen har et passord eller et gammelt format. Lagre den som .xlsx eller .docx uten passord, og prøv igjen.",
                 "Fila har eit passord eller eit gammalt format. Lagre ho som .xlsx eller .docx utan passord, og prøv igjen.",
-                "The file has a password or an old format. Save it as .xlsx or .docx without a password, and try again."],
+                "The file is password-protected or in an old format. Save it as .xlsx or .docx without a password and try again."],
             ListFileError.NoTable => words[
                 "Vi fant ingen tabell i filen. Åpne den, kopier tabellen, og lim den inn her.",
                 "Vi fann ingen tabell i fila. Opne ho, kopier tabellen, og lim han inn her.",
-                "We found no table in the file. Open it, copy the table, and paste it here."],
+                "We could not find a table in the file. Copy the table and paste it here instead."],
             _ => words[
                 "Vi kan ikke lese denne typen fil. Lagre den som .xlsx, .docx eller .csv, eller lim inn tabellen.",
                 "Vi kan ikkje lese denne typen fil. Lagre ho som .xlsx, .docx eller .csv, eller lim inn tabellen.",
-                "We cannot read this kind of file. Save it as .xlsx, .docx or .csv, or paste the table."],
+                "This file type is not supported. Save it as .xlsx, .docx or .csv, or paste the table."],
         };
 
         /// <summary>
@@ -191,7 +191,7 @@ internal static class ImportWords
                 {
                     _ when time.Ends > time.Starts => $"{often} {clocks}",
                     _ when time.Ends != TimeOnly.MinValue => $"{often} {clocks} {words["neste dag", "neste dag", "the next day"]}",
-                    _ when time.Starts == time.Ends => $"{often} {words["hele døgnet", "heile døgnet", "day and night"]}",
+                    _ when time.Starts == time.Ends => $"{often} {words["hele døgnet", "heile døgnet", "24 hours"]}",
                     _ => $"{often} {clocks}",
                 };
             })));

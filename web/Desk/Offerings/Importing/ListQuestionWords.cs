@@ -25,11 +25,11 @@ internal static class ListQuestionWords
                 Unclear.NoEnd => words[
                     $"Når slutter det? Skriv begge tidene, ikke bare «{about[0]}».",
                     $"Når sluttar det? Skriv begge tidene, ikkje berre «{about[0]}».",
-                    $"When does it end? Enter both times, not just ‘{about[0]}’."],
+                    $"When does it end? Enter a start and an end time, not just ‘{about[0]}’."],
                 Unclear.MorningOrEvening => words[
                     $"Mener dere «{about[1]}»? Skriv det i stedet for «{about[0]}». Tider om natten eller tidlig om morgenen får null foran: «06–08».",
                     $"Meiner de «{about[1]}»? Skriv det i staden for «{about[0]}». Tider om natta eller tidleg om morgonen får null framfor: «06–08».",
-                    $"Do you mean ‘{about[1]}’? Write that instead of ‘{about[0]}’. Times at night or early in the morning start with a zero: ‘06–08’."],
+                    $"Did you mean ‘{about[1]}’? If so, enter that instead of ‘{about[0]}’. For night or early morning, start with a zero: ‘06–08’."],
                 Unclear.TwoTimes => words[
                     $"Er tiden «{about[0]}» eller «{about[1]}»? La bare den riktige stå. Er det andre en alder, så skriv den i navnet.",
                     $"Er tida «{about[0]}» eller «{about[1]}»? La berre den rette stå. Er det andre ein alder, så skriv han i namnet.",
@@ -37,7 +37,7 @@ internal static class ListQuestionWords
                 Unclear.EndsBeforeItStarts => words[
                     $"«{about[0]}» slutter ikke etter at det begynner. Skriv for eksempel «{about[1]}», eller «{about[0]} neste dag» hvis det varer over natten.",
                     $"«{about[0]}» sluttar ikkje etter at det byrjar. Skriv til dømes «{about[1]}», eller «{about[0]} neste dag» om det varer over natta.",
-                    $"‘{about[0]}’ does not end after it starts. Write, for example, ‘{about[1]}’, or ‘{about[0]} neste dag’ if it lasts overnight."],
+                    $"‘{about[0]}’ must end after it starts. Try ‘{about[1]}’, or ‘{about[0]} neste dag’ if it runs overnight."],
                 Unclear.WhichTimes => words[
                     "Hvilke tider hører til hvilken dag? Skriv for eksempel «mandag 10–12, torsdag 18–20».",
                     "Kva tider høyrer til kva dag? Skriv til dømes «måndag 10–12, torsdag 18–20».",
@@ -45,7 +45,7 @@ internal static class ListQuestionWords
                 Unclear.OneDate => words[
                     $"«{about[0]}» er én dato. Er det hver uke, så skriv ukedagen og «fra» foran datoen. Ellers er det en aktivitet.",
                     $"«{about[0]}» er éin dato. Er det kvar veke, så skriv vekedagen og «frå» framfor datoen. Elles er det ein aktivitet.",
-                    $"‘{about[0]}’ is a single date. If it is every week, write the weekday and ‘fra’ before the date. Otherwise it is an activity."],
+                    $"‘{about[0]}’ is a single date. If it is weekly, put the weekday and ‘fra’ before the date. Otherwise, add it as an activity."],
                 Unclear.TimeAsDate => words[
                     $"Excel har gjort tiden om til en dato. Skal det stå «{about[0]}»?",
                     $"Excel har gjort tida om til ein dato. Skal det stå «{about[0]}»?",
@@ -53,7 +53,7 @@ internal static class ListQuestionWords
                 Unclear.DatesOrTimes => words[
                     $"Er «{about[0]}» datoer eller klokkeslett? Skriv datoer med årstall, og klokkeslett med kolon: «18:00–20:00».",
                     $"Er «{about[0]}» datoar eller klokkeslett? Skriv datoar med årstal, og klokkeslett med kolon: «18:00–20:00».",
-                    $"Is ‘{about[0]}’ dates or times? Write dates with the year, and times with a colon: ‘18:00–20:00’."],
+                    $"Does ‘{about[0]}’ mean dates or times? Include the year in dates, and a colon in times: ‘18:00–20:00’."],
                 Unclear.WhichDate => words[
                     $"Hvilken dato er «{about[0]}»? Skriv {choices}.",
                     $"Kva dato er «{about[0]}»? Skriv {choices}.",
@@ -61,19 +61,19 @@ internal static class ListQuestionWords
                 Unclear.IsOver => words[
                     $"Siste dag er {about[0]}, så det blir ingen flere ganger. Rett datoen, eller ikke ta med raden.",
                     $"Siste dag er {about[0]}, så det blir ikkje fleire gonger. Rett datoen, eller ikkje ta med rada.",
-                    $"The last day is {about[0]}, so there are no more dates. Correct the date, or leave out the row."],
+                    $"It ends on {about[0]}, so there are no upcoming dates. Change the date or leave out the row."],
                 Unclear.FirstWeek => words[
                     $"Når er neste gang? Skriv «fra {about[0]}» eller «fra {about[1]}» til slutt.",
                     $"Når er neste gong? Skriv «frå {about[0]}» eller «frå {about[1]}» til slutt.",
-                    $"When is the next time? Write ‘fra {about[0]}’ or ‘fra {about[1]}’ at the end."],
+                    $"When is the next session? Add ‘fra {about[0]}’ or ‘fra {about[1]}’ at the end."],
                 Unclear.OtherWeek => words[
                     $"{about[0]} er i uke {about[1]}, og det passer ikke med ukene i raden. Skriv «fra {about[2]}», eller «annenhver uke».",
                     $"{about[0]} er i veke {about[1]}, og det passar ikkje med vekene i rada. Skriv «frå {about[2]}», eller «annakvar veke».",
-                    $"{about[0]} is in week {about[1]}, which does not fit the weeks in the row. Write ‘fra {about[2]}’, or ‘annenhver uke’ for every other week."],
+                    $"{about[0]} is in week {about[1]}, which does not match the weeks in this row. Write ‘fra {about[2]}’, or ‘annenhver uke’ for every other week."],
                 Unclear.Week53 => words[
                     $"{about[0]} har 53 uker, så to oddetallsuker følger etter hverandre. Skriv «fra {about[2]}» for tiden etter nyttår, eller «til {about[1]}» for tiden før.",
                     $"{about[0]} har 53 veker, så to oddetalsveker følgjer etter kvarandre. Skriv «frå {about[2]}» for tida etter nyttår, eller «til {about[1]}» for tida før.",
-                    $"{about[0]} has 53 weeks, so two odd weeks follow each other. Write ‘fra {about[2]}’ for the time after New Year, or ‘til {about[1]}’ for the time before."],
+                    $"{about[0]} has 53 weeks, so there are two odd weeks in a row. Write ‘fra {about[2]}’ to start after New Year, or ‘til {about[1]}’ to end before it."],
                 Unclear.WeekNumbers => words[
                     $"Skriv datoer i stedet for «{about[0]}», for eksempel «fra 5. januar til 30. mars».",
                     $"Skriv datoar i staden for «{about[0]}», til dømes «frå 5. januar til 30. mars».",
@@ -89,27 +89,27 @@ internal static class ListQuestionWords
                 Unclear.OtherRhythm => words[
                     $"Vi kan ikke lagre «{about[0]}». Skriv hver uke, annenhver uke eller hvilken uke i måneden.",
                     $"Vi kan ikkje lagre «{about[0]}». Skriv kvar veke, annakvar veke eller kva veke i månaden.",
-                    $"We cannot save ‘{about[0]}’. Write ‘hver uke’ (weekly), ‘annenhver uke’ (every other week) or which week of the month."],
+                    $"‘{about[0]}’ is not supported. Write ‘hver uke’ (weekly), ‘annenhver uke’ (every other week) or the week of the month."],
                 Unclear.RhythmElsewhere => words[
                     $"Det står «{about[0]}» i listen, men ikke ved tiden. Skriv det ved tiden, eller skriv «hver uke» der.",
                     $"Det står «{about[0]}» i lista, men ikkje ved tida. Skriv det ved tida, eller skriv «kvar veke» der.",
-                    $"The list says ‘{about[0]}’, but not by the time. Write it by the time, or write ‘hver uke’ (weekly) there."],
+                    $"The list says ‘{about[0]}’, but not next to the time. Add it to the time, or add ‘hver uke’ (weekly) instead."],
                 Unclear.NoName => words[
                     "Hva heter tilbudet? Navnet kan ha opptil 300 tegn.",
                     "Kva heiter tilbodet? Namnet kan ha opptil 300 teikn.",
-                    "What is the offering called? The name can have up to 300 characters."],
+                    "Enter a name of up to 300 characters."],
                 Unclear.BrokenCharacter => words[
                     $"Et tegn er ødelagt i filen. Skriv det riktig her, eller under «{words.ListAsText}».",
                     $"Eit teikn er øydelagt i fila. Skriv det rett her, eller under «{words.ListAsText}».",
-                    $"A character in the file is damaged. Correct it here, or under ‘{words.ListAsText}’."],
+                    $"The file contains an unreadable character. Fix it here or under ‘{words.ListAsText}’."],
                 Unclear.DamagedCell => words[
                     $"Regnearket har «{about[0]}» i stedet for en verdi. Skriv verdien her, eller under «{words.ListAsText}».",
                     $"Reknearket har «{about[0]}» i staden for ein verdi. Skriv verdien her, eller under «{words.ListAsText}».",
-                    $"The spreadsheet has ‘{about[0]}’ instead of a value. Enter the value here, or under ‘{words.ListAsText}’."],
+                    $"The spreadsheet shows ‘{about[0]}’ instead of a value. Enter the value here or under ‘{words.ListAsText}’."],
                 Unclear.SeveralInRow => words[
                     "Er dette flere tilbud? Gi dem hver sin rad i listen. Er det ett, så skriv «hver uke» ved tiden, eller rett navnet.",
                     "Er dette fleire tilbod? Gi dei kvar si rad i lista. Er det eitt, så skriv «kvar veke» ved tida, eller rett namnet.",
-                    "Is this several offerings? Give each its own row. If it is one, write ‘hver uke’ (weekly) by the time, or correct the name."],
+                    "Is this more than one offering? If so, give each its own row. If not, add ‘hver uke’ (weekly) to the time, or change the name."],
                 Unclear.NoTown => words[
                     "Hvor er det? Skriv en by eller kommune.",
                     "Kvar er det? Skriv ein by eller kommune.",
@@ -117,7 +117,7 @@ internal static class ListQuestionWords
                 Unclear.NoSuchTown => words[
                     $"Vi kjenner ikke stedet «{about[0]}». Skriv en by eller kommune i Norge.",
                     $"Vi kjenner ikkje staden «{about[0]}». Skriv ein by eller kommune i Noreg.",
-                    $"We do not know the place ‘{about[0]}’. Enter a town or municipality in Norway."],
+                    $"We could not find ‘{about[0]}’. Enter a town or municipality in Norway."],
                 Unclear.WhichTown => words[
                     $"Flere steder heter {about[0]}. Skriv {choices} som by eller kommune.",
                     $"Fleire stader heiter {about[0]}. Skriv {choices} som by eller kommune.",
@@ -125,23 +125,23 @@ internal static class ListQuestionWords
                 Unclear.MaybeTown => words[
                     $"Det står «{about[0]}» i listen. Er tilbudet på stedet som heter det? Skriv riktig by eller kommune.",
                     $"Det står «{about[0]}» i lista. Er tilbodet på staden som heiter det? Skriv rett by eller kommune.",
-                    $"The list says ‘{about[0]}’. Is the offering in the place of that name? Enter the right town or municipality."],
+                    $"The list says ‘{about[0]}’, which is also a place name. Enter the town or municipality where the offering is held."],
                 Unclear.PriceElsewhere => words[
                     $"Det står «{about[0]}» i listen, men ikke som pris. Skriv hva det koster, eller «gratis».",
                     $"Det står «{about[0]}» i lista, men ikkje som pris. Skriv kva det kostar, eller «gratis».",
-                    $"The list says ‘{about[0]}’, but not as the price. Enter what it costs, or ‘gratis’ if it is free."],
+                    $"The list mentions ‘{about[0]}’, but not as the price. Enter the price, or ‘gratis’ if it is free."],
                 Unclear.StruckPlace => words[
                     "Stedet er overstrøket. Skriv hvor det er nå, for eksempel «Senteret».",
                     "Staden er overstroken. Skriv kvar det er no, til dømes «Senteret».",
-                    "The place is struck through. Enter where it is now, such as ‘Senteret’ for the centre."],
+                    "The location is struck through. Enter the new one, such as ‘Senteret’ for the centre."],
                 Unclear.StruckPrice => words[
                     "Prisen er overstrøket. Skriv hva det koster nå, eller «gratis».",
                     "Prisen er overstroken. Skriv kva det kostar no, eller «gratis».",
-                    "The price is struck through. Enter what it costs now, or ‘gratis’ if it is free."],
+                    "The price is struck through. Enter the new one, or ‘gratis’ if it is free."],
                 _ => words[
                     $"Vi forstår ikke «{about[0]}». Skriv for eksempel «mandag og torsdag 18–20».",
                     $"Vi forstår ikkje «{about[0]}». Skriv til dømes «måndag og torsdag 18–20».",
-                    $"We do not understand ‘{about[0]}’. Write it in Norwegian, such as ‘mandag og torsdag 18–20’."],
+                    $"We could not understand ‘{about[0]}’. Write it in Norwegian, such as ‘mandag og torsdag 18–20’."],
             };
         }
     }

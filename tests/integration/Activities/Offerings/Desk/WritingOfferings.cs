@@ -110,6 +110,7 @@ public class WritingOfferings(RunningGateway gateway)
         await kari.Open($"/desk/{centre}/tilbud/ny");
 
         await kari.Press("Lagre uten å publisere", [.. cafe, ("ofte-0", "Annenhver uke")]);
+        kari.Shows("Tilbudet er lagret som utkast.");
         Assert.Empty((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items);
         await kari.Follow("Kafé");
         await kari.Press("Publiser");

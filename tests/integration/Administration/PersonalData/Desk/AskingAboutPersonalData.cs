@@ -50,7 +50,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
         await writer.Press(Yes);
 
         await writer.Press("Lagre endringen", ("tekst-nb", $"{Diagnosis} Velkommen!"));
-        writer.Shows("Lagret.");
+        writer.Shows("Endringen er publisert.");
         await writer.Press(
             "Lagre endringen",
             ("tekst-nb", $"{Diagnosis} Velkommen! Ola Nordmann har bipolar lidelse.")
@@ -76,10 +76,10 @@ public class AskingAboutPersonalData(RunningGateway gateway)
             ("om", "Ring oss på 62554433."),
             ("nettsted", "https://www.senteret.example")
         );
-        writer.Shows("Lagret.");
+        writer.Shows("Opplysningene er lagret.");
         await writer.Open($"/desk/{centre}/saker/ny");
         await writer.Press("Lagre uten å publisere", ("tittel-nb", "Kurs"), ("tekst-nb", "Ring Anne på 912 34 567."));
-        writer.Shows("Lagret.");
+        writer.Shows("Utkastet er lagret.");
 
         await writer.Press(
             "Publiser",

@@ -41,7 +41,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
 
             await writer.Press("Lagre endringen", ("tekst-nb", "En deltaker fortalte."), ("slett-gammelt", "on"));
 
-            writer.Shows("Lagret");
+            writer.Shows("Endringen er publisert.");
             Assert.DoesNotContain(
                 "Navngitt",
                 await Earlier(update, 1) + await Earlier(update, 2),
@@ -83,7 +83,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
 
             await writer.Press("Slett denne versjonen for godt");
 
-            writer.Shows("Slettet");
+            writer.Shows("Versjonen er slettet for godt.");
             Assert.DoesNotContain("Navngitt", await Earlier(update, 1), StringComparison.Ordinal);
             Assert.Contains("To.", await Earlier(update, 2), StringComparison.Ordinal);
         }
@@ -103,7 +103,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
 
             await writer.Press("Ta tilbake");
 
-            writer.Shows("Lagret.");
+            writer.Shows("Versjonen er tatt tilbake.");
             Assert.Contains(
                 "To.",
                 (await gateway.Public.Get($"/v1/updates/{update}")).Said(),

@@ -23,7 +23,7 @@ public class TellingByMail(RunningGateway gateway)
         using var person = await Visitor.For(gateway, centre);
         await person.Follow("Meg");
         await person.Press("Lagre", ("epost", address), ("epostvalg", choice));
-        person.Shows("Lagret");
+        person.Shows("Valget for varsler er lagret.");
         return (centre, other, address);
     }
 

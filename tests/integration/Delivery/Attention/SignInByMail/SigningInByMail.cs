@@ -220,7 +220,7 @@ public class SigningInByMail(AgeingSessions gateway)
         kari.Phone.Shows("Denne adressen står på den åpne siden");
         await kari.Phone.Follow("Senteret");
         await kari.Phone.Press("Lagre", ("om", "Vi har kaffe."));
-        kari.Phone.Shows("Lagret");
+        kari.Phone.Shows("Opplysningene er lagret.");
     }
 
     [Fact]

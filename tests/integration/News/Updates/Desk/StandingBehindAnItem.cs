@@ -109,7 +109,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     {
         const string words = "Ikke før dere nevner de pårørende.";
         using var joint = await Written("Lagre uten å publisere");
-        joint.Writer.Shows($"Lagret. {joint.Other} er spurt");
+        joint.Writer.Shows($"Utkastet er lagret. {joint.Other} er spurt");
         await joint.Asked.Open($"/desk/{joint.Other}");
         await joint.Asked.Follow("Et godt tilbud");
         await joint.Asked.Press("Nei", ("ord", words));

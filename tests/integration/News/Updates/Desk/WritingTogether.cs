@@ -166,7 +166,7 @@ public class WritingTogether(RunningGateway gateway)
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
         await writer.PressEnter(("tittel-nb", "Tur"), ("tekst-nb", "Bli med."));
-        writer.Shows("Lagret");
+        writer.Shows("Utkastet er lagret.");
         Assert.Null(writer.Page.QuerySelector("[name=tittel-nn]"));
 
         await writer.Press("Publiser");

@@ -120,6 +120,7 @@ public class SigningIn(RunningGateway gateway)
         Assert.Equal($"/desk/{centre}", person.Address); // not yet
 
         await leader.Press("Fjern fra senteret");
+        leader.Shows("Kollegaen er fjernet.");
         await person.Open($"/desk/{centre}");
 
         Assert.Equal($"/logg-inn?til=/desk/{centre}", person.Address);

@@ -38,7 +38,7 @@ public class ChoosingALanguage(RunningGateway gateway)
         Assert.Equal("", person.Cookies);
 
         await person.Press("Sign in", ("kode", await Visitor.Link(gateway, await gateway.Centre(), "editor")));
-        await person.Follow("Me");
+        await person.Follow("My account");
 
         Assert.Equal("en", LanguageOf(person));
     }

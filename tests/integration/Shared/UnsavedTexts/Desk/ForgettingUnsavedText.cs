@@ -18,7 +18,7 @@ public class ForgettingUnsavedText(RunningGateway gateway)
         await Typist.Type(kari, "tekst-nb", ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));
         kari.Page = page;
         await kari.Press("Lagre uten å publisere", ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));
-        kari.Shows("Lagret.");
+        kari.Shows("Utkastet er lagret.");
 
         kari.Page = page;
         await Typist.Type(kari, "tekst-nb", 7, ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));

@@ -81,7 +81,7 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
             "Lagre uten å publisere",
             ("velg-tekst-nb", kari.Page.QuerySelector("[value^=min-]")!.GetAttribute("value"))
         );
-        kari.Shows("Lagret.");
+        kari.Shows("Utkastet er lagret.");
         await kari.Open(item);
         Assert.Equal("Kl. 11.", Typist.ValueOf(kari, "tekst-nb"));
         Assert.Null(kari.Page.QuerySelector(".unsaved"));
