@@ -66,5 +66,7 @@ internal static class SourceWords
             SourceState.Unread => words["Ikke lest ennå", "Ikkje lese enno", "Not checked yet"],
             _ => "",
         };
+
+        public string NoSources => words["Dere har ingen kilder ennå.", "De har ingen kjelder enno.", "You have no sources yet."];
     }
 }

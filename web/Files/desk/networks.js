@@ -16,7 +16,8 @@ enhance('[data-invited]', (networks) => {
   const suggest = () => {
     const asked = [...(form?.querySelectorAll(`[name="${invited}"]:checked`) ?? [])];
     const whole = inputs.find((it) => form?.querySelector(`[name="${wholeNetwork}"][value="${it.value}"]:checked`));
-    if ((whole || asked.length > 0) && networks instanceof HTMLDetailsElement) networks.open = true;
+    const isSuggesting = whole || (national && asked.length > 0);
+    if (isSuggesting && networks instanceof HTMLDetailsElement) networks.open = true;
     if (whole && !hasChosen) {
       whole.checked = true;
       return;
