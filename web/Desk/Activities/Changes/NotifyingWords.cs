@@ -23,7 +23,7 @@ internal static class NotifyingWords
         public string NotSavedYetChanges => words[
             "Ingenting er lagret ennå. Dette blir endret for dem:",
             "Ingenting er lagra enno. Dette blir endra for dei:",
-            "Nothing is saved yet. What changes for them:"];
+            "Nothing is saved yet. This will change:"];
         public string TheseGetMail => words["Disse får e-post:", "Desse får e-post:", "We will e-mail:"];
         public string SaveAndTell => words["Lagre og gi beskjed", "Lagre og gi beskjed", "Save and notify"];
         public string OnlyNewSpelling => words[
