@@ -137,7 +137,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
     private async Task PublishesTogether(Visitor newcomer)
     {
         Assert.Null(newcomer.Page.QuerySelector("main a[href$='/meg']")); // no deadline for choosing a sign-in
-        await newcomer.Follow("Skriv en felles sak.");
+        await newcomer.Follow("Skriv en felles sak");
         var offered = newcomer
             .Page.QuerySelectorAll("aside > fieldset input[name=spor]")
             .Select(it => it.GetAttribute("value"));
@@ -165,7 +165,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         foreach (var centre in new[] { "Lågen", "Mjøsa" })
         {
             await newcomer.Follow(centre);
-            await newcomer.Follow("Signer et høringssvar.");
+            await newcomer.Follow("Signer et høringssvar");
             await newcomer.Press("Gi svar", ("svar", "Sign"));
         }
 
@@ -180,7 +180,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
     {
         var day = gateway.Loaded.AddDays(10).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         await newcomer.Follow("Fjell");
-        await newcomer.Follow("Arranger noe sammen.");
+        await newcomer.Follow("Arranger noe sammen");
         Assert.Equal("eksempel-lagen", newcomer.Page.QuerySelector("input[name=spor]")!.GetAttribute("value"));
         await newcomer.PublishActivity(
             ("tittel", "Vaffeldag"),

@@ -53,7 +53,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     public async Task staff_can_publish_a_joint_update_and_sign_a_response_in_english()
     {
         await SignInToDemo();
-        await reader.Follow("Publish together.");
+        await reader.Follow("Publish together");
         await reader.Press(
             "Publish",
             ("tittel-en", "Tea together"),
@@ -64,7 +64,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
         await reader.Follow("Tea together");
         await reader.Press("Co-publish");
         await reader.Follow("Lågen");
-        await reader.Follow("Sign a joint response.");
+        await reader.Follow("Sign a joint response");
         await reader.Press("Submit answer", ("svar", "Sign"));
         reader.Shows("Answer submitted.");
 

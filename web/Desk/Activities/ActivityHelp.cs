@@ -115,9 +115,9 @@ internal static class ActivityHelp
                 "La brukarar seie kva dei meiner om ei teneste",
                 "Ask users to evaluate a service"],
                 words[
-                    $"Velg **{words.UsersEvaluate}** under aktivitetene. Tjenesten får aldri vite hvem som er med.",
-                    $"Vel **{words.UsersEvaluate}** under aktivitetane. Tenesta får aldri vite kven som er med.",
-                    $"Choose **{words.UsersEvaluate}** below the activities. The service is never told who takes part."],
+                    $"Velg **{words.UsersEvaluate}** under **{words.More}**. Tjenesten får aldri vite hvem som er med.",
+                    $"Vel **{words.UsersEvaluate}** under **{words.More}**. Tenesta får aldri vite kven som er med.",
+                    $"Choose **{words.UsersEvaluate}** under **{words.More}**. The service is never told who takes part."],
                 words[
                     "Publiser rapporten som en sak, og skriv anbefalinger der. Tjenesten kan svare på hver av dem.",
                     "Publiser rapporten som ei sak, og skriv tilrådingar der. Tenesta kan svare på kvar av dei.",

@@ -18,26 +18,21 @@ internal static class DemoWords
             "Lenka er brukt, for gammal eller ikkje heil. Start tenaren på nytt, så får du ei ny. Det du har gjort, blir ståande.",
             "This link is incomplete, has expired or has already been used. Restart the server to get a new one. Your work will be kept."];
         public string TryTogether => words["Noe å prøve", "Noko å prøve", "Things to try"];
-        public string TryUpdate => words["Skriv en felles sak.", "Skriv ei felles sak.", "Publish together."];
+        public string TryUpdate => words["Skriv en felles sak", "Skriv ei felles sak", "Publish together"];
         public string TryUpdateSteps => words[
             "Spør et annet eksempelsenter, bytt dit og si ja.",
             "Spør eit anna eksempelsenter, byt dit og sei ja.",
             "Invite another example centre, switch to it and accept."];
-        public string TryResponse => words["Signer et høringssvar.", "Signer eit høyringssvar.", "Sign a joint response."];
+        public string TryResponse => words["Signer et høringssvar", "Signer eit høyringssvar", "Sign a joint response"];
         public string TryResponseSteps => words[
             $"Bytt senter og signer der også. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
             $"Byt senter og signer der òg. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
             "Switch centre and sign there too, then finish the response as Mjøsa."];
-        public string TryActivity => words["Arranger noe sammen.", "Arranger noko saman.", "Share an activity."];
+        public string TryActivity => words["Arranger noe sammen", "Arranger noko saman", "Share an activity"];
         public string TryActivitySteps => words[
             "Inviter et senter, bytt dit og bli med.",
             "Inviter eit senter, byt dit og bli med.",
             "Invite a centre to co-organise it, switch to that centre and accept."];
-        public string TryNetwork => words["Driv et nettverk.", "Driv eit nettverk.", "Run a network."];
-        public string TryNetworkSteps => words[
-            "Mjøsa koordinerer, og kommunen legger ut selv.",
-            "Mjøsa koordinerer, og kommunen legg ut sjølv.",
-            "Mjøsa is the coordinator, and the municipality posts its own updates."];
         public string NoRealDetails => words[
             "Dette er et eksempel, og skjer ikke på ordentlig. Ikke skriv ekte navn, nummer eller noe om helsa di. De som prøver nettstedet, kan lese det.",
             "Dette er eit eksempel, og skjer ikkje på ordentleg. Ikkje skriv ekte namn, nummer eller noko om helsa di. Dei som prøver nettstaden, kan lese det.",

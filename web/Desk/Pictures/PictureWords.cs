@@ -51,8 +51,6 @@ internal static class PictureWords
             "Logoen vises alltid hel, på hvit bakgrunn.",
             "Logoen blir alltid vist heil, på kvit bakgrunn.",
             "The logo is always shown uncropped on a white background."];
-        public string CreditAndMore => words[
-            "Fotograf og flere valg", "Fotograf og fleire val", "Photographer and more options"];
         public string AnotherPicture => words["Velg et annet bilde", "Vel eit anna bilde", "Replace photo"];
         public string RemovePicture => words["Ta bort bildet", "Ta bort bildet", "Remove photo"];
         public string WhatItShows => words[

@@ -17,9 +17,9 @@ internal static class SourceHelp
                 "Hente nyheiter frå ei anna nettside",
                 "Import news from another website"],
                 words[
-                    $"Lim inn adressen under **{words.News}**, **{words.Sources}**. Nye saker derfra kommer av seg selv.",
-                    $"Lim inn adressa under **{words.News}**, **{words.Sources}**. Nye saker derifrå kjem av seg sjølve.",
-                    $"Paste its address under **{words.Sources}**. New posts are then imported automatically."],
+                    $"Lim inn adressen under **{words.More}**, **{words.Sources}**. Nye saker derfra kommer av seg selv.",
+                    $"Lim inn adressa under **{words.More}**, **{words.Sources}**. Nye saker derifrå kjem av seg sjølve.",
+                    $"Paste its address under **{words.More}**, **{words.Sources}**. New posts are then imported automatically."],
                 words[
                     $"Vil dere lese dem først? Kryss av for **{words.HoldUpdates}**.",
                     $"Vil de lese dei først? Kryss av for **{words.HoldUpdates}**.",

@@ -23,8 +23,8 @@ internal static class UpdateHelp
                     $"Trykk på **{words.Publish}**. Saka er på nettstaden med ein gong, frå senteret dykkar åleine.",
                     $"Press **{words.Publish}**. The update appears on the site straight away, under your centre’s name."],
                 words[
-                    $"**{words.SaveDraft}** lar den vente. **{words.LanguagesAndMore}** har flere språk og et tidspunkt for å publisere.",
-                    $"**{words.SaveDraft}** lèt ho vente. **{words.LanguagesAndMore}** har fleire språk og eit tidspunkt for å publisere.",
+                    $"**{words.SaveDraft}** lar den vente. **{words.LanguagesAndMore}** har flere språk, og under **{words.PublishLater}** velger du et tidspunkt.",
+                    $"**{words.SaveDraft}** lèt ho vente. **{words.LanguagesAndMore}** har fleire språk, og under **{words.PublishLater}** vel du eit tidspunkt.",
                     $"Choose **{words.SaveDraft}** to finish it later. You can also add translations or set a time to publish."],
                 words[
                     $"**{words.Share}** gir deg adressen til Facebook eller e-post.",
@@ -36,17 +36,17 @@ internal static class UpdateHelp
                     $"Trykk på **{words.ChoosePictures}**, og vel opptil 30. Skriv kva kvart bilde viser, eller ein bildetekst.",
                     $"Press **{words.ChoosePictures}** and choose up to 30. Give each one a description or a caption."],
                 words[
-                    $"Pilene endrer rekkefølgen. **{words.RemovePicture}** gjelder bare denne saken.",
-                    $"Pilene endrar rekkjefølgja. **{words.RemovePicture}** gjeld berre denne saka.",
-                    $"Use the arrows to reorder them. **{words.RemovePicture}** only affects this update."],
+                    $"Du endrer rekkefølgen under **{words.CaptionAndMore}**. **{words.RemovePicture}** gjelder bare denne saken.",
+                    $"Du endrar rekkjefølgja under **{words.CaptionAndMore}**. **{words.RemovePicture}** gjeld berre denne saka.",
+                    $"Reorder them under **{words.CaptionAndMore}**. **{words.RemovePicture}** only affects this update."],
                 words[
                     $"Vil noen ikke være med på et bilde, velg **{words.ErasePictureEverywhere}**.",
                     $"Vil nokon ikkje vere med på eit bilde, vel **{words.ErasePictureEverywhere}**.",
                     $"If someone does not want to appear in a photo, choose **{words.ErasePictureEverywhere}**."]),
             new(words["Få andre sentre med på saken", "Få andre senter med på saka", "Co-publish with other centres"],
                 words[
-                    $"Velg **{words.ChooseCentres}**. De som svarer ja, får navnet sitt på saken.",
-                    $"Vel **{words.ChooseCentres}**. Dei som svarer ja, får namnet sitt på saka.",
+                    $"Kryss av under **{words.ChooseCentres}**. De som svarer ja, får navnet sitt på saken.",
+                    $"Kryss av under **{words.ChooseCentres}**. Dei som svarer ja, får namnet sitt på saka.",
                     $"Tick the centres under **{words.ChooseCentres}**. Each one is named on the update once it accepts."],
                 words[
                     "Du trenger ikke å vente på svar før du publiserer.",
@@ -110,9 +110,9 @@ internal static class UpdateHelp
                 "Leggje ut ein rapport eller eit hefte",
                 "Publish a report or booklet"],
                 words[
-                    $"Velg fila under **{words.AttachFile}**. Den kan være på 100 MB.",
-                    $"Vel fila under **{words.AttachFile}**. Ho kan vere på 100 MB.",
-                    $"Choose **{words.AttachFile}**. Files can be up to 100 MB."],
+                    $"Velg fila under **{words.AttachmentsFold}**. Den kan være på 100 MB.",
+                    $"Vel fila under **{words.AttachmentsFold}**. Ho kan vere på 100 MB.",
+                    $"Choose the file under **{words.AttachmentsFold}**. Files can be up to 100 MB."],
                 words[
                     $"Svar på **{words.IsMaterial}** Da står den også under Ressurser.",
                     $"Svar på **{words.IsMaterial}** Då står ho òg under Ressursar.",

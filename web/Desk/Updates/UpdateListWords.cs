@@ -13,12 +13,7 @@ internal static class UpdateListWords
             "Søk også i høringssvar og kronikker",
             "Søk òg i høyringssvar og kronikkar",
             "Search responses and op-eds too"];
-        public string FindBy => words[
-            "Skriv ord fra tittelen eller teksten, eller lim inn adressen til saken på nettstedet.",
-            "Skriv ord frå tittelen eller teksten, eller lim inn adressa til saka på nettstaden.",
-            "Enter words from the title or text, or paste a link to the update."];
         public string All => words["Alle", "Alle", "All"];
-        public string ShowAll => words["Vis alle", "Vis alle", "Show all"];
         public string Older => words["Eldre saker", "Eldre saker", "Show older updates"];
         public string NothingFound => words["Vi fant ingen saker.", "Vi fann ingen saker.", "No updates found."];
         public string FoundInEarlierVersion => words[
