@@ -56,10 +56,15 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
             .ToArray();
         shown.UnionWith(joint.Select(it => it.Update));
 
+        // A centre keeps its own newest item, before one without any takes it as a co-publisher.
+        var regionalIds = RegionalCentres(at).Select(it => it.Id).ToHashSet();
+        var own = newest.Where(it => IsNew(it) && regionalIds.Contains(it.Owner)).DistinctBy(it => it.Owner).ToArray();
+        shown.UnionWith(own.Select(it => it.Update));
+
         List<RegionalNews> regional = [];
         foreach (var centre in RegionalCentres(at))
         {
-            var entry = newest.FirstOrDefault(it => IsNew(it) && it.Owner == centre.Id)
+            var entry = own.FirstOrDefault(it => it.Owner == centre.Id)
                 ?? newest.FirstOrDefault(it => IsNew(it) && it.Centres.Contains(centre.Id));
             regional.Add(new RegionalNews(centre, entry));
             shown.UnionWith(entry is null ? [] : [entry.Update]);

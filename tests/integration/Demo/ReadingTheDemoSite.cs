@@ -38,6 +38,14 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     }
 
     [Fact]
+    public async Task a_regional_centres_newest_post_stands_with_its_owner_and_not_with_a_co_publisher()
+    {
+        var row = (await site.Page("/en")).QuerySelector(".regional a[href$='/kbt']")!.Closest("li")!;
+
+        Assert.Contains("Arendalsuka", row.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task a_centres_page_names_a_daily_offering_once_and_explains_subscriptions_once()
     {
         var page = await site.Page("/en/sentre/eksempel-mjosa");

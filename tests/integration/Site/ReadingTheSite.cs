@@ -71,6 +71,9 @@ public class ReadingTheSite(RunningGateway gateway)
                 )
             ).Status
         );
+
+        // The sitemap of news exists only when something is public.
+        await leader.Post("/v1/updates", ExampleItems.Update(centre, publish: true)).IsStatus(201);
         var secret = gateway.Name("Hemmelig");
         var draft = await RunningGateway.Draft(leader, centre, secret);
         var forMembers = await leader.Post(
