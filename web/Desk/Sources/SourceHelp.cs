@@ -1,7 +1,5 @@
 using NetworkBackend.Web.Desk.Help;
-using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
-using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Desk.Sources;
 
