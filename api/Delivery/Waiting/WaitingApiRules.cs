@@ -9,6 +9,26 @@ internal static class WaitingApiRules
     public static IReadOnlyList<string> TypesOnlyPeopleCanClear { get; } =
     [.. TaskKinds.All.Where(it => it.ClearedBy == ClearedBy.Person).Select(it => it.Type)];
 
+    public static ApiRule TaskOrdering =>
+        new(
+            [WaitingOperations.ListWaiting],
+            """
+            Lists a centre's tasks, the soonest `deadline` first. A task is something that its staff need to do, such as
+            answering an invitation.
+            """
+        );
+
+    public static ApiRule ClearingTasks =>
+        new(
+            [WaitingOperations.ListWaiting],
+            """
+            [Types](/docs/manual/reference/types#tasks) says what each task asks for. `response.signature` returns if a
+            signed section changes. To clear `activity.reshaped`, accept the invitation to co-organise again. The `deadline`
+            of `activity.call` is the end of the offer. `offering.unchecked` appears 90 days after the last confirmation,
+            and `hours.season` before Christmas, Easter and July.
+            """
+        );
+
     public static ApiRule TasksOnlyPeopleCanClear =>
         new(
             [WaitingOperations.ListWaiting],
@@ -25,27 +45,6 @@ internal static class WaitingApiRules
             | `agenda.ring_first` | to say that an activity goes ahead although its house is closed |
             | `network.removed` | if the item is an offering or a joint text |
             | `response.text_replaced` | to keep the other organisation's text. Writing the section again clears the task |
-            """
-        );
-
-    public static ApiRule ClearingTasks =>
-        new(
-            [WaitingOperations.ListWaiting],
-            """
-            [Types](/docs/manual/reference/types#tasks) says what each task asks for. `response.signature` returns if a
-            signed section changes. To clear `activity.reshaped`, accept the invitation to co-organise again. The `deadline`
-            of `activity.call` is the end of the offer. `offering.unchecked` appears 90 days after the last confirmation,
-            and `hours.season` before Christmas, Easter and July.
-            """
-        );
-
-    public static ApiRule TaskOrdering =>
-        new(
-            [WaitingOperations.ListWaiting],
-            """
-            A task is something that a centre's staff need to do, such as answering an invitation.
-            `GET /v1/centres/{id}/waiting` lists a centre's tasks, the soonest `deadline` first. The reference lists their
-            [types](/docs/manual/reference/types#tasks).
             """
         );
 }
