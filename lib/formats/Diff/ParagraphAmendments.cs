@@ -10,13 +10,16 @@ internal static class ParagraphAmendments
     /// <summary>An edit that changes more paragraphs is a rewrite, and stays one amendment.</summary>
     private const int MostChanges = 60;
 
+    /// <summary>Each amendment is tried on the whole text, so a very long text is split into fewer.</summary>
+    private const int MostComparedCharacters = 4_000_000;
+
     /// <summary>The amendments in the text's order; none if only the empty lines between paragraphs differ.</summary>
     /// <param name="before">A stored text, which is normalised.</param>
     public static ImmutableArray<Replacement> Between(string before, NormalisedText after)
     {
         var changes = ParagraphDifference.Between(before, after.Text);
         var whole = Apply(before, changes);
-        if (changes.Count > MostChanges)
+        if (changes.Count > MostChanges || changes.Count * before.Length > MostComparedCharacters)
         {
             return ToReplacements(before, [whole]);
         }

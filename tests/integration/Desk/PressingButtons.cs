@@ -49,7 +49,7 @@ public class PressingButtons(RunningGateway gateway)
             "Begynn å skrive",
             kari.Page.QuerySelectorAll("main :is(button, .button):not(.quiet):not([hidden])").Single().TextContent
         );
-        kari.ShowsNo("Hvem har svart");
+        Assert.Null(kari.Page.QuerySelector(".who"));
 
         await kari.Press("Send kommentar", ("kommentar", "Spør Navngitt."));
         await kari.Press("Slett for godt");

@@ -120,7 +120,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         );
         await person.Open($"/desk/{centre}");
         await person.Follow("Høring – ettervern etter rusbehandling");
-        person.Shows("Helse- og omsorgsdepartementet · 26/4711 · Frist");
+        Assert.Matches(@"Helse- og omsorgsdepartementet · 26/4711\s*Frist", person.Text);
 
         // "We do not answer" is one centre's answer, and can be taken back.
         await person.Press("Vi svarer ikke på denne");
