@@ -470,7 +470,7 @@ internal static class ActivityApiRules
             """
             Revokes both of a participant's [links](/docs/manual/privacy/access#private-links), and returns a new
             `privateLink`. A participant with an e-mail address gets the new link by e-mail. If the participant has no
-            e-mail address, give them the new seat link yourself. On the site and at the desk, the button *Make a new
+            e-mail address, give them the new seat link yourself. On the site and at the desk, the button *Create a new
             link* also replaces the links. Somebody who has only the seat link can press that button too. The server
             then replaces only the seat link, and the participant's own link keeps working.
 

@@ -140,7 +140,7 @@ internal static class SourceApiRules
         new(
             [SourceOperations.ChangeSource],
             """
-            When a website moves, change its source's `address` with `PATCH /v1/sources/{id}`, or with *Change the
+            When a website moves, change its source's `address` with `PATCH /v1/sources/{id}`, or with *Change
             address* at the desk. The server then imports no post twice, and does not bring back the posts that staff
             have withdrawn or erased. If the move gives the posts new ids and URLs, the server recognises them by their
             text and date. An unrecognised post from before the move stays away if it has the same time of publication

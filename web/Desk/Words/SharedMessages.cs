@@ -3,8 +3,6 @@ namespace NetworkBackend.Web.Desk.Words;
 /// <summary>What the desk says about what several concepts do.</summary>
 internal sealed class SharedMessages : IDeskMessages
 {
-    public static DeskMessage Saved { get; } = new("lagret", "Lagret.", "Lagra.", "Saved.");
-
     public static DeskMessage Deleted { get; } = new("slettet", "Slettet.", "Sletta.", "Deleted.");
 
     public static DeskMessage Discarded { get; } = new(
