@@ -3,16 +3,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Api.Evidence;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
-using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Api.Activities;

@@ -1,14 +1,5 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Activities.Attendance;
-using NetworkBackend.Web.Desk.Activities.Changes;
-using NetworkBackend.Web.Desk.Activities.Copies;
-using NetworkBackend.Web.Desk.Activities.DoorLinks;
-using NetworkBackend.Web.Desk.Activities.Editing;
-using NetworkBackend.Web.Desk.Activities.Evaluations;
-using NetworkBackend.Web.Desk.Activities.Locations;
-using NetworkBackend.Web.Desk.Activities.Reports;
-using NetworkBackend.Web.Desk.Activities.Schedules;
 
 namespace NetworkBackend.Tests.Desk;
 

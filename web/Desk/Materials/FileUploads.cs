@@ -5,7 +5,6 @@ using NetworkBackend.Journals;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.UnsavedTexts;
-using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Materials;
 
 namespace NetworkBackend.Web.Desk.Materials;
