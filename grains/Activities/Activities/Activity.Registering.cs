@@ -64,13 +64,9 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> CancelOrUndoRegistration(RegistrationId id, bool isOwn, DateTimeOffset now)
     {
         var who = Seats.FindRegistration(id);
-        if (isOwn || !HasTakenPlace(now) || who is not { IsAddedLate: true, State: not RegistrationState.Cancelled })
-        {
-            return CancelRegistration(id, isOwn, now);
-        }
-
-        var withoutDays = who with { Days = who.Days is null ? null : [] };
-        return ToSeatDecision(CancelWithRepeats(SeatAllocation.Unchanged(Seats), withoutDays, SeatCause.Removal, now));
+        return !isOwn && who is { IsAddedLate: true, State: not RegistrationState.Cancelled }
+            ? EndRegistration(who, SeatCause.Removal, now)
+            : CancelRegistration(id, isOwn, now);
     }
 
     /// <summary>
@@ -509,7 +505,10 @@ internal sealed partial record Activity
 
     private Decision<ActivityEvent> EndRegistration(Registration who, SeatCause cause, DateTimeOffset now)
     {
-        var withDays = DaysAttendedBy(who) is { IsEmpty: false } days ? who with { Days = days } : who;
+        // Somebody who leaves a course keeps the days that they attended. An entry that is undone had none.
+        var isUndone = who.IsAddedLate && cause == SeatCause.Removal && HasTakenPlace(now);
+        var days = DaysAttendedBy(who);
+        var withDays = days.IsEmpty ? who : who with { Days = isUndone ? [] : days };
         var allocation = CancelWithRepeats(SeatAllocation.Unchanged(Seats), withDays, cause, now);
         return ToSeatDecision(
             IsAllocatingSeats(now) ? SeatAllocatorAt(now).FillFreeSeats(allocation, cause) : allocation

@@ -63,7 +63,7 @@ internal static partial class NamesInMinutes
     }
 
     /// <summary>The entries up to the end of the sentence, without remarks in brackets and without counts.</summary>
-    private static IEnumerable<(int From, int To)> FindEntries(string text, (int From, int To) list)
+    private static List<(int From, int To)> FindEntries(string text, (int From, int To) list)
     {
         var line = text[list.From..list.To];
         var sentence = SentenceEndPattern().Match(line) is { Success: true } end ? line[..end.Index] : line;

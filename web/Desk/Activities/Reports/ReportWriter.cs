@@ -83,15 +83,24 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
             return null;
         }
 
-        var held = await grains
-            .Activity(activity.Id)
-            .HoldAndAsk(
-                request.CreateCommand("held"),
+        var grain = grains.Activity(activity.Id);
+        var command = request.CreateCommand("held");
+        if (activity.State is not (ActivityState.Held or ActivityState.Reported))
+        {
+            var held = await grain.HoldAndAsk(
+                command,
                 basedOn: null,
                 isUncounted ? null : counted,
                 CancellationToken.None
             );
-        return held.Refusal;
+            return held.Refusal;
+        }
+
+        // A corrected count must not open an evaluation long afterwards.
+        var corrected = isUncounted
+            ? null
+            : await grain.HoldCounted(command, basedOn: null, counted, CancellationToken.None);
+        return corrected?.Refusal;
     }
 
     private async Task<Refusal?> PublishIfAsked(DeskRequest request, ActivityId id)
