@@ -25,8 +25,7 @@ internal static class TaskWords
             $"Når disse er gjort, kommer {count} til.",
             $"Når desse er gjorde, kjem {count} til.",
             $"Finish these to see {count} more."];
-        public string CentresToCall(int count) => words[
-            $"Sentre å ringe ({count})", $"Senter å ringje ({count})", $"Centres to call ({count})"];
+        public string CentresToCall => words["Sentre å ringe", "Senter å ringje", "Centres to call"];
         public string TellThemYourselves => words[
             "Disse får ikke e-post, eller har aldri logget inn. Ring dem, eller send en SMS.",
             "Desse får ikkje e-post, eller har aldri logga inn. Ring dei, eller send ein SMS.",
