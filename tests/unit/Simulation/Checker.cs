@@ -199,6 +199,7 @@ internal sealed class Checker(World world)
         a.Others.SequenceEqual(b.Others)
         && a.Unconfirmed.SequenceEqual(b.Unconfirmed)
         && a.Answered.SequenceEqual(b.Answered)
+        && a.AnswerNumbers.SequenceEqual(b.AnswerNumbers)
         && a.Comments.SequenceEqual(b.Comments)
         && WithoutLists(a) == WithoutLists(b);
 
@@ -208,6 +209,7 @@ internal sealed class Checker(World world)
             Others = [],
             Unconfirmed = [],
             Answered = [],
+            AnswerNumbers = ImmutableSortedDictionary<string, int>.Empty,
             Comments = [],
         };
 }
