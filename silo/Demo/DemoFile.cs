@@ -119,21 +119,10 @@ internal sealed record DemoFile
 
     private static async Task<DemoFile> ReadSingleFile(string file, string language, CancellationToken cancellation)
     {
-        JsonSerializerOptions json = new(JsonSerializerDefaults.Web)
-        {
-            RespectRequiredConstructorParameters = true,
-            RespectNullableAnnotations = true,
-            Converters =
-            {
-                new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower),
-                new DemoText.Converter(language),
-                new DemoText.StringConverter(language),
-            },
-        };
         try
         {
             await using var stream = File.OpenRead(file);
-            var demo = await JsonSerializer.DeserializeAsync<DemoFile>(stream, json, cancellation);
+            var demo = await JsonSerializer.DeserializeAsync<DemoFile>(stream, JsonOptionsFor(language), cancellation);
             return demo is null or { Extends: null, Centres: [], Organisations: [], Networks: [] }
                 ? throw new JsonException("it has no centres, organisations or networks. Use --empty for none.")
                 : demo with
@@ -146,6 +135,19 @@ internal sealed record DemoFile
             throw new SiloRefusedException($"The demo network '{file}' cannot be read: {e.Message}", e);
         }
     }
+
+    private static JsonSerializerOptions JsonOptionsFor(string language) =>
+        new(JsonSerializerDefaults.Web)
+        {
+            RespectRequiredConstructorParameters = true,
+            RespectNullableAnnotations = true,
+            Converters =
+            {
+                new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower),
+                new DemoText.Converter(language),
+                new DemoText.StringConverter(language),
+            },
+        };
 
     internal sealed record Translation(string Title, string Text);
 

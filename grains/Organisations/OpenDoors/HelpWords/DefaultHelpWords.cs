@@ -11,7 +11,7 @@ internal static class DefaultHelpWords
 
     private static readonly HelpTarget emergencyRoom = new(
         HelpKind.Telephone, "116 117", "Legevakta der du er", "Når det haster, og ikke kan vente til i morgen.", null, "Når det hastar, og ikkje kan vente til i morgon.",
-        "The out-of-hours doctor where you are", "When it is urgent, and cannot wait until tomorrow.");
+        "Your local out-of-hours doctor", "When it is urgent, and cannot wait until tomorrow.");
 
     private static readonly HelpTarget talk = new(
         HelpKind.Telephone, "116 123", "Noen å snakke med", "Mental Helse svarer hele døgnet. Du trenger ikke si hvem du er.", "Nokon å snakke med",
