@@ -32,6 +32,7 @@ internal static class RestoreTasks
                 .Where(it => it.Activity is null || by.MayReadActivities())
                 .Select(it => it.Title)
                 .Distinct()
+                .Order(StringComparer.Ordinal)
                 .ToArray();
             var more = titles.Length > MostNamed ? $" (+{titles.Length - MostNamed})" : "";
             return string.Join("; ", titles.Take(MostNamed)) + more;

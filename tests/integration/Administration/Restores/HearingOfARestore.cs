@@ -66,9 +66,10 @@ public class HearingOfARestore
         Assert.All(steps, it => Assert.True(Regex.IsMatch(list, it), list));
         operating.ShowsNo("Feilskrevet");
 
+        // The update without a title is the activity's announcement.
         const string Emptied =
-            "Aktivitet datert 23.11.2026: det dere rettet; Tilbud datert 3.11.2026, Vaffeltreff: pris; "
-            + "Sak datert 3.11.2026, Tur: det dere rettet";
+            "Aktivitet datert 23.11.2026: det dere rettet; Sak datert 3.11.2026, Tur: det dere rettet; "
+            + "Sak datert 3.11.2026: det dere rettet; Tilbud datert 3.11.2026, Vaffeltreff: pris";
         using var reader = await Visitor.For(server.Gateway, owner, "reader");
         await reader.Follow(Emptied);
         reader.ShowsNo("Feilskrevet");

@@ -118,9 +118,10 @@ public class MovingAnActivity(RunningGateway gateway)
         await partner.Press("Avlys");
         await partner.Press("Avlys aktiviteten", ("grunn", "Mer snø"));
         await owner.Open($"/desk/{centre}");
-        Assert.All([Changed, "Avlyst.", "Mer snø"], it => owner.Shows(it));
+        const string Cancelled = "En aktivitet dere arrangerer, er avlyst";
+        Assert.All([Cancelled, "Avlyst.", "Mer snø"], it => owner.Shows(it));
         await owner.Press("Greit");
-        owner.ShowsNo(Changed);
+        owner.ShowsNo("En aktivitet dere arrangerer");
     }
 
     [Fact]
