@@ -121,7 +121,7 @@ public class AttachingFiles(RunningGateway gateway)
         await writer.Press("Publiser", ("fil", File(Papers.Pdf(Inside), "rapport.pdf")));
         writer.Shows("Kan alle lese dette?");
         Assert.Equal("01019012480", writer.Page.QuerySelector("mark")!.TextContent);
-        var id = writer.Page.QuerySelector("form")!.GetAttribute("action")!.Split('/')[^1];
+        var id = writer.Page.QuerySelector("main form")!.GetAttribute("action")!.Split('/')[^1];
         Assert.Equal(404, (await gateway.Public.Get($"/v1/updates/{id}")).Status);
         await writer.Press("Dette kan stå, publiser");
         writer.Shows("Saken er publisert");
