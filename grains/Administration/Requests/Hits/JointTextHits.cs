@@ -54,7 +54,11 @@ internal static class JointTextHits
     }
 
     /// <param name="submission">As the public sees it; null until the text is sent.</param>
-    private static IEnumerable<string> PublicTextsOf(SearchablePart part, bool isListed, SubmissionView? submission) =>
+    private static ImmutableArray<string> PublicTextsOf(
+        SearchablePart part,
+        bool isListed,
+        SubmissionView? submission
+    ) =>
         part.Part.Kind switch
         {
             TextPartKind.Description when isListed => part.Texts,
