@@ -23,7 +23,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
         await Offering(centre, coffee);
         await Activity(centre, soup);
 
-        foreach (var address in new[] { "/tilbud", "/tilbud?sted=Hamar", $"/sentre/{centre}" })
+        foreach (var address in new[] { "/tilbud", "/tilbud?sted=Hamar" })
         {
             var rows = (await DaysOnAllPages(address))
                 .Where(it => it.QuerySelector("h3")!.TextContent.StartsWith("I morgen", StringComparison.Ordinal))
@@ -34,6 +34,20 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
                     .Select(it => (Title(it), it.QuerySelector("b")!.TextContent))
             );
         }
+
+        // A centre's own page names a daily offering once, with all its days.
+        var own = (await Page($"/sentre/{centre}")).QuerySelectorAll(".days li");
+        var daily = Assert.Single(own, it => Title(it) == coffee);
+        var dinner = Assert.Single(own, it => Title(it) == soup);
+        Assert.Equal("Bare kom", daily.QuerySelector("b")!.TextContent);
+        Assert.Contains(Tomorrow, DaysOf(daily));
+        Assert.Equal("Meld deg på, 4 plasser igjen", dinner.QuerySelector("b")!.TextContent);
+        Assert.Equal([Tomorrow], DaysOf(dinner));
+
+        static IEnumerable<DateTime> DaysOf(IElement row) =>
+            row.QuerySelectorAll("time")
+                .Select(it => DateTimeOffset.Parse(it.GetAttribute("datetime")!, CultureInfo.InvariantCulture))
+                .Select(it => NorwegianDates.ToLocal(it).Date);
     }
 
     [Fact]
