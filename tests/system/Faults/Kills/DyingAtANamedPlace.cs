@@ -99,10 +99,10 @@ public partial class DyingAtANamedPlace
             SearchOption.AllDirectories
         )
         where !file.Contains("/obj/", StringComparison.Ordinal)
-        from Match match in Reach().Matches(File.ReadAllText(file))
+        from Match match in FailurePointCallPattern().Matches(File.ReadAllText(file))
         group match by match.Groups[1].Value into places
         select places.Key;
 
-    [GeneratedRegex("FailurePoint\\s*\\.Reach\\(\\s*\"([^\"]+)\"")]
-    private static partial Regex Reach();
+    [GeneratedRegex("FailurePoint\\s*\\.TriggerIfSelected\\(\\s*\"([^\"]+)\"")]
+    private static partial Regex FailurePointCallPattern();
 }
