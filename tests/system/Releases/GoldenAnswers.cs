@@ -117,6 +117,11 @@ internal static partial class GoldenAnswers
             }
         }
 
+        if (Version.Parse(release.Version) < new Version(0, 11, 0))
+        {
+            differences.RemoveAll(OfANetworksNewsFigures().IsMatch);
+        }
+
         var hasEarlierJointFeed = Version.Parse(release.Version) < new Version(0, 4, 0);
         return string.Join('\n', differences.Where(it => !(hasEarlierJointFeed && OfTheJointFeed().IsMatch(it))));
     }
@@ -129,6 +134,10 @@ internal static partial class GoldenAnswers
         @"^\w+: (/v1/feeds/joint|/v1/wall(\?lang=nn)?\.body\.joint|/v1/feeds\?limit=100\.body\.items\[1[45]\]\.(version|entries) )"
     )]
     private static partial Regex OfTheJointFeed();
+
+    /// <summary>Releases before 0.11.0 counted announcements of activities as news in a network's report.</summary>
+    [GeneratedRegex(@"^\w+: /v1/networks/[\w-]+/report\S*\.body\.updates\.(count|first|last) was ")]
+    private static partial Regex OfANetworksNewsFigures();
 
     /// <summary>Releases before 0.6.0 showed the tags of a revision whose text was erased.</summary>
     private static JsonNode? WithoutErasedTags(JsonNode? answer)
