@@ -54,7 +54,7 @@ internal static class ActivityWords
         public string ConfirmingMeans => words[
             "Aktiviteten er et forslag som bare arrangørene ser. Når du publiserer den, kommer den på nettstedet med en egen nyhetssak.",
             "Aktiviteten er eit forslag som berre arrangørane ser. Når du publiserer han, kjem han på nettstaden med ei eiga nyheitssak.",
-            "Only the organisers can see this draft. Publishing puts it on the site and announces it in the news."];
+            "Only the organisers can see this draft. Publishing puts it on the site and in the news feed."];
         public string CertificateAfter => words[
             "Hvor mange dager må folk være med for å få bevis? La stå tomt hvis én er nok",
             "Kor mange dagar må folk vere med for å få bevis? La stå tomt om éin er nok",

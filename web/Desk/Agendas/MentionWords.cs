@@ -15,7 +15,7 @@ internal static class MentionWords
             "Seier de nei, står de ikkje lenger som partnar. Er det i huset dykkar, ber vi folk ringje arrangøren først.",
             "If you decline, you will no longer be listed as a partner. If the event is at your centre, we will ask people to call first."];
         public string FineByUs => words["Det er i orden", "Det er i orden", "Accept"];
-        public string YesAfterAll => words["Vi sier ja likevel", "Vi seier ja likevel", "Accept instead"];
+        public string YesAfterAll => words["Vi sier ja likevel", "Vi seier ja likevel", "Accept after all"];
         public string WeSayNo => words["Vi sier nei", "Vi seier nei", "Decline"];
         public string PrivateEvent => words["Lukket arrangement", "Lukka arrangement", "Private event"];
         public string HostHasDeclined => words[

@@ -59,7 +59,7 @@ internal static class RequestWords
         public string NoTextsForOperator => words[
             "Navn i tekster. Dem finner du med det samme søket hos hvert senter.",
             "Namn i tekstar. Dei finn du med det same søket hos kvart senter.",
-            "Names in texts. To find those, use this search at each centre’s desk."];
+            "Names mentioned in free text. To find these, run this search on each centre’s desk."];
 
         public string SignUpsAndColleagues => words[
             "Påmeldinger og kolleger",

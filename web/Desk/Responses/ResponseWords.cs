@@ -57,7 +57,7 @@ internal static class ResponseWords
         public string OnlyPartiesSee => words[
             "Bare de som er med, ser kronikken før den står på trykk. Den nevner bare dem som signerer.",
             "Berre dei som er med, ser kronikken før han står på trykk. Han nemner berre dei som signerer.",
-            "Only invited organisations can see the op-ed before it is printed. It names only its signers."];
+            "Only invited organisations can see the op-ed before it is printed. Only the signatories are named."];
         public string TheseTakePart => words["Disse er med", "Desse er med", "Participating organisations"];
         public string TheConsultation => words["Høringen", "Høyringa", "The consultation"];
         public string WhatIsItAbout => words[

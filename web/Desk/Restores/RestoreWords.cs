@@ -75,7 +75,7 @@ internal static class RestoreWords
         public string NothingWasRepeated => words[
             "Ingenting er fjernet på nytt.",
             "Ingenting er fjerna på nytt.",
-            "No removals needed to be applied again."];
+            "Nothing needed to be removed again."];
         public string LastRestoreLost(string from, string until) => words[
             $"Ved siste gjenoppretting forsvant endringene fra {from} til {until}.",
             $"Ved siste gjenoppretting forsvann endringane frå {from} til {until}.",

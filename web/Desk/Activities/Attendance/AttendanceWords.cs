@@ -105,8 +105,8 @@ internal static class AttendanceWords
         public string SeatsAreHeld(int number) => number == 1 ? words[
             "1 ledig plass er holdt av til folk fra",
             "1 ledig plass er halden av til folk frå",
-            "1 free place is reserved for people from"]
-            : $"{number} {words["ledige plasser er holdt av til folk fra", "ledige plassar er haldne av til folk frå", "free places are reserved for people from"]}";
+            "1 remaining place is reserved for people from"]
+            : $"{number} {words["ledige plasser er holdt av til folk fra", "ledige plassar er haldne av til folk frå", "remaining places are reserved for people from"]}";
 
         /// <summary>What organisers read about somebody who signed up again.</summary>
         public string SignedUpAgain(RepeatedSignUp again, int party) => again switch

@@ -9,7 +9,7 @@ internal static class ActivityFormWords
 {
     extension(DeskWords words)
     {
-        public string SayFirstDay => words["Velg første dag.", "Vel første dag.", "Choose the first day."];
+        public string SayFirstDay => words["Velg første dag.", "Vel første dag.", "Choose a start date."];
         public string WhenIsTheActivity => words["Når er det?", "Når er det?", "When is it?"];
         public string WhenIsFirstTime => words[
             "Når er første gang?",
@@ -20,7 +20,7 @@ internal static class ActivityFormWords
             "Når eg endrar ein dag, skal dagane etter endrast på same måten",
             "Apply my change to all later days too"];
         public string DateOfDay => words["Dato", "Dato", "Date"];
-        public string DaysThatAreOver => words["Dager som har vært", "Dagar som har vore", "Past days"];
+        public string DaysThatAreOver => words["Dager som har vært", "Dagar som har vore", "Past dates"];
         public string HoursOfAddedDay => words[
             "Uten klokkeslett blir det som siste gang",
             "Utan klokkeslett blir det som siste gongen",

@@ -59,7 +59,7 @@ internal static class ImportWords
         public string RowIsStored => words[
             "Finnes fra før med samme dag og tid. Det blir ikke lagt inn på nytt.",
             "Finst frå før med same dag og tid. Det blir ikkje lagt inn på nytt.",
-            "You already have this at the same day and time, so it will be skipped."];
+            "You already have this on the same day at the same time, so it will be skipped."];
         public string RowIsPublished => words["Publisert", "Publisert", "Published"];
         public string RowIsDraft => words["Lagret som utkast", "Lagra som utkast", "Saved as draft"];
         public string RowIsLeftOut => words["Blir ikke tatt med", "Blir ikkje teken med", "Will be left out"];

@@ -10,7 +10,7 @@ internal static class ConsultationListWords
         public string OnlyNetworkChanges => words[
             "Teksten er ferdig og kan ikke endres. Dere kan fortsatt vise den i et nettverk dere er med i.",
             "Teksten er ferdig og kan ikkje endrast. De kan framleis vise han i eit nettverk de er med i.",
-            "The text is final. You can still choose which of your networks shows it."];
+            "The text is final. You can still choose which of your networks it appears in."];
         public string NewConsultation => words["Ny høring", "Ny høyring", "New consultation"];
         public string NewConsultationLead => words[
             "Har dere funnet en høring dere vil svare på? Skriv den inn her, så kan sentrene svare sammen.",
