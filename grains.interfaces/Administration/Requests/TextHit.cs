@@ -84,7 +84,7 @@ public enum TextHitKind
 /// <param name="Kind">What it is.</param>
 /// <param name="Item">The id of the item in which it is corrected or erased.</param>
 /// <param name="Title">The title of the item or file; empty if it has none.</param>
-/// <param name="Excerpts">The words around the first matches; empty if the caller may erase, but not read them.</param>
+/// <param name="Excerpts">The words around each match; empty if the caller may erase, but not read them.</param>
 [GenerateSerializer, Immutable, Alias("text-hit")]
 public sealed partial record TextHit(TextHitKind Kind, string Item, string Title, ImmutableArray<MarkedText> Excerpts)
 {

@@ -94,7 +94,10 @@ internal static class ActivityHits
                   AND organisation = {search.Organisation.Value} AND payload LIKE {$"%{message.Hash}%"} LIMIT 1
                 """
             );
-            readable.AddRange(ownEvents.IsEmpty ? [] : [message.Body]);
+            if (!ownEvents.IsEmpty)
+            {
+                readable.Add(message.Body);
+            }
         }
 
         TextHit place = new(TextHitKind.ActivityMessage, activity.Id.Value, activity.Profile.Title, Excerpts: []);

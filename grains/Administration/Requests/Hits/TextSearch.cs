@@ -15,7 +15,6 @@ internal sealed record TextSearch(
     /// <summary>The most hits of one kind, so that many updates do not crowd out the minutes.</summary>
     public const int MostHitsOfAKind = 100;
 
-    private const int MostExcerpts = 5;
     private const int StreamsAtOnce = 200;
 
     public OrganisationId Organisation => By.Organisation!.Value;
@@ -89,10 +88,6 @@ internal sealed record TextSearch(
     {
         string[] publicOnes = [.. passages.Public.Intersect(found)];
         var excerpts = publicOnes.Union(found).SelectMany(it => Excerpts.Around(Term, it));
-        return place with
-        {
-            Excerpts = [.. excerpts.DistinctBy(it => it.Text).Take(MostExcerpts)],
-            IsPublic = publicOnes.Length > 0,
-        };
+        return place with { Excerpts = [.. excerpts.DistinctBy(it => it.Text)], IsPublic = publicOnes.Length > 0 };
     }
 }

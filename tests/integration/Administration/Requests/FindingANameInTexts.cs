@@ -57,6 +57,20 @@ public class FindingANameInTexts(RunningGateway gateway)
         }
     }
 
+    [Fact]
+    public async Task a_text_with_eight_separate_mentions_shows_all_eight()
+    {
+        var centre = await gateway.Centre();
+        var pause = string.Concat(Enumerable.Repeat(" Så tok vi en pause.", 10));
+        var paragraphs = Enumerable.Range(1, 8).Select(number => $"{Name} sang vers {number}.{pause}");
+        await Publish(centre, string.Join("\n\n", paragraphs));
+        using var leader = await Visitor.For(gateway, centre, "leader");
+
+        var hit = Assert.Single(await Search(leader, centre));
+
+        Assert.Equal(8, hit.QuerySelectorAll("blockquote").Length);
+    }
+
     [Theory]
     [InlineData("Jose Berg", "José Berg kom.")]
     [InlineData("José Berg", "Jose Berg kom.")]
