@@ -161,6 +161,6 @@ public class PressingButtons(RunningGateway gateway)
         await kari.Follow("Trekk saken tilbake");
         await kari.Press("Trekk saken tilbake", ("grunn", "Navngitt ville ikke"));
         await kari.Press("Lagre", ("grunn", "Etter ønske"));
-        Assert.EndsWith("Etter ønske", kari.Page.QuerySelector(".lead")!.TextContent, StringComparison.Ordinal);
+        Assert.EndsWith("Etter ønske", kari.Page.QuerySelector(".request")!.TextContent, StringComparison.Ordinal);
     }
 }
