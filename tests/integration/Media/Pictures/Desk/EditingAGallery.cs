@@ -45,7 +45,7 @@ public class EditingAGallery(RunningGateway gateway)
         using var ola = await Visitor.For(gateway, centre);
         var ids = await Publish(kari);
         await ola.Open(kari.Address);
-        await ola.Press("↓");
+        await ola.Press("Flytt ned");
         await ola.Press(Save, ($"uten-{ids[2]}", "on"));
 
         await kari.Press(Save, ("alt", "Første"), ($"alt-{ids[1]}", "Andre"), ($"bildetekst-{ids[0]}", "Ny"));
