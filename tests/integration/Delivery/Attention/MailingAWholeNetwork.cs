@@ -1,6 +1,6 @@
 namespace NetworkBackend.Tests.Attention;
 
-[Trait("Size", "rest")]
+[Trait("Size", "long")]
 public class MailingAWholeNetwork(RunningGateway gateway) : IClassFixture<RunningGateway>
 {
     [Fact]
