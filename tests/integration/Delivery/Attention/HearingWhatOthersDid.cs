@@ -133,8 +133,8 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
         await brua.Does(it => it.Post($"{activity}/organisers/{brua.Id}/accept", null));
         await nausta.Does(it => it.Post($"{activity}/organisers/{nausta.Id}/leave", null));
         await fyret.Does(it => it.Post($"{activity}/confirm", null, IfMatch.Any));
-        var moved = new { starts = "2099-01-20T18:00", ends = "2099-01-20T20:00" };
-        await fyret.Does(it => it.Patch(activity, moved, IfMatch.Any));
+        var move = new { starts = "2099-01-20T18:00", reason = "Lokalet er opptatt." };
+        await fyret.Does(it => it.Post($"{activity}/shape", move, IfMatch.Any));
         await fyret.Does(it => it.Patch(activity, new { title = "Ny lov og ny tid" }, IfMatch.Any));
         await fyret.Does(it => it.Post($"{activity}/shape", new { to = "cancelled", reason = "Gunnvor" }, IfMatch.Any));
         await varden.Does(it => it.Post($"{activity}/organisers/{varden.Id}/leave", null));

@@ -70,7 +70,7 @@ public partial class FollowingChanges(RunningGateway gateway)
     /// <summary>
     /// The first argument of <c>PublicChanges.InsertPublic</c>, or a switch arm that gives or passes on a text.
     /// </summary>
-    [GeneratedRegex(@"PublicChanges\.InsertPublic\([^,]+|=>\s+(Changes\(\s*\w+,\s+)?""[^""]+""")]
+    [GeneratedRegex(@"PublicChanges\.InsertPublic\([^,]+|=>\s+(ChangeLogStatements\(\s*\w+,\s+)?""[^""]+""")]
     private static partial Regex PlaceOfAType();
 
     [GeneratedRegex("\"([a-z]+\\.[a-z_]+)\"")]
