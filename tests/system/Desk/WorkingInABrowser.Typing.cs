@@ -190,6 +190,10 @@ public partial class WorkingInABrowser
             () => button.EvaluateAsync("(button) => { button.form.noValidate = true; button.click(); }"),
             request => request is { IsNavigationRequest: true, Method: "POST" }
         );
+
+        // Closing the browser's context has no time limit, so the new page is loaded first.
+        await Assertions.Expect(page.Locator("form[data-keep][novalidate]")).ToHaveCountAsync(0);
+        await page.WaitForLoadStateAsync();
     }
 
     /// <summary>Version 0.3 kept text in the browser only.</summary>
