@@ -13,8 +13,8 @@
 #
 # Renew the pictures if the pages have changed.
 # The README's pictures in docs/pictures are screenshots of a fresh demo in English, at 1,100 × 1,060 pixels and reduced
-# to 256 colours. They show the front page, the tasks of the example centre Mjøsa, the example network, and Mjøsa's page
-# of the joint response at a zoom of 87 %.
+# to 256 colours. They show the front page, the tasks of the example centre Mjøsa and its joint response with
+# suggestions, each about 1,280 pixels wide, and two pages of the site on a phone. The font is Inter.
 #
 # After the release, run the test ChangingEachReleasedField, which edits each released API field in turn. A newly
 # released field that is not a plain string, Boolean or enum needs a test value in
