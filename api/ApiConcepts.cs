@@ -18,8 +18,8 @@ internal static partial class ApiConcepts
 
     public static IServiceCollection AddConceptServices(this IServiceCollection services)
     {
-        AddSingletons(services);
-        AddExamples(services);
+        RegisterConceptSingletons(services);
+        RegisterExampleProviders(services);
 
         // Created when they are first needed, not at the start: the texts are long.
         return services
@@ -40,10 +40,10 @@ internal static partial class ApiConcepts
     private static partial IEnumerable<Operation> AllOperations();
 
     [ForEachImplementation(typeof(ISingleton), nameof(AddSingleton))]
-    private static partial void AddSingletons(IServiceCollection services);
+    private static partial void RegisterConceptSingletons(IServiceCollection services);
 
     [ForEachImplementation(typeof(IExamples), nameof(AddExample))]
-    private static partial void AddExamples(IServiceCollection services);
+    private static partial void RegisterExampleProviders(IServiceCollection services);
 
     private static void MapOne<T>(ApiRoutes routes)
         where T : IEndpoints => T.Map(routes);

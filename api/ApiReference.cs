@@ -6,7 +6,7 @@ namespace NetworkBackend.Api;
 /// <summary>The texts of the API reference that belong to no single operation.</summary>
 internal static class ApiReference
 {
-    private static string Description =>
+    private static string IntroductionMarkdown =>
         $"""
             News, networks, members and joint consultation responses of the user-run recovery centres.
             The three main jobs need only these operations:
@@ -21,9 +21,9 @@ internal static class ApiReference
     public static ReferenceTexts Texts { get; } =
         new()
         {
-            Description = Description,
+            Description = IntroductionMarkdown,
             Jobs = MainJobs.All,
-            KeyPurposesFor = DeskKeyPurposes.LabelsFor,
+            KeyPurposesFor = DeskKeyPurposes.PurposeLabelsAllowing,
             Tags = ApiConcepts.Chapters().ToDictionary(it => it.Name, it => it.Description, StringComparer.Ordinal),
             Parameters = new Dictionary<string, string>(StringComparer.Ordinal)
             {

@@ -53,7 +53,7 @@ internal static class Gateway
         services.AddSingleton<IOutgoingGrainCallFilter, DependentItemsFilter>();
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, VersionCheckFilter>());
         services.AddSingleton<IPageCache>(it => it.GetRequiredService<ResponseCache>());
-        services.AddSingleton(options).AddOrleansDashboard(options.Dashboard);
+        services.AddSingleton(options).AddOrRemoveOrleansDashboard(options.Dashboard);
         services.AddSingleton(provider => new TokenReader(
             options.KnownIssuers,
             CreateIssuerHttpClient(),
@@ -66,7 +66,7 @@ internal static class Gateway
             )
             .AddSiteAndDesk();
         services
-            .AddSingleton<FileTextReading>(it => it.GetRequiredService<FileTextReader>().Read)
+            .AddSingleton<FileTextReading>(it => it.GetRequiredService<FileTextReader>().ExtractTextOneAtATime)
             .AddSingleton<FileIntake>();
         services
             .AddScoped<CallerOfRequest>()
@@ -117,7 +117,7 @@ internal static class Gateway
             );
         }
 
-        app.UseMiddleware<EntryMiddleware>();
+        app.UseMiddleware<HeadersAndPageCacheMiddleware>();
         app.UseMiddleware<ExceptionMiddleware>();
         if (connects)
         {
@@ -127,13 +127,13 @@ internal static class Gateway
         app.UseMiddleware<HostHeaderMiddleware>();
         app.UseMiddleware<CanonicalUrlMiddleware>();
         app.UseRouting();
-        app.UseMiddleware<PathCaseMiddleware>();
+        app.UseMiddleware<PathCaseValidationMiddleware>();
         app.UseMiddleware<DeprecationMiddleware>();
         app.UseMiddleware<OutageMiddleware>();
         app.UseMiddleware<DeskSessionMiddleware>();
         app.UseMiddleware<AdmissionMiddleware>();
         app.UseMiddleware<OldSiteMiddleware>();
-        app.UseMiddleware<ContentNegotiationMiddleware>();
+        app.UseMiddleware<RequireJsonAcceptMiddleware>();
         app.UseMiddleware<ReadYourWritesMiddleware>();
 
         app.MapHealth(connects);
@@ -147,9 +147,9 @@ internal static class Gateway
 
         ApiConcepts.MapAllEndpoints(
             new ApiRoutes(
-                AddEndpointFilters(MapOperationGroup(app, "/v1")),
-                AddEndpointFilters(MapOperationGroup(app, "")),
-                MapOperationGroup(app, "")
+                AddBindingAndCacheFilters(MapGroupRequiringOperations(app, "/v1")),
+                AddBindingAndCacheFilters(MapGroupRequiringOperations(app, "")),
+                MapGroupRequiringOperations(app, "")
             )
         );
         app.MapProblemPages();
@@ -204,10 +204,10 @@ internal static class Gateway
         );
     }
 
-    private static RouteGroupBuilder AddEndpointFilters(RouteGroupBuilder group) =>
+    private static RouteGroupBuilder AddBindingAndCacheFilters(RouteGroupBuilder group) =>
         group.AddEndpointFilter<BindingErrorFilter>().AddEndpointFilter(ResponseCacheExtensions.CacheIfMarked);
 
-    private static RouteGroupBuilder MapOperationGroup(WebApplication app, string prefix)
+    private static RouteGroupBuilder MapGroupRequiringOperations(WebApplication app, string prefix)
     {
         var group = app.MapGroup(prefix);
         ((IEndpointConventionBuilder)group).Finally(EnsureHasOperation);

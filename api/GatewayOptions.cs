@@ -76,7 +76,7 @@ internal sealed record GatewayOptions
     internal ClientTimeouts Timeouts { get; init; } = new();
 
     /// <summary>When the pages with doors come from the gateway's copy.</summary>
-    internal OutageLimits OutageFallbackLimits { get; init; } = OutageLimits.ForThisProcess();
+    internal OutageLimits OutageFallbackTimeouts { get; init; } = OutageLimits.ForThisProcess();
 
     /// <summary>
     /// A file with the issuers whose tokens are accepted besides API keys, e.g. Maskinporten.

@@ -4,9 +4,9 @@ using NetworkBackend.Api.Start;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Telemetry;
 
-if (args is [FileTextProgram.Name, var mediaType, var length])
+if (args is [FileTextChildProcess.Name, var mediaType, var length])
 {
-    return FileTextProgram.ExtractTextFromStandardInput(mediaType, length);
+    return FileTextChildProcess.ExtractStandardInputToOutput(mediaType, length);
 }
 
 return await ProcessStartup.Run(args, async (options, gateway) =>
@@ -21,7 +21,7 @@ return await ProcessStartup.Run(args, async (options, gateway) =>
     app.UseRequestSpans(options.Telemetry);
     app.MapGateway(options.HasGateway, connects: !options.HasSilo);
     ProgressBar rebuild = new("events");
-    await BackgroundFailures.RunAndRethrow(app, () =>
+    await BackgroundServiceFailures.RunAndRethrowServiceFailure(app, () =>
         options.HasSilo ? NetworkSilo.PrepareAndRunHost(app, Console.WriteLine, rebuild.Show) : app.RunAsync()
     );
 });

@@ -42,35 +42,36 @@ public static class GrainAccess
         /// A grain by its key. Orleans formats the name of the grain type again for each reference, which takes longer
         /// than a call.
         /// </summary>
-        internal T Known<T>(string key)
+        internal T GetGrainWithCachedType<T>(string key)
             where T : IGrainWithStringKey
         {
-            if (GrainTypeCache<T>.Known is var (grain, contract))
+            if (GrainTypeCache<T>.ResolvedTypes is var (grain, contract))
             {
                 return (T)grains.GetGrain(GrainId.Create(grain, key), contract);
             }
 
             var found = grains.GetGrain<T>(key);
-            GrainTypeCache<T>.Known = found is GrainReference reference
+            GrainTypeCache<T>.ResolvedTypes = found is GrainReference reference
                 ? new(reference.GrainId.Type, reference.InterfaceType)
                 : null;
             return found;
         }
 
         /// <summary>The challenge of one sign-in or passkey registration.</summary>
-        public ISignInAttemptGrain SignInAttempt(string name) => grains.Known<ISignInAttemptGrain>(Key('i', name));
+        public ISignInAttemptGrain SignInAttempt(string name) =>
+            grains.GetGrainWithCachedType<ISignInAttemptGrain>(Key('i', name));
 
         /// <summary>The grain of one organisation's membership in a network.</summary>
         public IMembershipGrain Membership(NetworkId network, OrganisationId member) =>
-            grains.Known<IMembershipGrain>(Key('m', $"{network.Value}/{member.Value}"));
+            grains.GetGrainWithCachedType<IMembershipGrain>(Key('m', $"{network.Value}/{member.Value}"));
 
         /// <summary>Applies one command's member list to a network.</summary>
         public IMembershipSyncGrain MembershipSync(NetworkId network, Command command) =>
-            grains.Known<IMembershipSyncGrain>(Key('s', $"{network.Value}/{command.Id}"));
+            grains.GetGrainWithCachedType<IMembershipSyncGrain>(Key('s', $"{network.Value}/{command.Id}"));
 
         /// <summary>The presence list of a response section: who is editing it now.</summary>
         public ISectionWritersGrain SectionWriters(ConsultationId id, int section) =>
-            grains.Known<ISectionWritersGrain>(
+            grains.GetGrainWithCachedType<ISectionWritersGrain>(
                 Key('w', string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{id.Value}/{section}"))
             );
 
@@ -78,10 +79,10 @@ public static class GrainAccess
         /// Answers people who ask an organisation, or with null the installation, what is stored about them.
         /// </summary>
         public IRequestsGrain Requests(OrganisationId? asked) =>
-            grains.Known<IRequestsGrain>(Key('r', asked?.Value ?? "-"));
+            grains.GetGrainWithCachedType<IRequestsGrain>(Key('r', asked?.Value ?? "-"));
 
         /// <summary>The grain of an API key.</summary>
-        public IKeyGrain ApiKey(KeyId id) => grains.Known<IKeyGrain>(Key('k', id.Value));
+        public IKeyGrain ApiKey(KeyId id) => grains.GetGrainWithCachedType<IKeyGrain>(Key('k', id.Value));
 
         /// <summary>
         /// Returns the grain that owns an outbox, by its stream. Streams have the names of their grains.
@@ -93,7 +94,7 @@ public static class GrainAccess
 
         /// <summary>The WebSub topic of a document, by its URL.</summary>
         public ITopicGrain Topic(string address) =>
-            grains.Known<ITopicGrain>(
+            grains.GetGrainWithCachedType<ITopicGrain>(
                 Key('d', Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(address))))
             );
     }
@@ -101,8 +102,8 @@ public static class GrainAccess
     /// <summary>The grain type of a contract; null until its first reference.</summary>
     private static class GrainTypeCache<T>
     {
-        public static GrainAndInterfaceTypes? Known { get; set; }
+        public static GrainAndInterfaceTypes? ResolvedTypes { get; set; }
     }
 
-    private sealed record GrainAndInterfaceTypes(GrainType Grain, GrainInterfaceType InterfaceType);
+    private sealed record GrainAndInterfaceTypes(GrainType GrainClassType, GrainInterfaceType InterfaceType);
 }

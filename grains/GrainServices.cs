@@ -29,7 +29,7 @@ internal static partial class GrainServices
         services.TryAddSingleton(StatusTimeLimit.Default);
         services
             .AddOptions<SiloOptions>()
-            .PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.Generate(clock.GetUtcNow()));
+            .PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.GenerateName(clock.GetUtcNow()));
         services.AddSingleton(typeof(HistoricalStates<,>));
         services.AddSingleton(typeof(RemovalLog<,>));
         services.TryAddSingleton(ClockLimits.Default);

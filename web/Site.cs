@@ -38,10 +38,10 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
     }
 
     /// <summary>True if the page at a path can have many megabytes.</summary>
-    public bool CanBeLarge(string path)
+    public bool CanPageBeLarge(string path)
     {
         var parts = SplitLanguagePrefix(path).Path[1..].Split('/');
-        return sections.Any(it => it.CanBeLarge(parts));
+        return sections.Any(it => it.CanPageBeLarge(parts));
     }
 
     /// <summary>The language that a path selects, and the path without its prefix.</summary>

@@ -14,7 +14,7 @@ internal static partial class WebServices
     public static IServiceCollection AddSiteAndDesk(this IServiceCollection services)
     {
         services.TryAddSingleton(new SiteMode(IsSandbox: false));
-        services.TryAddSingleton(new DashboardMode(IsOn: false));
+        services.TryAddSingleton(new OrleansDashboardSetting(IsOn: false));
         AddSingletons(services);
         AddSiteSections(services);
         AddDeskSections(services);

@@ -50,7 +50,7 @@ internal static partial class DeskEndpoints
         SecurityHeaders.WriteForDesk(http, isPrivateLink: page.HasSecretCode);
         var request = http.Request;
         var (form, problem) = HttpMethods.IsPost(request.Method)
-            ? await ReadPostedForm(http, page)
+            ? await ReadFormAndStoreUploads(http, page)
             : (FormCollection.Empty, null);
         if (problem is not null)
         {
@@ -60,7 +60,7 @@ internal static partial class DeskEndpoints
 
         var wait =
             page.CountsAsSignUp?.Invoke(form) == true
-                ? http.RequestServices.GetRequiredService<RateLimits>().TakeTokens(http, RateLimitKind.SignUp)
+                ? http.RequestServices.GetRequiredService<RateLimits>().TakeTokensOrGetWait(http, RateLimitKind.SignUp)
                 : 0;
         var language = LanguageCookie.ResolveRequestLanguage(request);
         var services = http.RequestServices;
@@ -81,7 +81,12 @@ internal static partial class DeskEndpoints
 
         DeskRequest RequestOf(SiteContext site, DeskWords words)
         {
-            DeskContext context = new(site, words, CallerOf(http), DeskSessionMiddleware.OrganisationInPath(request))
+            DeskContext context = new(
+                site,
+                words,
+                UnscopedCallerOrPublic(http),
+                DeskSessionMiddleware.OrganisationInPath(request)
+            )
             {
                 SuccessMessage = words.SuccessMessageFor(request.Query[DeskResponse.DoneParameter].ToString()),
                 SubmittedFields = form,
@@ -97,14 +102,17 @@ internal static partial class DeskEndpoints
                 SessionCookies.ReadSessions(request)
             )
             {
-                HasOpenedPage = request.Cookies.ContainsKey(OpenedCookie),
+                HasPressedOpenPageButton = request.Cookies.ContainsKey(OpenedCookie),
                 IsOverSignUpLimit = wait > 0,
             };
         }
     }
 
     /// <summary>Reads a posted form. Only an editor of the organisation may send files with it.</summary>
-    private static async Task<(IFormCollection Form, Problem? Problem)> ReadPostedForm(HttpContext http, DeskPage page)
+    private static async Task<(IFormCollection Form, Problem? Problem)> ReadFormAndStoreUploads(
+        HttpContext http,
+        DeskPage page
+    )
     {
         var request = http.Request;
         var isMultipart = request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true;
@@ -114,28 +122,31 @@ internal static partial class DeskEndpoints
             && DeskSessionMiddleware.OrganisationInPath(request) is { } organisation
         )
         {
-            var caller = CallerOf(http);
+            var caller = UnscopedCallerOrPublic(http);
             if (caller.MayEditFor(organisation))
             {
                 return await FormWithFiles.ReadFieldsAndStoreFiles(http, caller, organisation, LargestForm);
             }
         }
 
-        return await ReadForm(http, page.MinimumRole == Role.None ? BodyReader.Largest : LargestForm);
+        return await ReadFormIntoMemory(http, page.MinimumRole == Role.None ? BodyReader.Largest : LargestForm);
     }
 
     /// <summary>
     /// The signed-in caller. A key that is limited to scopes cannot sign in, because permissions at the desk depend on
     /// the role only.
     /// </summary>
-    private static Caller CallerOf(HttpContext http) =>
+    private static Caller UnscopedCallerOrPublic(HttpContext http) =>
         http.Caller() is { Scopes.IsDefaultOrEmpty: true } caller ? caller : Caller.Public;
 
     [GeneratedRegex("[^!-~]+")]
     private static partial Regex NonAsciiPattern();
 
     /// <summary>Reads the form into memory, within the limits for request bodies.</summary>
-    private static async Task<(IFormCollection Form, Problem? Problem)> ReadForm(HttpContext http, int largest)
+    private static async Task<(IFormCollection Form, Problem? Problem)> ReadFormIntoMemory(
+        HttpContext http,
+        int largest
+    )
     {
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
         {
@@ -170,8 +181,8 @@ internal static partial class DeskEndpoints
     private static async Task WriteResponse(HttpContext http, DeskResponse answer)
     {
         var response = http.Response;
-        var wait = answer.CountsAsGuess
-            ? http.RequestServices.GetRequiredService<RateLimits>().TakeTokens(http, RateLimitKind.Rejection)
+        var wait = answer.CountsTowardsGuessLimit
+            ? http.RequestServices.GetRequiredService<RateLimits>().TakeTokensOrGetWait(http, RateLimitKind.Rejection)
             : 0;
         if (wait > 0)
         {
@@ -190,7 +201,7 @@ internal static partial class DeskEndpoints
         }
 
         LanguageCookie.RememberChoiceIfSignedIn(http);
-        if (answer.MarksPageOpened)
+        if (answer.RemembersPageOpenedInBrowser)
         {
             response.Cookies.Append(
                 OpenedCookie,
@@ -223,7 +234,7 @@ internal static partial class DeskEndpoints
 
         if (answer.FileContent is not null && answer.MediaType.StartsWith("text/html", StringComparison.Ordinal))
         {
-            SecurityHeaders.WriteForDocument(http);
+            SecurityHeaders.WriteForUntrustedDocument(http);
         }
 
         if (answer.FileName is { } name)

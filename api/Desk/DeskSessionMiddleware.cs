@@ -31,7 +31,7 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
     {
         if (
             http.GetEndpoint()?.Metadata is not { } metadata
-            || (metadata.GetMetadata<DeskPage>() is null && metadata.GetMetadata<UsesDeskSession>() is null)
+            || (metadata.GetMetadata<DeskPage>() is null && metadata.GetMetadata<DeskSessionEndpointMarker>() is null)
         )
         {
             return next(http);
@@ -44,7 +44,8 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
             return fromElsewhere.ExecuteAsync(http);
         }
 
-        request.Headers.Authorization = SessionCookies.FindSessionKey(request, OrganisationInPath(request)) is { } key
+        request.Headers.Authorization = SessionCookies.FindSessionApiKey(request, OrganisationInPath(request))
+            is { } key
             ? $"Bearer {key}"
             : default;
         return next(http);
@@ -76,4 +77,4 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
 }
 
 /// <summary>Marks an endpoint that is no page of the desk, but has its sessions.</summary>
-internal sealed class UsesDeskSession;
+internal sealed class DeskSessionEndpointMarker;

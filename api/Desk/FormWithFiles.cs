@@ -56,7 +56,7 @@ internal static class FormWithFiles
                 {
                     if (FileNameOf(disposition) is { Length: > 0 } name)
                     {
-                        var stored = await uploads.ReceiveFile(
+                        var stored = await uploads.StoreFileAsFormField(
                             by,
                             organisation,
                             new UploadedFormFile(field, name, part.Body),
@@ -80,7 +80,7 @@ internal static class FormWithFiles
                         continue;
                     }
 
-                    return (FormCollection.Empty, GatewayProblems.TooLargeFor(largest));
+                    return (FormCollection.Empty, GatewayProblems.BodyTooLargeProblem(largest));
                 }
 
                 largest -= (int)content.Length;
@@ -106,7 +106,7 @@ internal static class FormWithFiles
                 ? (FormCollection.Empty, overloaded)
                 : (new FormCollection(fields.GetResults(), files), null);
         }
-        catch (OperationCanceledException) when (body.Problem is { } problem)
+        catch (OperationCanceledException) when (body.ReadProblem is { } problem)
         {
             return (FormCollection.Empty, problem);
         }

@@ -15,7 +15,7 @@ internal static class SessionCookies
     private const string OverTls = "__Host-";
 
     /// <summary>The session's key for an organisation. An operator's session is valid for all of them.</summary>
-    public static string? FindSessionKey(HttpRequest request, OrganisationId? organisation) =>
+    public static string? FindSessionApiKey(HttpRequest request, OrganisationId? organisation) =>
         (organisation is null ? null : request.Cookies[CookieNameOf(request, organisation)])
         ?? request.Cookies[CookieNameOf(request, null)];
 

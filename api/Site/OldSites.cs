@@ -30,7 +30,13 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
 
         // A site can have been in a folder, such as /kurs/?p=12.
         var folder = request.Path.Value!.TrimEnd('/');
-        foreach (var address in new[] { OldAddressOf(request.Query) is { } query ? $"{folder}{query}" : null, folder })
+        foreach (
+            var address in new[]
+            {
+                OldAddressFromWordPressQuery(request.Query) is { } query ? $"{folder}{query}" : null,
+                folder,
+            }
+        )
         {
             if (
                 address is { Length: > 0 and < Longest }
@@ -50,7 +56,7 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
         grains.PageQueries.MovedTo("?", host, isOnlyOfHost: true, cancellation);
 
     /// <summary>The path or query under which the content is known; null for the front page.</summary>
-    internal static string? OldAddressOf(IQueryCollection query)
+    internal static string? OldAddressFromWordPressQuery(IQueryCollection query)
     {
         if (ids.FirstOrDefault(query.ContainsKey) is { } id)
         {

@@ -42,7 +42,7 @@ internal static class SiteEndpoints
         }
 
         SecurityHeaders.WriteForSite(http);
-        return new Representation(file.Content, file.MediaType, EntityTag.Of(file.Content)).Serve(
+        return new Representation(file.Content, file.MediaType, EntityTag.Of(file.Content)).SendOrNotModified(
             http,
             http.Request.Query.ContainsKey("v") ? "public, max-age=31536000, immutable" : "public, max-age=3600"
         );

@@ -19,18 +19,18 @@ internal sealed class SitePages(
     public async Task Serve(HttpContext http, string? path = null)
     {
         var address = PageAddress.Of(http.Request, path);
-        var size = site.CanBeLarge(address.Path) ? OutputSize.Document : OutputSize.Page;
+        var size = site.CanPageBeLarge(address.Path) ? OutputSize.Document : OutputSize.Page;
         Visit visit = new(address, http.Request.Host.Host, CacheRequest.Of(http, size));
-        if (outages.FindCopyThatMayAnswer(http.Request) is not { } copy)
+        if (outages.FindFallbackCopyForRequest(http.Request) is not { } copy)
         {
-            await (await FindOrRender(visit, http.RequestAborted, http.RequestAborted)).ExecuteAsync(http);
+            await (await GetCachedOrRenderPage(visit, http.RequestAborted, http.RequestAborted)).ExecuteAsync(http);
             return;
         }
 
         // A page that has begun is finished and cached, also if the copy has answered. Otherwise one that is always
         // late would never be shown.
-        var real = await outages.TryGetLivePage(http, copy, waiting =>
-            FindOrRender(visit, waiting, CancellationToken.None)
+        var real = await outages.GetLivePageUnlessOutage(http, copy, waiting =>
+            GetCachedOrRenderPage(visit, waiting, CancellationToken.None)
         );
         await (real?.ExecuteAsync(http) ?? outages.ServeFromCopy(http, copy));
     }
@@ -39,13 +39,13 @@ internal sealed class SitePages(
     /// Answers with the page at its main path, whatever the URL of the request. The page names that path as its
     /// canonical one.
     /// </summary>
-    public IResult PageResultAt(string path) => new PageAt(this, path);
+    public IResult ResultServingPageAtPath(string path) => new PageAt(this, path);
 
     /// <summary>Finds or renders a page. It can outlast its request, so it has no access to it.</summary>
-    private Task<IResult> FindOrRender(Visit visit, CancellationToken waiting, CancellationToken rendering) =>
-        cache.GetOrRender(visit.Request, () => Render(visit, rendering), waiting);
+    private Task<IResult> GetCachedOrRenderPage(Visit visit, CancellationToken waiting, CancellationToken rendering) =>
+        cache.GetOrRender(visit.Request, () => RenderPageOrRedirect(visit, rendering), waiting);
 
-    private async Task<IResult> Render(Visit visit, CancellationToken cancellation)
+    private async Task<IResult> RenderPageOrRedirect(Visit visit, CancellationToken cancellation)
     {
         var address = visit.Address;
         if (address.Path == "/" && await old.FindCentrePageByHost(visit.HostName, cancellation) is { } centre)

@@ -55,7 +55,7 @@ internal static class MaintenanceCommand
 
     private static async Task<bool> PrepareUpgrade(StartOptions options)
     {
-        using var claim = DataFolder.AcquireLock(options);
+        using var claim = DataFolderLock.AcquireLock(options);
         ProgressBar bar = new("events");
         await NetworkSilo.PrepareDatabaseWithoutSilo(options.Silo, Console.WriteLine, bar.Show);
         return true;
@@ -63,7 +63,7 @@ internal static class MaintenanceCommand
 
     private static async Task<bool> ReplaceJournalKey(StartOptions options)
     {
-        using var claim = DataFolder.AcquireLock(options);
+        using var claim = DataFolderLock.AcquireLock(options);
         return await ReplaceJournalKey(options, NetworkSilo.ReplaceJournalKey);
     }
 
@@ -93,9 +93,9 @@ internal static class MaintenanceCommand
 
     private static async Task<bool> Restore(StartOptions options, string backup)
     {
-        using var claim = DataFolder.AcquireLock(options);
+        using var claim = DataFolderLock.AcquireLock(options);
         await BackupCommands.Restore(options.Silo, backup, options.ReplaceJournalKey, Console.WriteLine);
-        return !options.ReplaceJournalKey || await ReplaceJournalKey(options, NetworkSilo.ReplaceLostJournalKey);
+        return !options.ReplaceJournalKey || await ReplaceJournalKey(options, NetworkSilo.ReplaceJournalKeyIfLost);
     }
 
     /// <summary>A signal must not end the process before the copy is removed.</summary>
@@ -130,7 +130,7 @@ internal static class MaintenanceCommand
 
     private static async Task<bool> MigrateToPostgreSql(StartOptions options, string folder)
     {
-        using var claim = DataFolder.AcquireLock(options);
+        using var claim = DataFolderLock.AcquireLock(options);
         ProgressBar bar = new("rows");
         await BackupCommands.MoveToPostgres(options.Silo, folder, Console.WriteLine, bar.Show);
         Console.WriteLine(
@@ -141,7 +141,7 @@ internal static class MaintenanceCommand
 
     private static async Task<bool> UndoMigration(StartOptions options)
     {
-        using var claim = DataFolder.AcquireLock(options);
+        using var claim = DataFolderLock.AcquireLock(options);
         var wasMigrated = await BackupCommands.UndoMove(options.Silo);
         var message = wasMigrated switch
         {

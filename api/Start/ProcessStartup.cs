@@ -45,8 +45,8 @@ internal static class ProcessStartup
                 Environment.SetEnvironmentVariable("OTEL_EXPORTER_OTLP_ENDPOINT", null);
             }
 
-            ListenAddress.EnsureAvailable(options);
-            using var claim = options.HasSilo ? DataFolder.AcquireLock(options) : null;
+            ListenAddressCheck.EnsureAvailable(options);
+            using var claim = options.HasSilo ? DataFolderLock.AcquireLock(options) : null;
             await run(options, gateway);
             return 0;
         }
@@ -128,7 +128,7 @@ internal static class ProcessStartup
         {
             SiloRefusedException refused => refused.Message,
             IOException { InnerException: AddressInUseException } when options is not null =>
-                ListenAddress.DescribeError(options, SocketError.AddressAlreadyInUse),
+                ListenAddressCheck.DescribeError(options, SocketError.AddressAlreadyInUse),
             _ => $"The server stopped with an error: {error.Message.ReplaceLineEndings(" ")}",
         };
 }

@@ -23,7 +23,7 @@ internal sealed partial class StartupBanner(
     ILogger<StartupBanner> log
 ) : IHostedLifecycleService
 {
-    private SiloStarted? _started;
+    private SiloStartSummary? _started;
 
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
@@ -39,7 +39,7 @@ internal sealed partial class StartupBanner(
             }
         }
 
-        lifetime.ApplicationStarted.Register(() => Print(_started));
+        lifetime.ApplicationStarted.Register(() => MarkStartedAndPrintBanner(_started));
         lifetime.ApplicationStopping.Register(phase.MarkStopping);
     }
 
@@ -62,7 +62,7 @@ internal sealed partial class StartupBanner(
 
     public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    private void Print(SiloStarted? started)
+    private void MarkStartedAndPrintBanner(SiloStartSummary? started)
     {
         phase.MarkStarted();
         if (options.Engine is not null || options.EngineReason is not null)
@@ -91,7 +91,7 @@ internal sealed partial class StartupBanner(
             $"""
             Answers on        {string.Join(", ", server.Features.Get<IServerAddressesFeature>()!.Addresses)}
             Database          {options.Silo.DatabaseDescription}
-            Operator's key    {OperatorKeyLocation(started.OperatorKeyFile)}
+            Operator's key    {DescribeOperatorKeyLocation(started.OperatorKeyFile)}
             Demo network      {demo}
 
             Site              {site}
@@ -115,14 +115,14 @@ internal sealed partial class StartupBanner(
             );
         }
 
-        if (started.SignInKey is { } key)
+        if (started.OperatorSignInSecret is { } key)
         {
             Console.WriteLine($"Sign in           {BrowserUrl()}{DeskLinks.SignIn}?kode={key}");
             Console.WriteLine("                  This link works once, within a day.");
         }
     }
 
-    private string OperatorKeyLocation(string file)
+    private string DescribeOperatorKeyLocation(string file)
     {
         if (File.Exists(file))
         {

@@ -22,7 +22,7 @@ internal sealed class WordPressImporter(
             ProgressBar bar = new("posts and pages");
             var report = await NetworkSilo.ImportWordPress(
                 services,
-                new WordPressSite(
+                new WordPressImportSource(
                     options.ImportWordpress!,
                     options.ImportUploads,
                     options.ImportOwner,
@@ -32,9 +32,9 @@ internal sealed class WordPressImporter(
                 stoppingToken
             );
             var file = Path.Combine(options.Data, DataFiles.WordPressReport);
-            PrivateFile.Write(file, string.Join('\n', report.Skipped)); // it names texts that were not public
+            PrivateFile.Write(file, string.Join('\n', report.SkippedItemLines)); // it names texts that were not public
             Console.WriteLine(
-                $"WordPress         {report.ImportedPostCount} posts, {report.ImportedPageCount} pages, {report.ImportedPictureCount} pictures and {report.ImportedDocumentCount} documents imported, {report.AlreadyImported} imported before, {report.Skipped.Length} not imported: see {file}"
+                $"WordPress         {report.ImportedPostCount} posts, {report.ImportedPageCount} pages, {report.ImportedPictureCount} pictures and {report.ImportedDocumentCount} documents imported, {report.AlreadyImportedCount} imported before, {report.SkippedItemLines.Length} not imported: see {file}"
             );
             if (report.WrongPictureCount > 0)
             {
@@ -44,10 +44,10 @@ internal sealed class WordPressImporter(
                 );
             }
 
-            if (report.StillPublicCount > 0)
+            if (report.WronglyPublicTextCount > 0)
             {
                 Console.WriteLine(
-                    $"                  {report.StillPublicCount} of them are still public here, from an earlier import: see the first lines of that file"
+                    $"                  {report.WronglyPublicTextCount} of them are still public here, from an earlier import: see the first lines of that file"
                 );
             }
         }

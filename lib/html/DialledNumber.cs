@@ -19,7 +19,7 @@ internal static class DialledNumber
     /// The first number of a text, with the country code so that it also works from abroad; empty if it has none. Short
     /// numbers stay.
     /// </summary>
-    public static string Extract(string written)
+    public static string ExtractFirstNumber(string written)
     {
         StringBuilder digits = new();
         var isInternational = false;

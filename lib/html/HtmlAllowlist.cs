@@ -34,7 +34,7 @@ internal static class HtmlAllowlist
     private static readonly FrozenSet<string> inline = FrozenSet.Create(
         StringComparer.Ordinal, "a", "b", "code", "del", "em", "i", "ins", "mark", "s", "strong", "sub", "sup");
 
-    public static bool IsRemovedBlock(IElement element) => otherBlocks.Contains(element.LocalName);
+    public static bool IsDisallowedBlockElement(IElement element) => otherBlocks.Contains(element.LocalName);
 
     /// <summary>True for an allowed element that begins no new line.</summary>
     public static bool IsInline(string name) => inline.Contains(name);

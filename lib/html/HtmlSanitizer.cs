@@ -49,7 +49,7 @@ internal static class HtmlSanitizer
         var weight = ParsingCost.Of(markdown);
         if (weight.InlineMarkCount > MostMarks && weight.MostMarksInParagraph > MostMarksOfLongTexts)
         {
-            return RenderVerbatim(written);
+            return RenderAsEscapedParagraph(written);
         }
 
         try
@@ -64,7 +64,7 @@ internal static class HtmlSanitizer
         }
         catch (ArgumentException)
         {
-            return RenderVerbatim(written); // The nesting is deeper than Markdig supports.
+            return RenderAsEscapedParagraph(written); // The nesting is deeper than Markdig supports.
         }
     }
 
@@ -84,7 +84,7 @@ internal static class HtmlSanitizer
     /// <summary>Sanitises HTML. Idempotent.</summary>
     public static string SanitizeHtml(string html) => SanitizeHtml(html, linksAddresses: false);
 
-    private static string RenderVerbatim(string written) =>
+    private static string RenderAsEscapedParagraph(string written) =>
         SanitizeHtml(
             $"<p>{System.Net.WebUtility.HtmlEncode(PastedControlCharacters.Replace(written)).ReplaceLineEndings("<br>")}</p>"
         );
@@ -117,13 +117,13 @@ internal static class HtmlSanitizer
                 break;
             case IElement { LocalName: "thead" } header when IsBlank(header):
                 break; // Markdown can only write a table without a header by leaving the header empty.
-            case IElement element when HtmlAllowlist.IsRemovedBlock(element):
-                writer.SeparateLines();
+            case IElement element when HtmlAllowlist.IsDisallowedBlockElement(element):
+                writer.QueueLineBreak();
                 WriteSanitised(element, writer, depth, linksAddresses);
-                writer.SeparateLines();
+                writer.QueueLineBreak();
                 break;
             case IElement { LocalName: not ("sup" or "sub") } element
-                when HtmlStyle.SuperscriptOrSubscript(element) is { } shift:
+                when HtmlStyle.SupOrSubTagName(element) is { } shift:
                 writer.OpenElement(shift, attributes: []);
                 WriteSanitised(element, writer, depth + 1, linksAddresses);
                 writer.CloseElement(shift);
@@ -138,9 +138,9 @@ internal static class HtmlSanitizer
     {
         if (element.LocalName == "img")
         {
-            writer.SeparateWords();
+            writer.QueueWordSeparator();
             writer.WriteText(element.GetAttribute("alt") ?? "");
-            writer.SeparateWords();
+            writer.QueueWordSeparator();
             return;
         }
 

@@ -22,7 +22,7 @@ internal static partial class LinkTarget
     /// </summary>
     public static string? Normalise(string? href)
     {
-        var address = WithScheme(DecodeEmailAddress(href?.Trim() ?? ""));
+        var address = AddMissingScheme(DecodeEmailAddress(href?.Trim() ?? ""));
         if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || !schemes.Contains(uri.Scheme))
         {
             return null;
@@ -36,7 +36,7 @@ internal static partial class LinkTarget
         return HostPattern().IsMatch(uri.Host) && HasAsciiForm(uri.Host) ? uri.AbsoluteUri : null;
     }
 
-    private static string WithScheme(string written)
+    private static string AddMissingScheme(string written)
     {
         if (EmailAddressPattern().IsMatch(written))
         {
@@ -88,7 +88,9 @@ internal static partial class LinkTarget
     /// Returns an invalid link target as text, so that readers still see it; null if there is nothing to show.
     /// </summary>
     public static string? InvalidTargetAsText(string? href) =>
-        href?.Trim() is { Length: > 0 and <= 300 } written && !HiddenTargetPattern().IsMatch(written) ? written : null;
+        href?.Trim() is { Length: > 0 and <= 300 } written && !FragmentOrScriptPattern().IsMatch(written)
+            ? written
+            : null;
 
     [GeneratedRegex(@"^[\w.+'-]{1,64}@[\w-]+(?:\.[\w-]+)+(?:\?\S*)?$", RegexOptions.CultureInvariant)]
     private static partial Regex EmailAddressPattern();
@@ -112,5 +114,5 @@ internal static partial class LinkTarget
 
     /// <summary>Matches fragments of the same page, and code that must not be shown.</summary>
     [GeneratedRegex(@"^#|script\s*:|^\s*data\s*:|[\x00-\x1F]", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex HiddenTargetPattern();
+    private static partial Regex FragmentOrScriptPattern();
 }

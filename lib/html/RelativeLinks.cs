@@ -10,7 +10,7 @@ internal static partial class RelativeLinks
     /// <param name="address">The URL of the page that has the text; null if it is unknown.</param>
     public static string MakeAbsolute(string text, string? address)
     {
-        if (!Uri.TryCreate(address, UriKind.Absolute, out var page) || !Links.IsWebUrl(page))
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var page) || !LinkCleaner.IsWebUrl(page))
         {
             return text;
         }

@@ -14,10 +14,10 @@ internal sealed class SanitizedHtmlWriter
     private string _separator = "";
 
     /// <summary>Ends the line, where a block is removed.</summary>
-    public void SeparateLines() => _separator = "<br>";
+    public void QueueLineBreak() => _separator = "<br>";
 
     /// <summary>Ends the word, unless white space does.</summary>
-    public void SeparateWords() => _separator = _separator.Length == 0 ? " " : _separator;
+    public void QueueWordSeparator() => _separator = _separator.Length == 0 ? " " : _separator;
 
     public void OpenElement(string name, IEnumerable<(string Name, string Value)> attributes)
     {

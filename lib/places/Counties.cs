@@ -27,13 +27,13 @@ internal static class Counties
     private static ILookup<string, string> NamesByKey { get; } =
         All.Concat(otherNames)
             .SelectMany(
-                name => PlaceSpelling.TypedVariants(PlaceSpelling.LookupKeyOf(name)),
+                name => PlaceSpelling.KeyAndAsciiSpellings(PlaceSpelling.LookupKeyOf(name)),
                 (name, key) => (Name: name, Key: key)
             )
             .ToLookup(it => it.Key, it => it.Name);
 
     /// <summary>Today's counties for a name; empty if it is none.</summary>
-    public static ImmutableArray<string> FindByName(string text)
+    public static ImmutableArray<string> CurrentCountiesForName(string text)
     {
         var words = text.Split(' ').Where(it => !it.StartsWith("fylke", StringComparison.OrdinalIgnoreCase));
         return NamesByKey[PlaceSpelling.LookupKeyOf(string.Join(' ', words))].FirstOrDefault() switch

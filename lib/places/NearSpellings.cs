@@ -18,7 +18,7 @@ internal static class NearSpellings
     /// <summary>Returns how many letters differ; null if it is too many to be the same name.</summary>
     /// <param name="typed">What somebody typed, in lower case and without Norwegian letters.</param>
     /// <param name="name">The name, written in the same way.</param>
-    public static int? DistanceIfClose(string typed, string name)
+    public static int? EditDistanceIfClose(string typed, string name)
     {
         var maxDistance = typed.Length switch
         {

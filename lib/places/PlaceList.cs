@@ -37,7 +37,7 @@ internal sealed class PlaceList
             .ToDictionary(it => it.Key, it => it.Sum(one => one.LastCode - one.FirstCode + 1));
         inFile = places.ToLookup(it => it.Name, StringComparer.Ordinal);
 
-        places.AddRange(ReadNamePairs(';').Select(it => ResolveReference(it.Other) with { Name = it.Name }));
+        places.AddRange(ReadNamePairs(';').Select(it => PlaceNamedInDataFile(it.Other) with { Name = it.Name }));
         var written = places
             .Select(it => (it.Name, Place: it))
             .Concat(places.SelectMany(it => ShortForms(it.Name).Select(name => (Name: name, Place: it))))
@@ -49,12 +49,12 @@ internal sealed class PlaceList
             .Select(it => it.Split(';'))
             .ToDictionary(
                 it => PlaceSpelling.LookupKeyOf(it[0]),
-                it => it.Skip(1).Select(ResolveReference).ToImmutableArray()
+                it => it.Skip(1).Select(PlaceNamedInDataFile).ToImmutableArray()
             );
 
         names = WithPlainSpellings(byName);
         areas = WithPlainSpellings(byArea);
-        PlainKeys =
+        PlacesWithAsciiKeys =
         [
             .. byName.SelectMany(it => it.Value.Select(place => (PlaceSpelling.ToPlainLetters(it.Key), place))),
             .. byArea.Select(it => (PlaceSpelling.ToPlainLetters(it.Key), it.Value[0])),
@@ -69,7 +69,7 @@ internal sealed class PlaceList
     public Postcodes Postcodes { get; }
 
     /// <summary>All keys without Norwegian letters. An area stands there with its first town.</summary>
-    public ImmutableArray<(string Key, Place Place)> PlainKeys { get; }
+    public ImmutableArray<(string Key, Place Place)> PlacesWithAsciiKeys { get; }
 
     /// <summary>The places of a name, the largest first; empty for none.</summary>
     public ImmutableArray<Place> FindByKey(string key) => names.GetValueOrDefault(key, []);
@@ -78,8 +78,10 @@ internal sealed class PlaceList
     public ImmutableArray<Place> TownsInArea(string key) => areas.GetValueOrDefault(key, []);
 
     /// <summary>The places that lie in the county of one of these towns.</summary>
-    public ImmutableArray<Place> InCountiesOf(ImmutableArray<Place> towns, ImmutableArray<Place> candidates) =>
-        candidates.RemoveAll(it => !towns.Any(town => town.CountyOrMunicipality == CountyOf(it)));
+    public ImmutableArray<Place> FilterToCountiesOfTowns(
+        ImmutableArray<Place> towns,
+        ImmutableArray<Place> candidates
+    ) => candidates.RemoveAll(it => !towns.Any(town => town.CountyOrMunicipality == CountyOf(it)));
 
     /// <summary>The area of namesakes in one county is their municipality, which is a place itself.</summary>
     public string CountyOf(Place place) =>
@@ -122,7 +124,7 @@ internal sealed class PlaceList
         Dictionary<string, ImmutableArray<Place>> written
     ) =>
         written
-            .SelectMany(it => PlaceSpelling.TypedVariants(it.Key).Select(key => (Key: key, Places: it.Value)))
+            .SelectMany(it => PlaceSpelling.KeyAndAsciiSpellings(it.Key).Select(key => (Key: key, Places: it.Value)))
             .GroupBy(it => it.Key)
             .ToDictionary(
                 it => it.Key,
@@ -150,7 +152,7 @@ internal sealed class PlaceList
     /// <summary>
     /// The place of places.txt that another file names, e.g. <c>Hamar</c> or <c>Leknes, Nordland</c>.
     /// </summary>
-    private Place ResolveReference(string name) =>
+    private Place PlaceNamedInDataFile(string name) =>
         inFile[name.Split(',')[0]].Single(it => it.Name == name || it.FullName == name);
 
     /// <summary>

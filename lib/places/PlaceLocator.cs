@@ -23,7 +23,7 @@ internal sealed record SoughtPlace(
     /// The answer to the visitor. A centre that takes no visits, or that cannot be placed, does not count as near.
     /// </summary>
     /// <param name="doors">The opening statuses of all centres, with their distances from the place.</param>
-    public DoorsFromPlace WithCentres(ImmutableArray<Door> doors) =>
+    public DoorsFromPlace ToNearestCentresResult(ImmutableArray<Door> doors) =>
         new(
             Name,
             doors,
@@ -113,7 +113,7 @@ internal static class PlaceLocator
             return town.Places;
         }
 
-        if (PlaceRules.NearestWithinReach(town.Places, there) is { } near)
+        if (PlaceRules.NearestWithinTravelDistance(town.Places, there) is { } near)
         {
             return [near];
         }
@@ -123,11 +123,16 @@ internal static class PlaceLocator
 
     private static ImmutableArray<Place> NarrowToRegion(ImmutableArray<Place> places, PlaceMatch region)
     {
-        if (region is { IsArea: false, Places: [var town] } && PlaceRules.NearestWithinReach(places, town) is { } near)
+        if (
+            region is { IsArea: false, Places: [var town] }
+            && PlaceRules.NearestWithinTravelDistance(places, town) is { } near
+        )
         {
             return [near];
         }
 
-        return PlaceList.Instance.InCountiesOf(region.Places, places) is { IsEmpty: false } inside ? inside : places;
+        return PlaceList.Instance.FilterToCountiesOfTowns(region.Places, places) is { IsEmpty: false } inside
+            ? inside
+            : places;
     }
 }

@@ -27,7 +27,7 @@ internal static class PlaceNames
     /// <summary>What a text that should be a place says, and how certainly.</summary>
     public static PlaceMatch MatchAllowingMisspellings(string text)
     {
-        var phrases = PlaceText.SplitIntoPhrases(text, isPlaceAskedFor: true);
+        var phrases = PlacePhraseSplitter.SplitIntoPhrases(text, isPlaceAskedFor: true);
         var match = PlaceRules.ChoosePlace(phrases);
         var isByPostcode = !match.Places.IsEmpty && phrases.Any(it => it.Postcode is not null);
         var isSettled = match.Certainty > PlaceCertainty.Possible || match.IsArea || isByPostcode;
@@ -39,10 +39,10 @@ internal static class PlaceNames
         // Tries the whole text before its last part: "Mo i Ranna".
         var whole = PlaceSpelling.LookupKeyOf(text);
         var last = phrases[^1].LookupKey;
-        var resembling = FindSimilarNames(whole);
+        var resembling = FindPlacesWithSimilarName(whole);
         if (resembling.IsEmpty && match.Places.IsEmpty && last != whole)
         {
-            resembling = FindSimilarNames(last);
+            resembling = FindPlacesWithSimilarName(last);
         }
 
         return resembling.IsEmpty ? match : new(resembling, PlaceCertainty.Possible);
@@ -52,18 +52,18 @@ internal static class PlaceNames
     /// <param name="text">What somebody wrote.</param>
     /// <param name="isPlaceAskedFor">False for a line that may as well be a building or a room.</param>
     public static PlaceMatch MatchExactSpelling(string text, bool isPlaceAskedFor) =>
-        PlaceRules.ChoosePlace(PlaceText.SplitIntoPhrases(text, isPlaceAskedFor));
+        PlaceRules.ChoosePlace(PlacePhraseSplitter.SplitIntoPhrases(text, isPlaceAskedFor));
 
     /// <summary>The name by which a place is found again: with its county if others have the same.</summary>
     public static string UniqueNameOf(Place place) =>
         PlaceList.Instance.FindByKey(PlaceSpelling.LookupKeyOf(place.Name)).Length > 1 ? place.FullName : place.Name;
 
-    private static ImmutableArray<Place> FindSimilarNames(string key)
+    private static ImmutableArray<Place> FindPlacesWithSimilarName(string key)
     {
         var list = PlaceList.Instance;
         var typed = PlaceSpelling.ToPlainLetters(key);
         var near = list
-            .PlainKeys.Select(it => (it.Key, it.Place, Wrong: CountWrongLetters(typed, it.Key, it.Place)))
+            .PlacesWithAsciiKeys.Select(it => (it.Key, it.Place, Wrong: CountWrongLetters(typed, it.Key, it.Place)))
             .Where(it => it.Wrong is not null)
             .OrderBy(it => it.Wrong)
             .ThenBy(it => it.Key[0] != typed[0])
@@ -76,5 +76,5 @@ internal static class PlaceNames
         && key.StartsWith(typed, StringComparison.Ordinal)
         && PlaceList.Instance.IsWellKnownTown(place)
             ? 1
-            : NearSpellings.DistanceIfClose(typed, key);
+            : NearSpellings.EditDistanceIfClose(typed, key);
 }

@@ -30,13 +30,13 @@ internal static class PlaceRules
         ?? MatchPostcodeAlone(phrases)
         ?? MatchNameAmongWords(phrases, PlaceCertainty.Likely, IsTownOrPublicBuilding)
         ?? MatchArea(phrases)
-        ?? MatchNameAmongWords(phrases, PlaceCertainty.Possible, IsAnyPlace)
+        ?? MatchNameAmongWords(phrases, PlaceCertainty.Possible, IsAcceptablePlaceName)
         ?? PlaceMatch.None;
 
     /// <summary>
     /// The one of the places that is nearest to another; null if it is farther away than people travel.
     /// </summary>
-    public static Place? NearestWithinReach(ImmutableArray<Place> places, Place other) =>
+    public static Place? NearestWithinTravelDistance(ImmutableArray<Place> places, Place other) =>
         places.MinBy(other.DistanceTo) is { } nearest && nearest.DistanceTo(other) <= PlaceLocator.Reach
             ? nearest
             : null;
@@ -48,7 +48,7 @@ internal static class PlaceRules
         {
             if (
                 phrase is { Postcode: { } code, Terms: [{ Kind: not PlaceTermKind.Area } town, ..] }
-                && NearestWithinReach(town.Places, code.Place) is { } place
+                && NearestWithinTravelDistance(town.Places, code.Place) is { } place
             )
             {
                 return new(
@@ -123,7 +123,7 @@ internal static class PlaceRules
         foreach (var area in terms.Where(it => it.Kind == PlaceTermKind.Area))
         {
             // The list lacks many small namesakes, so the area says more than a small place outside it: "Å i Lofoten".
-            var inside = AllPlaces.InCountiesOf(area.Places, places);
+            var inside = AllPlaces.FilterToCountiesOfTowns(area.Places, places);
             agrees &= !inside.IsEmpty;
             if (!inside.IsEmpty)
             {
@@ -135,7 +135,7 @@ internal static class PlaceRules
             }
         }
 
-        return postcode is not null && NearestWithinReach(places, postcode.Place) is { } there
+        return postcode is not null && NearestWithinTravelDistance(places, postcode.Place) is { } there
             ? ([there], agrees)
             : (places, agrees && postcode is null);
     }
@@ -167,7 +167,7 @@ internal static class PlaceRules
         if (
             typed.Length > 0
             && (
-                NearSpellings.DistanceIfClose(typed, town) is not null
+                NearSpellings.EditDistanceIfClose(typed, town) is not null
                 || town.StartsWith(typed, StringComparison.Ordinal)
             )
         )
@@ -212,14 +212,14 @@ internal static class PlaceRules
 
     /// <summary><c>Scandic Hamar</c> and <c>Tynset rådhus</c>, but not <c>Villa Granli</c>.</summary>
     private static bool IsTownOrPublicBuilding(PlaceTerm term, string? next) =>
-        (next is not null && PlaceVocabulary.PublicBuildings.Contains(next))
+        (next is not null && PlaceVocabulary.PublicBuildingWords.Contains(next))
         || (
             term.LookupKey.Length >= ShortestTown
             && !PlaceVocabulary.NamesThatAreEverydayWords.Contains(term.LookupKey)
             && AllPlaces.IsWellKnownTown(term.Places[0])
         );
 
-    private static bool IsAnyPlace(PlaceTerm term, string? next) =>
+    private static bool IsAcceptablePlaceName(PlaceTerm term, string? next) =>
         term is { Kind: PlaceTermKind.Name, LookupKey.Length: >= ShortestVillage }
         || IsTownOrPublicBuilding(term, next);
 

@@ -51,7 +51,7 @@ internal static class PlaceSpelling
         string.Concat(Tokenise(name).Where(it => it.IsWord).Select(it => it.Text));
 
     /// <summary>A key, and how it is typed on keyboards without æ, ø and å.</summary>
-    public static IEnumerable<string> TypedVariants(string key) => AsciiFolding.PlainSpellings(key).Prepend(key);
+    public static IEnumerable<string> KeyAndAsciiSpellings(string key) => AsciiFolding.PlainSpellings(key).Prepend(key);
 
     /// <summary>A key with the closest plain letters.</summary>
     public static string ToPlainLetters(string key) => AsciiFolding.PlainSpellings(key).FirstOrDefault(key);

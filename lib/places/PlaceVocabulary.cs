@@ -37,7 +37,7 @@ internal static class PlaceVocabulary
         );
 
     /// <summary>Buildings that are named after the place where they are: Tynset rådhus.</summary>
-    public static FrozenSet<string> PublicBuildings { get; } =
+    public static FrozenSet<string> PublicBuildingWords { get; } =
         CreateSet(
             "rådhus kommunehus kulturhus bibliotek folkebibliotek frivilligsentral frivillighetssentral helsehus sykehus sjukehus dps kino",
             "videregående vidaregåande folkehøgskole folkehøgskule kommune stasjon sentrum"
@@ -58,6 +58,6 @@ internal static class PlaceVocabulary
     private static FrozenSet<string> CreateSet(params string[] lines) =>
         lines
             .SelectMany(it => it.Split(' '))
-            .SelectMany(PlaceSpelling.TypedVariants)
+            .SelectMany(PlaceSpelling.KeyAndAsciiSpellings)
             .ToFrozenSet(StringComparer.Ordinal);
 }

@@ -12,7 +12,7 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
     /// <summary>The place, if there is nothing else.</summary>
     public SoughtPlace? OnlyPlace => this is { AroundPlaces: [var only], InCounties: [] } ? only : null;
 
-    public string Name => string.Join(", ", AroundPlaces.Select(it => it.Name).Concat(InCounties));
+    public string CommaSeparatedNames => string.Join(", ", AroundPlaces.Select(it => it.Name).Concat(InCounties));
 
     /// <summary>
     /// What a selection's place means; null if it is nowhere in Norway. A visitor sees a guess and can correct it, but
@@ -27,7 +27,7 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
 
     /// <summary>What a selection's counties mean; null if it has none.</summary>
     public static SelectedArea? FromCounties(ImmutableArray<string> names) =>
-        names.IsEmpty ? null : new([], [.. names.SelectMany(it => Counties.FindByName(it)).Distinct()]);
+        names.IsEmpty ? null : new([], [.. names.SelectMany(it => Counties.CurrentCountiesForName(it)).Distinct()]);
 
     public bool Contains(Place? place) =>
         place is not null
@@ -39,7 +39,7 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
     /// <summary>
     /// True if the text lists more than this has: a name is unknown, or only says where its neighbour is.
     /// </summary>
-    public bool OmitsPartOf(string text) =>
+    public bool OmitsNamesListedIn(string text) =>
         AroundPlaces.Length + InCounties.Length < SplitIntoNames(text).Distinct().Count();
 
     /// <summary>
@@ -52,7 +52,7 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
         var parts = text.Split(',', Trimmed)
             .Where(it => PlainKeyOf(it) is not ("norge" or "noreg" or "norway"))
             .ToArray();
-        if (parts is not [var first, var second] || !Counties.FindByName(first).IsEmpty)
+        if (parts is not [var first, var second] || !Counties.CurrentCountiesForName(first).IsEmpty)
         {
             return false;
         }
@@ -123,21 +123,22 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
     }
 
     private static bool IsCountyOrPlaceName(string text) =>
-        !Counties.FindByName(text).IsEmpty || !PlaceList.Instance.FindByKey(PlaceSpelling.LookupKeyOf(text)).IsEmpty;
+        !Counties.CurrentCountiesForName(text).IsEmpty
+        || !PlaceList.Instance.FindByKey(PlaceSpelling.LookupKeyOf(text)).IsEmpty;
 
     /// <summary>The guess for a misspelt county is one of its towns.</summary>
     private static ImmutableArray<string> CountiesNamedBy(string text, SoughtPlace? guess)
     {
-        var named = Counties.FindByName(text);
+        var named = Counties.CurrentCountiesForName(text);
         if (!named.IsEmpty || guess is not { IsArea: false, Place: var town } || town.Name == town.CountyOrMunicipality)
         {
             return named;
         }
 
         var isMisspelt =
-            NearSpellings.DistanceIfClose(PlainKeyOf(text), PlainKeyOf(town.CountyOrMunicipality)) is not null
-            && NearSpellings.DistanceIfClose(PlainKeyOf(text), PlainKeyOf(town.Name)) is null;
-        return isMisspelt ? Counties.FindByName(town.CountyOrMunicipality) : [];
+            NearSpellings.EditDistanceIfClose(PlainKeyOf(text), PlainKeyOf(town.CountyOrMunicipality)) is not null
+            && NearSpellings.EditDistanceIfClose(PlainKeyOf(text), PlainKeyOf(town.Name)) is null;
+        return isMisspelt ? Counties.CurrentCountiesForName(town.CountyOrMunicipality) : [];
     }
 
     private static string PlainKeyOf(string text) => PlaceSpelling.ToPlainLetters(PlaceSpelling.LookupKeyOf(text));

@@ -12,7 +12,7 @@ internal static partial class ArchiveContents
     /// Divides the lines of <c>pg_restore --list</c> into the server's own objects, for <c>--use-list</c>, and
     /// descriptions of the others.
     /// </summary>
-    public static (string[] Own, string[] Others) SplitOwnFromOthers(string list)
+    public static (string[] Own, string[] Others) PartitionEntriesByServerOwnership(string list)
     {
         var lines = list.Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(it => !it.StartsWith(';')).ToArray();
         ArchiveListEntry[] entries = [.. lines.Select(ArchiveListEntry.Parse)];

@@ -12,7 +12,7 @@ internal sealed class ArchiveRestore(PostgresPrograms programs, string archive, 
     /// <exception cref="StartRefusedException">Not even the server's own objects could be restored.</exception>
     public async Task RestoreWithFallbacks(string contents, Action<string> say)
     {
-        var (own, others) = ArchiveContents.SplitOwnFromOthers(contents);
+        var (own, others) = ArchiveContents.PartitionEntriesByServerOwnership(contents);
         if (await TryRestoreEntries(own))
         {
             if (others.Length > 0)

@@ -15,7 +15,7 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
     /// <summary>Deletes the oldest backups if that makes room for the next, but never the newest whole one.</summary>
     /// <param name="backups">The regular backups in one folder, the newest first.</param>
     /// <exception cref="StartRefusedException">The next backup cannot fit. None was deleted.</exception>
-    public async Task FreeSpaceForNext(IReadOnlyList<DirectoryInfo> backups, CancellationToken cancellation)
+    public async Task DeleteOldestToFitNext(IReadOnlyList<DirectoryInfo> backups, CancellationToken cancellation)
     {
         if (backups.Count == 0 || measure(backups[0].FullName) is not { } disk)
         {
@@ -31,12 +31,14 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
 
         var spared = await Manifest.FindFirstIntact(backups, say, cancellation) ?? backups[0];
         var deletable = backups.Where(it => it != spared).Reverse().ToList();
-        if (TryFreeBytes(deletable, lacking + ReservedBytes(disk)) || TryFreeBytes(deletable, lacking))
+        if (
+            TryDeleteOldestToFree(deletable, lacking + ReservedBytes(disk)) || TryDeleteOldestToFree(deletable, lacking)
+        )
         {
             return;
         }
 
-        await RunAndReportFailure(() => StoreShortfall(lacking + ReservedBytes(disk)));
+        await RunIgnoringReportedFailure(() => StoreShortfall(lacking + ReservedBytes(disk)));
 
         // The estimate is an upper limit, so an attempt is worth it while a backup like the last one would fit.
         if (disk.FreeBytes < SizeInBytes(spared))
@@ -51,15 +53,17 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
     /// <summary>Warns unless the coming backups fit, with one to spare, so that the warning comes in time.</summary>
     /// <param name="newest">The backup that was just made. It is valid even if this fails.</param>
     /// <param name="toCome">The number of backups that will be added before the first is deleted for its age.</param>
-    public Task ForecastShortfall(DirectoryInfo newest, int toCome, CancellationToken cancellation) =>
-        RunAndReportFailure(async () => await StoreShortfall(await EstimateShortfall(newest, toCome, cancellation)));
+    public Task ForecastAndStoreShortfall(DirectoryInfo newest, int toCome, CancellationToken cancellation) =>
+        RunIgnoringReportedFailure(async () =>
+            await StoreShortfall(await EstimateShortfall(newest, toCome, cancellation))
+        );
 
     /// <summary>The same after a backup that is no regular one. A warning about the regular ones stays.</summary>
-    public Task ForecastAfterSingleBackup(DirectoryInfo backup, CancellationToken cancellation) =>
-        RunAndReportFailure(async () =>
+    public Task StoreShortfallAfterSingleBackup(DirectoryInfo backup, CancellationToken cancellation) =>
+        RunIgnoringReportedFailure(async () =>
         {
             var shortfall = await EstimateShortfall(backup, toCome: 1, cancellation);
-            await copy.WriteToOriginal(database => BackupShortfall.WriteAfterSingleBackup(database, shortfall));
+            await copy.WriteToOriginalDatabase(database => BackupShortfall.WriteAfterSingleBackup(database, shortfall));
         });
 
     private async Task<long> EstimateShortfall(DirectoryInfo newest, int toCome, CancellationToken cancellation)
@@ -88,7 +92,7 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
     private static long ToMegabytes(long bytes) => (long)Math.Ceiling(bytes / 1e6);
 
     /// <summary>Deletes as few backups as free these bytes, and none if all of them together do not.</summary>
-    private bool TryFreeBytes(List<DirectoryInfo> oldestFirst, long bytes)
+    private bool TryDeleteOldestToFree(List<DirectoryInfo> oldestFirst, long bytes)
     {
         if (oldestFirst.Sum(SizeInBytes) < bytes)
         {
@@ -111,9 +115,9 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
     }
 
     private Task StoreShortfall(long shortfall) =>
-        copy.WriteToOriginal(database => BackupShortfall.WriteAfterRegularBackup(database, shortfall));
+        copy.WriteToOriginalDatabase(database => BackupShortfall.WriteAfterRegularBackup(database, shortfall));
 
-    private async Task RunAndReportFailure(Func<Task> step)
+    private async Task RunIgnoringReportedFailure(Func<Task> step)
     {
         try
         {

@@ -13,14 +13,14 @@ internal static class BackupOrder
 
     private const string Format = "yyyy-MM-dd'T'HH-mm-ss'Z'";
 
-    public static string FormatName(DateTimeOffset time) => time.ToString(Format, CultureInfo.InvariantCulture);
+    public static string FormatTimeAsName(DateTimeOffset time) => time.ToString(Format, CultureInfo.InvariantCulture);
 
     /// <summary>The logical time of a new backup: the clock's, unless another backup has reached that.</summary>
     public static DateTimeOffset NextLogicalTime(IEnumerable<DirectoryInfo> backups, DateTimeOffset now) =>
         backups.Select(it => (ReadLogicalTime(it) ?? TimeFromName(it)).AddSeconds(1)).Append(now).Max();
 
     public static void WriteLogicalTime(string backup, DateTimeOffset logicalTime) =>
-        PrivateFile.Write(Path.Combine(backup, FileName), FormatName(logicalTime));
+        PrivateFile.Write(Path.Combine(backup, FileName), FormatTimeAsName(logicalTime));
 
     public static IReadOnlyList<DirectoryInfo> NewestFirst(IEnumerable<DirectoryInfo> backups, DateTimeOffset now) =>
         [.. backups.OrderByDescending(it => SortKey(it, now)).ThenByDescending(it => it.Name, StringComparer.Ordinal)];

@@ -23,7 +23,7 @@ internal interface IDatabaseCopy
     Task VerifyCopy(string folder, Action<string> say, CancellationToken cancellation);
 
     /// <summary>Records a fact about backups in the original database.</summary>
-    Task WriteToOriginal(Func<IDatabase, Task> write);
+    Task WriteToOriginalDatabase(Func<IDatabase, Task> write);
 
     /// <summary>
     /// Restores the copy into an empty database, verifies it, and makes the next start begin a new epoch.

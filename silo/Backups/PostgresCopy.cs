@@ -67,7 +67,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
                         .. unreadable.Select(it => $"--exclude-table={it}"),
                     ]
                 );
-                await PostgresFiles.ExportFileParts(
+                await PostgresFiles.ExportStoredFiles(
                     database.ReadDataSource,
                     snapshot,
                     Path.Combine(folder, BackupFiles.PostgresFiles),
@@ -99,7 +99,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         say("The archive is readable. deploy/restore.sh verifies the event log in it.");
     }
 
-    public async Task WriteToOriginal(Func<IDatabase, Task> write)
+    public async Task WriteToOriginalDatabase(Func<IDatabase, Task> write)
     {
         await using var database = CreateDatabaseClient(options);
         await write(database);
@@ -117,7 +117,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         await PostgresDatabaseCreator.EnsureExists(options, cancellation);
         await using var database = CreateDatabaseClient(options);
         await database.Open(cancellation);
-        await using var held = await database.TryLock(alone: true, cancellation)
+        await using var held = await database.TryTakeProcessLock(alone: true, cancellation)
             ?? throw new StartRefusedException(
                 "Another server uses this PostgreSQL database: stop it, or choose another database."
             );
@@ -138,20 +138,20 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
             contents,
             say
         );
-        await PostgresFiles.ImportFileParts(
+        await PostgresFiles.ImportStoredFiles(
             database.ReadDataSource,
             Path.Combine(backup, BackupFiles.PostgresFiles),
             cancellation
         );
 
         var name = Guid.NewGuid().ToString("N");
-        arrival.WriteDataFiles(name);
+        arrival.WriteSecretsAnchorsAndDueFile(name);
         FailurePoint.TriggerIfSelected("restore-settled");
         await VerifyRestoredJournal(database, manifest, arrival, say, cancellation);
         await database.RunScript("ANALYZE");
         await database.RunInTransaction(async session =>
         {
-            await session.Execute([RestoreDueFile.WriteNameStatement(name)]);
+            await session.Execute([RestoreDueFile.StoreRestoreNameStatement(name)]);
             await session.RunScript($"DROP TABLE {StartObstacle.Restoring}");
             await session.Commit();
             return true;
@@ -170,7 +170,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
             "There is no event log in this database: give the database of the installation with --database.",
             cancellation
         );
-        StartRefusedException.ThrowIfReasonGiven(await StartObstacle.FindRefusalReason(database, cancellation));
+        StartRefusedException.ThrowIfReasonGiven(await StartObstacle.FindReasonToRefuseStart(database, cancellation));
     }
 
     private static async Task DemandTables(

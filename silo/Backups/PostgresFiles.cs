@@ -13,7 +13,7 @@ internal static class PostgresFiles
     public const string Table = "file_part";
 
     /// <summary>Writes all parts as they are in a snapshot.</summary>
-    public static async Task ExportFileParts(
+    public static async Task ExportStoredFiles(
         NpgsqlDataSource database,
         string snapshot,
         string file,
@@ -36,7 +36,7 @@ internal static class PostgresFiles
     }
 
     /// <summary>Reads all parts from a backup. Older ones have none, or have them in the dump.</summary>
-    public static async Task ImportFileParts(NpgsqlDataSource database, string file, CancellationToken cancellation)
+    public static async Task ImportStoredFiles(NpgsqlDataSource database, string file, CancellationToken cancellation)
     {
         if (!File.Exists(file))
         {

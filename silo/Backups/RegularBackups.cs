@@ -28,9 +28,9 @@ internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room
         }
 
         var now = clock.GetUtcNow();
-        var path = Path.Combine(folder, BackupOrder.FormatName(now));
+        var path = Path.Combine(folder, BackupOrder.FormatTimeAsName(now));
         var logicalTime = BackupOrder.NextLogicalTime(CompleteAndDamagedBackups(folder), now);
-        await room.FreeSpaceForNext(CompleteBackupsNewestFirst(folder, now), cancellation);
+        await room.DeleteOldestToFitNext(CompleteBackupsNewestFirst(folder, now), cancellation);
         try
         {
             await backup.Create(path, withSecrets, say, cancellation, logicalTime);
@@ -52,13 +52,13 @@ internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room
         }
 
         var toCome = kept + 1 - FoldersMatching(folder, CompleteNamePattern()).Length;
-        await room.ForecastShortfall(new DirectoryInfo(path), toCome, cancellation);
+        await room.ForecastAndStoreShortfall(new DirectoryInfo(path), toCome, cancellation);
     }
 
     /// <summary>
     /// The path of the newest backup in a folder, also if its files are damaged; null if there is none.
     /// </summary>
-    public static string? NewestPathIn(string folder, DateTimeOffset now) =>
+    public static string? FindNewestBackupPath(string folder, DateTimeOffset now) =>
         Directory.Exists(folder) && CompleteBackupsNewestFirst(folder, now) is [var newest, ..]
             ? newest.FullName
             : null;
@@ -72,7 +72,7 @@ internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room
         CancellationToken cancellation
     )
     {
-        if (File.Exists(Path.Combine(folder, Manifest.Name)) || NewestPathIn(folder, now) is null)
+        if (File.Exists(Path.Combine(folder, Manifest.Name)) || FindNewestBackupPath(folder, now) is null)
         {
             return folder;
         }

@@ -33,7 +33,7 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
         await manifest.VerifyFiles(backup, cancellation);
         if (options.PostgresConnectionString is null)
         {
-            await SqliteLeftover.DeleteIfEmpty(options, cancellation);
+            await SqliteLeftover.DeleteIfWithoutEvents(options, cancellation);
         }
 
         RestoreTarget arrival = new(options.DataFolder, backup, secrets, isKeyLost);

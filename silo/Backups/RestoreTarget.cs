@@ -29,10 +29,10 @@ internal sealed class RestoreTarget
         _given = given;
         _copied = new(backup, journalKey: null, keysSecret: null);
         _isKeyLost = isKeyLost;
-        StartRefusedException.ThrowIfReasonGiven(FindRefusalReason());
+        StartRefusedException.ThrowIfReasonGiven(FindReasonToRefuseRestore());
     }
 
-    private string? FindRefusalReason()
+    private string? FindReasonToRefuseRestore()
     {
         var entries = Directory.Exists(_folder) ? Directory.GetFileSystemEntries(_folder) : [];
         if (
@@ -84,7 +84,7 @@ internal sealed class RestoreTarget
     private string ErasureLogPath => Path.Combine(_folder, DataFiles.Erased);
 
     /// <summary>Copies the more complete anchors into another folder, for verification.</summary>
-    public void CopyAnchors(string folder)
+    public void CopyMostCompleteAnchors(string folder)
     {
         AnchorFile newest = new(
             ContinuesOtherFile(TargetAnchorsPath, BackupAnchorsPath) == true ? TargetAnchorsPath : BackupAnchorsPath
@@ -94,7 +94,7 @@ internal sealed class RestoreTarget
 
     /// <summary>Writes secrets and anchors, and finally the file that makes the next start begin a new epoch.</summary>
     /// <param name="name">The name of this restore, which the database has, too.</param>
-    public void WriteDataFiles(string name)
+    public void WriteSecretsAnchorsAndDueFile(string name)
     {
         WriteSecretIfMissing(DataFiles.JournalKey, _given.JournalKey, _copied.JournalKey);
         WriteSecretIfMissing(DataFiles.KeysSecret, _given.KeysSecret, _copied.KeysSecret);

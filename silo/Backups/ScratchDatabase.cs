@@ -50,7 +50,11 @@ internal static class ScratchDatabase
 
     /// <summary>Runs work that fills the database, and empties it again however the work ends.</summary>
     /// <exception cref="StartRefusedException">It cannot be reached, is in use, or is not empty.</exception>
-    public static async Task UseAndEmpty(StorageOptions options, Func<Task> work, CancellationToken cancellation)
+    public static async Task RunThenEmptyDatabase(
+        StorageOptions options,
+        Func<Task> work,
+        CancellationToken cancellation
+    )
     {
         await PostgresInspection.InspectAndReadLimits(options, cancellation);
         await using var pool = PostgresPool.ForLocks(options.WithLongStatementTimeout());

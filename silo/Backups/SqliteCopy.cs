@@ -14,7 +14,7 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
 
     public async Task<long> EstimateBytes(CancellationToken cancellation)
     {
-        options.EnsureDatabaseExists();
+        options.DemandDatabaseExists();
         secrets.DemandJournalKey();
         await using var database = CreateDatabaseClient(options with { IsReadOnly = true });
         var usedPages = Statement.Of(
@@ -28,9 +28,9 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
 
     public async Task<JournalState> TakeSnapshot(string folder, CancellationToken cancellation)
     {
-        options.EnsureDatabaseExists();
+        options.DemandDatabaseExists();
         secrets.DemandJournalKey();
-        await CopyWithoutRemains(options.DataFolder, Path.Combine(folder, DataFiles.Sqlite));
+        await CopyWithoutErasedData(options.DataFolder, Path.Combine(folder, DataFiles.Sqlite));
         await using var copied = CreateDatabaseClient(options with { IsReadOnly = true, DataFolder = folder });
         return (
             await copied.Read(new Statement($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation)
@@ -40,9 +40,9 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
     public Task VerifyCopy(string folder, Action<string> say, CancellationToken cancellation) =>
         VerifyCopy(folder, secrets.DemandJournalKey(), say, cancellation);
 
-    public async Task WriteToOriginal(Func<IDatabase, Task> write)
+    public async Task WriteToOriginalDatabase(Func<IDatabase, Task> write)
     {
-        options.EnsureDatabaseExists();
+        options.DemandDatabaseExists();
         await using var database = CreateDatabaseClient(options);
         await write(database);
     }
@@ -65,16 +65,16 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
             var name = Guid.NewGuid().ToString("N");
 
             // Not byte for byte, because the backups of earlier releases have remains.
-            await CopyWithoutRemains(backup, file);
-            arrival.CopyAnchors(scratch);
+            await CopyWithoutErasedData(backup, file);
+            arrival.CopyMostCompleteAnchors(scratch);
             if (arrival.JournalKey is { } key)
             {
                 await VerifyCopy(scratch, key, say, cancellation);
             }
 
-            await WriteRestoreName(scratch, name);
+            await MarkDatabaseAsRestored(scratch, name);
             DurableFiles.SyncToDisk(file);
-            arrival.WriteDataFiles(name);
+            arrival.WriteSecretsAnchorsAndDueFile(name);
             FailurePoint.TriggerIfSelected("restore-settled");
             DurableFiles.Move(file, Path.Combine(options.DataFolder, DataFiles.Sqlite));
         }
@@ -99,7 +99,7 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
     /// Without <c>secure_delete</c>, the first page of a growing table keeps a copy of the rows that move out of it,
     /// and no later erasure would reach that copy.
     /// </summary>
-    private async Task CopyWithoutRemains(string fromFolder, string toFile)
+    private async Task CopyWithoutErasedData(string fromFolder, string toFile)
     {
         await PrivateFile.Open(toFile, FileMode.CreateNew).DisposeAsync();
         var source = options with { IsReadOnly = true, DataFolder = fromFolder };
@@ -109,12 +109,12 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         connection.Execute(Statement.Of($"VACUUM INTO {toFile}"));
     }
 
-    private async Task WriteRestoreName(string folder, string name)
+    private async Task MarkDatabaseAsRestored(string folder, string name)
     {
         await using var database = CreateDatabaseClient(options with { IsReadOnly = false, DataFolder = folder });
         await database.RunInTransaction(async session =>
         {
-            await session.Execute([RestoreDueFile.WriteNameStatement(name)]);
+            await session.Execute([RestoreDueFile.StoreRestoreNameStatement(name)]);
             await session.Commit();
             return true;
         });

@@ -11,7 +11,7 @@ namespace NetworkBackend.Silo.Backups;
 internal static class SqliteLeftover
 {
     /// <summary>Deletes the file if nothing was ever recorded in it. No server may use the folder.</summary>
-    public static async Task DeleteIfEmpty(StorageOptions options, CancellationToken cancellation)
+    public static async Task DeleteIfWithoutEvents(StorageOptions options, CancellationToken cancellation)
     {
         var file = Path.Combine(options.DataFolder, DataFiles.Sqlite);
         if (!File.Exists(file) || await HasEvents(options with { IsReadOnly = true }, cancellation))

@@ -50,7 +50,7 @@ internal sealed class TrialRestore(
                     IsTrialRestore = true,
                 };
                 Task Work() => RestoreAndOpenCopy(backup, manifest, known, copy, cancellation);
-                await (database is null ? Work() : ScratchDatabase.UseAndEmpty(copy, Work, cancellation));
+                await (database is null ? Work() : ScratchDatabase.RunThenEmptyDatabase(copy, Work, cancellation));
             }
             finally
             {
@@ -101,7 +101,11 @@ internal sealed class TrialRestore(
         }
     }
 
-    private static async Task OpenCopy(StorageOptions copy, string keysSecret, CancellationToken cancellation)
+    private static async Task OpenCopyAndVerifySecret(
+        StorageOptions copy,
+        string keysSecret,
+        CancellationToken cancellation
+    )
     {
         await using var services = new ServiceCollection()
             .AddLogging()
@@ -130,7 +134,7 @@ internal sealed class TrialRestore(
             return folder;
         }
 
-        return RegularBackups.NewestPathIn(folder, clock.GetUtcNow())
+        return RegularBackups.FindNewestBackupPath(folder, clock.GetUtcNow())
             ?? throw new StartRefusedException(
                 $"There is no backup in '{folder}': name a backup, or the folder of the nightly ones."
             );
@@ -191,7 +195,7 @@ internal sealed class TrialRestore(
             cancellation
         );
         cancellation.ThrowIfCancellationRequested();
-        await OpenCopy(copy, known.DemandKeysSecret(), cancellation);
+        await OpenCopyAndVerifySecret(copy, known.DemandKeysSecret(), cancellation);
     }
 
     /// <summary>The installation's own secrets come first, so that the backup of another one proves nothing.</summary>
@@ -212,7 +216,7 @@ internal sealed class TrialRestore(
     {
         try
         {
-            await original.WriteToOriginal(database =>
+            await original.WriteToOriginalDatabase(database =>
                 BackupTimestamp.LastTrialRestore.WriteTime(database, clock.GetUtcNow())
             );
         }

@@ -22,7 +22,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
                 .Select(async activity =>
                 {
                     await Propose(demo, activity, cancellation);
-                    await ConfirmAndApplyChange(demo, activity, cancellation);
+                    await ConfirmAndAdvanceToFinalState(demo, activity, cancellation);
                 })
         );
 
@@ -34,11 +34,11 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         );
 
     /// <summary>Confirms those that are more than proposals, which puts them into the feeds.</summary>
-    public Task AnnounceUpcoming(DemoFile demo, CancellationToken cancellation) =>
+    public Task ConfirmUpcomingActivities(DemoFile demo, CancellationToken cancellation) =>
         Task.WhenAll(
             ActivitiesWithOrganisers(demo)
                 .Where(it => it is { DaysAhead: not null, State: not ActivityState.Proposed })
-                .Select(it => ConfirmAndApplyChange(demo, it, cancellation))
+                .Select(it => ConfirmAndAdvanceToFinalState(demo, it, cancellation))
         );
 
     private static IEnumerable<DemoFile.Activity> ActivitiesWithOrganisers(DemoFile demo) =>
@@ -77,7 +77,11 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         Array.ForEach(await Task.WhenAll(acceptances), DemoSteps.ThrowIfRefused);
     }
 
-    private async Task ConfirmAndApplyChange(DemoFile demo, DemoFile.Activity activity, CancellationToken cancellation)
+    private async Task ConfirmAndAdvanceToFinalState(
+        DemoFile demo,
+        DemoFile.Activity activity,
+        CancellationToken cancellation
+    )
     {
         var grain = grains.Activity(IdOf(activity));
         DemoSteps.ThrowIfRefused(await grain.Confirm(DemoSteps.CommandFor("confirm", activity.Id), null, cancellation));
@@ -119,7 +123,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         }
         else if (activity.State is ActivityState.Held or ActivityState.Reported)
         {
-            await Hold(grain, activity, cancellation);
+            await MarkAsHeld(grain, activity, cancellation);
         }
 
         await WriteProceedings(demo, activity, cancellation);
@@ -131,7 +135,11 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         }
     }
 
-    private static async Task Hold(IActivityGrain grain, DemoFile.Activity activity, CancellationToken cancellation)
+    private static async Task MarkAsHeld(
+        IActivityGrain grain,
+        DemoFile.Activity activity,
+        CancellationToken cancellation
+    )
     {
         var command = DemoSteps.CommandFor("hold", activity.Id);
         if (activity.Participants is not { } people)
@@ -163,7 +171,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         if (activity.Minutes is { } minutes)
         {
             var owner = OrganisersOf(demo, activity)[0].Value;
-            PartText text = new(minutes.Title, demo.MarkIfExample(owner, minutes.Text, language));
+            PartText text = new(minutes.Title, demo.AppendNoticeIfExample(owner, minutes.Text, language));
             var command = DemoSteps.CommandFor("minutes", activity.Id);
             DemoSteps.ThrowIfRefused(await grain.Write(command, PartId.Minutes, 0, text, cancellation));
         }
@@ -233,7 +241,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             Kind: activity.Kind,
             Title: activity.Title.Value,
             Language: activity.Title.Language,
-            Summary: demo.MarkIfExample(owner, activity.Summary, activity.Title.Language),
+            Summary: demo.AppendNoticeIfExample(owner, activity.Summary, activity.Title.Language),
             Series: activity.Series,
             Network: activity.Network is { } network ? new NetworkId(network) : null,
             Place: activity.Place,

@@ -99,7 +99,9 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             await grain.BeginResponse(DemoSteps.CommandFor("respond", hearing.Id), response, cancellation)
         );
         await (
-            hearing.IsSubmitted ? CollectSignatures(hearing, centres, cancellation) : Suggest(hearing, cancellation)
+            hearing.IsSubmitted
+                ? FreezeAndCollectSignatures(hearing, centres, cancellation)
+                : SuggestAmendments(hearing, cancellation)
         );
     }
 
@@ -111,11 +113,11 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
 
         string TextOf(DemoFile.Section section) =>
             section == lastWritten
-                ? demo.MarkIfExample(hearing.Lead, section.Text, hearing.Title.Language)
+                ? demo.AppendNoticeIfExample(hearing.Lead, section.Text, hearing.Title.Language)
                 : section.Text;
     }
 
-    private async Task Suggest(DemoFile.Consultation hearing, CancellationToken cancellation)
+    private async Task SuggestAmendments(DemoFile.Consultation hearing, CancellationToken cancellation)
     {
         foreach (var (i, suggestion) in (hearing.Suggestions ?? []).Index())
         {
@@ -127,7 +129,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         }
     }
 
-    private async Task CollectSignatures(
+    private async Task FreezeAndCollectSignatures(
         DemoFile.Consultation hearing,
         ImmutableArray<OrganisationId> signers,
         CancellationToken cancellation

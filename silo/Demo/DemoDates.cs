@@ -18,17 +18,17 @@ internal static class DemoDates
 
     /// <summary>The first working day that is at least so many days ahead.</summary>
     public static DateOnly WorkingDayAhead(DateTimeOffset now, int daysAhead) =>
-        NearestWorkingDay(Oslo.DayOf(now).AddDays(daysAhead), step: 1);
+        StepToWorkingDay(Oslo.DayOf(now).AddDays(daysAhead), step: 1);
 
     /// <summary>The last working day that is at least so many days ago.</summary>
     public static DateOnly WorkingDayAgo(DateTimeOffset now, int daysAgo) =>
-        NearestWorkingDay(Oslo.DayOf(now).AddDays(-daysAgo), step: -1);
+        StepToWorkingDay(Oslo.DayOf(now).AddDays(-daysAgo), step: -1);
 
     /// <summary>
     /// Answers "as usual" for each season that the desk asks about while the hours count as checked. Otherwise no
     /// centre is open on Christmas Eve, and every desk begins with an overdue task.
     /// </summary>
-    public static ImmutableArray<WeeklyException> UsualHoursForSeasons(DateOnly today) =>
+    public static ImmutableArray<WeeklyException> AsUsualAnswersForSeasons(DateOnly today) =>
         [
             .. Enumerable
                 .Range(0, OpeningDays.DaysUntilUnchecked)
@@ -38,7 +38,7 @@ internal static class DemoDates
                 .Select(season => new WeeklyException(season.From, season.Until, [], AsUsual: true)),
         ];
 
-    private static DateOnly NearestWorkingDay(DateOnly day, int step)
+    private static DateOnly StepToWorkingDay(DateOnly day, int step)
     {
         while (
             day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday

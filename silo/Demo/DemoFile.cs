@@ -80,7 +80,7 @@ internal sealed record DemoFile
     /// <param name="language">The language of the text.</param>
     /// <param name="separator">What stands before the sentence: a blank line, or a space in a text of one line.</param>
     [return: NotNullIfNotNull(nameof(text))]
-    public string? MarkIfExample(string owner, string? text, string language, string separator = "\n\n")
+    public string? AppendNoticeIfExample(string owner, string? text, string language, string separator = "\n\n")
     {
         if (!Examples.Contains(owner))
         {
@@ -96,11 +96,11 @@ internal sealed record DemoFile
         return string.IsNullOrWhiteSpace(text) ? sentence : text.TrimEnd() + separator + sentence;
     }
 
-    /// <summary>A centre's text and its translation, both after <see cref="MarkIfExample"/>.</summary>
-    public ImmutableArray<UpdateText> MarkedTextsOf(string centre, UpdateText text, Translation? english)
+    /// <summary>A centre's text and its translation, both after <see cref="AppendNoticeIfExample"/>.</summary>
+    public ImmutableArray<UpdateText> TextsWithExampleNotice(string centre, UpdateText text, Translation? english)
     {
         UpdateText[] texts = english is null ? [text] : [text, new("en", english.Title, english.Text)];
-        return [.. texts.Select(it => it with { Body = MarkIfExample(centre, it.Body, it.Language) })];
+        return [.. texts.Select(it => it with { Body = AppendNoticeIfExample(centre, it.Body, it.Language) })];
     }
 
     private DemoFile MergeWith(DemoFile more) =>

@@ -60,7 +60,7 @@ internal sealed class DemoNetwork(
     private async Task CreateAndPublishFeedItems(DemoFile demo, string folder, CancellationToken cancellation)
     {
         await Task.WhenAll(
-            updates.Draft(demo, folder, cancellation),
+            updates.DraftUpdates(demo, folder, cancellation),
             consultations.PrepareWithoutPublishing(demo, cancellation),
             activities.ProposeUpcoming(demo, cancellation)
         );
@@ -88,7 +88,7 @@ internal sealed class DemoNetwork(
             await publish();
         }
 
-        await activities.AnnounceUpcoming(demo, cancellation);
+        await activities.ConfirmUpcomingActivities(demo, cancellation);
     }
 
     private async Task Load(DemoFile demo, DemoFile.Centre centre, string folder, CancellationToken cancellation)
@@ -96,7 +96,7 @@ internal sealed class DemoNetwork(
         CentreProfile profile = new(
             Kind: centre.Kind,
             Name: centre.Name,
-            Summary: demo.MarkIfExample(centre.Id, centre.Summary, demo.Language, separator: " "),
+            Summary: demo.AppendNoticeIfExample(centre.Id, centre.Summary, demo.Language, separator: " "),
             Place: centre.Place,
             Region: centre.Region,
             Site: centre.Site,
@@ -134,7 +134,7 @@ internal sealed class DemoNetwork(
             var today = Oslo.DayOf(clock.GetUtcNow());
             WeeklyTimes week = new(
                 Times: [.. hours.Times.Select(it => new WeeklyTime([.. it.Days], it.Starts, it.Ends))],
-                Exceptions: centre.Example ? DemoDates.UsualHoursForSeasons(today) : [],
+                Exceptions: centre.Example ? DemoDates.AsUsualAnswersForSeasons(today) : [],
                 OnHolidays: hours.OnHolidays
             );
             CentreHours written = new(week, hours.Visits, FirstVisit: hours.FirstVisit, Checked: today)
@@ -160,7 +160,7 @@ internal sealed class DemoNetwork(
                         organisation.Name,
                         OrganisationNumber: null,
                         Municipality: null,
-                        Summary: demo.MarkIfExample(
+                        Summary: demo.AppendNoticeIfExample(
                             organisation.Id,
                             organisation.Summary,
                             demo.Language,

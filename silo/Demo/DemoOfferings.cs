@@ -22,7 +22,7 @@ internal sealed class DemoOfferings(IGrainFactory grains)
             : null;
         OfferingFacts facts = new(
             offering.Kind,
-            demo.MarkedTextsOf(offering.Centre, new("nb", offering.Title, offering.Text), offering.English),
+            demo.TextsWithExampleNotice(offering.Centre, new("nb", offering.Title, offering.Text), offering.English),
             [.. offering.Topics ?? []],
             [.. offering.ForWhom ?? []],
             Languages: [],

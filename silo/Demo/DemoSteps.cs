@@ -21,7 +21,7 @@ internal static class DemoSteps
 
     public static void ThrowIfRefused<T>(Outcome<T> outcome)
     {
-        StartRetry.ThrowIfStillRunning(outcome.Refusal);
+        StartRetry.ThrowIfCommandInProgress(outcome.Refusal);
         if (!outcome.Succeeded)
         {
             throw new SiloRefusedException($"The demo network could not be loaded: {outcome.Refusal.Detail}");

@@ -16,14 +16,14 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
     /// <summary>
     /// Drafts all updates. Those of one centre take turns, because they can share a picture or a file.
     /// </summary>
-    public Task Draft(DemoFile demo, string folder, CancellationToken cancellation) =>
+    public Task DraftUpdates(DemoFile demo, string folder, CancellationToken cancellation) =>
         Task.WhenAll(
             demo.Updates.GroupBy(it => it.Owner)
                 .Select(async ofCentre =>
                 {
                     foreach (var update in ofCentre)
                     {
-                        await Draft(demo, update, folder, cancellation);
+                        await DraftUpdates(demo, update, folder, cancellation);
                     }
                 })
         );
@@ -40,12 +40,21 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
     private static UpdateId IdOf(DemoFile.Update update) =>
         new($"upd-{Digest.Of($"{update.Owner}\n{update.Title}", 20)}");
 
-    private async Task Draft(DemoFile demo, DemoFile.Update update, string folder, CancellationToken cancellation)
+    private async Task DraftUpdates(
+        DemoFile demo,
+        DemoFile.Update update,
+        string folder,
+        CancellationToken cancellation
+    )
     {
         var id = IdOf(update);
         var owner = new OrganisationId(update.Owner);
         UpdateContent content = new(
-            demo.MarkedTextsOf(update.Owner, new(update.Language, update.Title, update.Summary), update.English),
+            demo.TextsWithExampleNotice(
+                update.Owner,
+                new(update.Language, update.Title, update.Summary),
+                update.English
+            ),
             [.. update.Topics ?? []],
             [.. update.Tags ?? []],
             [.. (update.Networks ?? []).Select(it => new NetworkId(it))],

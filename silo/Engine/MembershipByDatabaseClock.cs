@@ -12,7 +12,7 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     /// <summary>How far the local clock is ahead of the database's, in ticks.</summary>
     private long _aheadTicks;
 
-    private TimeSpan LocalClockLead => new(Interlocked.Read(ref _aheadTicks));
+    private TimeSpan LeadOverDatabaseClock => new(Interlocked.Read(ref _aheadTicks));
 
     public async Task InitializeMembershipTableAsync(bool tryInitTableVersion, CancellationToken cancellationToken)
     {
@@ -28,11 +28,11 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     /// </summary>
     public async Task CleanupDefunctSiloEntriesAsync(DateTimeOffset beforeDate, CancellationToken cancellationToken)
     {
-        await table.CleanupDefunctSiloEntriesAsync(beforeDate - LocalClockLead, cancellationToken);
+        await table.CleanupDefunctSiloEntriesAsync(beforeDate - LeadOverDatabaseClock, cancellationToken);
         await database.RunInTransaction(async session =>
         {
             await session.Execute(
-                $"DELETE FROM membership WHERE status <> {(long)SiloStatus.Active} AND alive_time < {beforeDate - LocalClockLead}"
+                $"DELETE FROM membership WHERE status <> {(long)SiloStatus.Active} AND alive_time < {beforeDate - LeadOverDatabaseClock}"
             );
             await session.Commit();
             return true;
@@ -52,17 +52,17 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
         MembershipEntry entry,
         TableVersion tableVersion,
         CancellationToken cancellationToken
-    ) => table.InsertRowAsync(ShiftTimes(entry, -LocalClockLead), tableVersion, cancellationToken);
+    ) => table.InsertRowAsync(ShiftTimes(entry, -LeadOverDatabaseClock), tableVersion, cancellationToken);
 
     public Task<bool> UpdateRowAsync(
         MembershipEntry entry,
         string etag,
         TableVersion tableVersion,
         CancellationToken cancellationToken
-    ) => table.UpdateRowAsync(ShiftTimes(entry, -LocalClockLead), etag, tableVersion, cancellationToken);
+    ) => table.UpdateRowAsync(ShiftTimes(entry, -LeadOverDatabaseClock), etag, tableVersion, cancellationToken);
 
     public Task UpdateIAmAliveAsync(MembershipEntry entry, CancellationToken cancellationToken) =>
-        table.UpdateIAmAliveAsync(ShiftTimes(entry, -LocalClockLead), cancellationToken);
+        table.UpdateIAmAliveAsync(ShiftTimes(entry, -LeadOverDatabaseClock), cancellationToken);
 
     // The interface also has this overload without a cancellation token.
     public Task InitializeMembershipTable(bool tryInitTableVersion) =>
@@ -102,7 +102,10 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     }
 
     private MembershipTableData ToLocalClock(MembershipTableData data) =>
-        new([.. data.Members.Select(it => Tuple.Create(ShiftTimes(it.Item1, LocalClockLead), it.Item2))], data.Version);
+        new(
+            [.. data.Members.Select(it => Tuple.Create(ShiftTimes(it.Item1, LeadOverDatabaseClock), it.Item2))],
+            data.Version
+        );
 
     private static MembershipEntry ShiftTimes(MembershipEntry entry, TimeSpan by) =>
         new()

@@ -81,7 +81,7 @@ internal static class OrleansHosting
                 )
             );
             silo.Services.AddKeyedSingleton<IGrainStorage>("Default", (services, name) =>
-                new GrainStates(AdoNetGrainStorageFactory.Create(services, (string)name!))
+                new ErrorTranslatingGrainStorage(AdoNetGrainStorageFactory.Create(services, (string)name!))
             );
             silo.UseAdoNetReminderService(
                 (OptionsBuilder<AdoNetReminderTableOptions> options) =>
@@ -102,7 +102,7 @@ internal static class OrleansHosting
             UseSystemClock(client.Services);
             client.Services.Configure<ClusterOptions>(SetClusterAndServiceId);
             client.Services.AddSingleton<IGatewayListProvider>(services => new RespondingSilos(
-                new NamedSilos(silos, Dns.GetHostAddressesAsync),
+                new SiloDnsResolver(silos, Dns.GetHostAddressesAsync),
                 services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Messaging),
                 services.GetRequiredService<ILogger<RespondingSilos>>(),
                 services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping
@@ -153,9 +153,9 @@ internal static class OrleansHosting
     private static void ConfigureCluster(ISiloBuilder silo, ClusterSettings cluster)
     {
         silo.Configure<ClusterOptions>(SetClusterAndServiceId);
-        silo.ConfigureEndpoints(cluster.Address, cluster.SiloPort, cluster.GatewayPort);
+        silo.ConfigureEndpoints(cluster.AdvertisedAddress, cluster.SiloPort, cluster.GatewayPort);
         silo.Configure<SiloMessagingOptions>(options => options.ClientDropTimeout = GatewayDropTimeout);
-        silo.Configure<SiloConnectionOptions>(options => options.ConfigureGatewayInboundConnection(RespondToProbes));
+        silo.Configure<SiloConnectionOptions>(options => options.ConfigureGatewayInboundConnection(UseProbeResponder));
         silo.UseAdoNetClustering(
             (OptionsBuilder<AdoNetClusteringSiloOptions> options) =>
                 options.Configure<IDatabase>(
@@ -194,13 +194,13 @@ internal static class OrleansHosting
         options.ServiceId = Service;
     }
 
-    private static void RespondToProbes(IConnectionBuilder connections)
+    private static void UseProbeResponder(IConnectionBuilder connections)
     {
         var own = connections
             .ApplicationServices.GetRequiredService<ILocalSiloDetails>()
             .SiloAddress.ToParsableString();
         var membership = connections.ApplicationServices.GetRequiredService<IClusterMembershipService>();
-        connections.Use(next => connection => ProbeResponder.ServeOrPassOn(connection, next, Report));
+        connections.Use(next => connection => ProbeResponder.ServeProbeOrForward(connection, next, Report));
 
         ProbeResult.Responded Report() =>
             new(

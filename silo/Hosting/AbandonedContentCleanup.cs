@@ -34,9 +34,9 @@ internal sealed partial class AbandonedContentCleanup(
     private static readonly TimeSpan afterTheStart = TimeSpan.FromMinutes(5);
 
     /// <summary>Deletes the texts that are due.</summary>
-    public async Task DeleteDue(CancellationToken cancellation)
+    public async Task DeleteExpiredContent(CancellationToken cancellation)
     {
-        if (!await clockWatch.VerifyClock(cancellation))
+        if (!await clockWatch.VerifyClockAndStoreTime(cancellation))
         {
             return;
         }
@@ -46,7 +46,7 @@ internal sealed partial class AbandonedContentCleanup(
         await store.Write(
             RemovalRows.WithoutErasureLogging([
                 Statement.Of($"DELETE FROM unsaved_text WHERE at < {now - kept}"),
-                RecentErasures.DeleteExpired(now),
+                RecentErasures.DeleteExpiredStatement(now),
                 Statement.Of(
                     $"DELETE FROM file WHERE stored < {now - kept} AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = file.id)"
                 ) with
@@ -56,7 +56,7 @@ internal sealed partial class AbandonedContentCleanup(
                 Statement.Of(
                     $"DELETE FROM file_part WHERE upload < {uploads} AND NOT EXISTS (SELECT 1 FROM file f WHERE f.upload = file_part.upload)"
                 ),
-                .. StoredPictures.EraseNeverUsed(storedBefore: now - picturesKept),
+                .. StoredPictures.EraseNeverUsedStatements(storedBefore: now - picturesKept),
             ]),
             now,
             cancellation
@@ -65,13 +65,13 @@ internal sealed partial class AbandonedContentCleanup(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await start.Ready.WaitAsync(stoppingToken);
+        await start.WhenReady.WaitAsync(stoppingToken);
         for (var wait = afterTheStart; ; wait = between)
         {
             await Task.Delay(wait, clock, stoppingToken); // nothing signals that a text is old enough; ends with the server
             try
             {
-                await DeleteDue(stoppingToken);
+                await DeleteExpiredContent(stoppingToken);
             }
             catch (StorageException error)
             {

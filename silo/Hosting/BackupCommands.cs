@@ -22,7 +22,7 @@ public static class BackupCommands
         {
             await BackupFor(settings).Create(folder, withSecrets, say, CancellationToken.None);
             await DiskSpaceFor(settings, say)
-                .ForecastAfterSingleBackup(new DirectoryInfo(folder), CancellationToken.None);
+                .StoreShortfallAfterSingleBackup(new DirectoryInfo(folder), CancellationToken.None);
         });
 
     /// <summary>Makes a backup in a folder with earlier ones, and deletes all but the newest.</summary>

@@ -27,7 +27,7 @@ internal sealed class ClusterJoinDelay(
     /// <summary>
     /// Waits nine seconds at most: not at all for a single process, about three seconds beside living silos.
     /// </summary>
-    public async Task WaitUntilSilosAreKnown(CancellationToken cancellation)
+    public async Task WaitUntilSiloLivenessKnown(CancellationToken cancellation)
     {
         if (settings.Cluster is null)
         {
@@ -57,7 +57,7 @@ internal sealed class ClusterJoinDelay(
     /// </summary>
     private async Task DeleteFutureDatedOwnRow()
     {
-        var address = settings.Cluster!.Address.ToString();
+        var address = settings.Cluster!.AdvertisedAddress.ToString();
         var port = (long)settings.Cluster.SiloPort;
         var generation = (long)silo.SiloAddress.Generation;
         await database.RunInTransaction(async session =>
@@ -74,7 +74,7 @@ internal sealed class ClusterJoinDelay(
         CancellationToken cancellation
     )
     {
-        var address = settings.Cluster!.Address.ToString();
+        var address = settings.Cluster!.AdvertisedAddress.ToString();
         long port = settings.Cluster.SiloPort;
         return await database.Read(
             Statement.Of(

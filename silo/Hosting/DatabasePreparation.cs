@@ -25,7 +25,10 @@ internal static class DatabasePreparation
             .AddNetworkGrains()
             .BuildServiceProvider();
         var start = services.GetRequiredService<StorageStart>();
-        var (applied, rebuilt) = await start.PrepareBeforeStart(new PreparationProgress(say, progress), cancellation);
+        var (applied, rebuilt) = await start.MigrateAndRebuildInAdvance(
+            new PreparationProgress(say, progress),
+            cancellation
+        );
         foreach (var sentence in DescribeSteps(applied, rebuilt))
         {
             say(sentence);

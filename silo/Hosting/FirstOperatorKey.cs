@@ -34,7 +34,7 @@ internal sealed class FirstOperatorKey(
     public async Task EnsureIssued(CancellationToken cancellation)
     {
         var keys = await ReadOperatorKeys(cancellation);
-        if (keys.Any(IsUsableOperatorKey) && !settings.NewOperatorKey)
+        if (keys.Any(IsUsableOperatorKey) && !settings.IssuesNewOperatorKey)
         {
             return; // the file is not written again after somebody has moved it to a safe place
         }
@@ -60,7 +60,7 @@ internal sealed class FirstOperatorKey(
                 ),
                 cancellation
             );
-        StartRetry.ThrowIfStillRunning(issued.Refusal);
+        StartRetry.ThrowIfCommandInProgress(issued.Refusal);
         _unfinished = null;
         if (!issued.Succeeded)
         {

@@ -16,7 +16,7 @@ internal sealed class FirstStart(
     Identities identities,
     RepeatedErasures erasures,
     RepeatedRemovals removals,
-    ClockService clock,
+    ClockCheckService clock,
     DemoLeader demoLeader,
     StartRetry retry,
     SiloSettings settings
@@ -31,7 +31,7 @@ internal sealed class FirstStart(
                 identities.RehashPlainIdentities,
                 erasures.RecordInJournal,
                 removals.RepeatDueRemovals,
-                clock.CheckAtStart,
+                clock.CheckAndCorrectAtStart,
                 grains.Courier.Start,
                 grains.Alarm.Start,
             ],
@@ -41,7 +41,7 @@ internal sealed class FirstStart(
     }
 
     /// <summary>Loads the demo network if needed, and starts the grains that call other servers.</summary>
-    public async Task<SiloStarted> FinishStart(bool loadDemo, CancellationToken cancellation)
+    public async Task<SiloStartSummary> FinishStart(bool loadDemo, CancellationToken cancellation)
     {
         await (
             await retry.RunWithRetry(firstOperator.HasBeenIssued, cancellation)
@@ -65,10 +65,10 @@ internal sealed class FirstStart(
         return new(
             firstOperator.KeyFilePath,
             loadDemo,
-            SignInKey: settings.SignInLink
+            OperatorSignInSecret: settings.CreatesSignInLink
                 ? await retry.RunWithRetry(firstOperator.IssueSignInLink, cancellation)
                 : null,
-            DemoLinkSecret: settings is { SignInLink: true, DemoFile: not null }
+            DemoLinkSecret: settings is { CreatesSignInLink: true, DemoFile: not null }
                 ? await retry.RunWithRetry(demoLeader.IssueSignInLink, cancellation)
                 : null
         );

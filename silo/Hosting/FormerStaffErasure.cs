@@ -37,9 +37,9 @@ internal sealed partial class FormerStaffErasure(
     private static readonly TimeSpan afterTheStart = TimeSpan.FromMinutes(10);
 
     /// <summary>Erases those who are due. One who cannot be erased does not delay the others.</summary>
-    public async Task EraseDue(CancellationToken cancellation)
+    public async Task EraseDueFormerStaff(CancellationToken cancellation)
     {
-        if (!await clockWatch.VerifyClock(cancellation))
+        if (!await clockWatch.VerifyClockAndStoreTime(cancellation))
         {
             return;
         }
@@ -63,13 +63,13 @@ internal sealed partial class FormerStaffErasure(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await start.Ready.WaitAsync(stoppingToken);
+        await start.WhenReady.WaitAsync(stoppingToken);
         for (var wait = afterTheStart; ; wait = between)
         {
             await Task.Delay(wait, clock, stoppingToken); // once a day is the purpose; ends with the server
             try
             {
-                await EraseDue(stoppingToken);
+                await EraseDueFormerStaff(stoppingToken);
             }
             catch (Exception error) when (IsOutage(error))
             {

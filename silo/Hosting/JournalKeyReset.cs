@@ -17,7 +17,7 @@ internal static class JournalKeyReset
         CancellationToken cancellation
     )
     {
-        options.EnsureDatabaseExists();
+        options.DemandDatabaseExists();
         try
         {
             // Needs an exclusive lock, also in a cluster: running silos would continue with the old key.

@@ -17,7 +17,7 @@ internal static class JournalVerification
     /// <exception cref="StartRefusedException">There is no event log, or no key to verify it.</exception>
     public static async Task<bool> Run(StorageOptions options, Action<string> say, CancellationToken cancellation)
     {
-        options.EnsureDatabaseExists();
+        options.DemandDatabaseExists();
         await using var services = new ServiceCollection()
             .AddLogging()
             .AddNetworkStorage(options.WithLongStatementTimeout() with { IsReadOnly = true })

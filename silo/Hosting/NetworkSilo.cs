@@ -36,10 +36,10 @@ public sealed record SiloSettings
     public string DemoLanguage { get; init; } = "nb";
 
     /// <summary>True to issue another operator key, because the first one was lost.</summary>
-    public bool NewOperatorKey { get; init; }
+    public bool IssuesNewOperatorKey { get; init; }
 
     /// <summary>True to create a link that signs the operator in at the desk.</summary>
-    public bool SignInLink { get; init; }
+    public bool CreatesSignInLink { get; init; }
 
     /// <summary>
     /// True if an older copy of the database was restored. A new epoch begins, and followers of changes have to resync.
@@ -76,7 +76,7 @@ public sealed record SiloSettings
     public string? SmtpSetting { get; init; }
 
     /// <summary>True if staff cannot sign in by e-mail, even with a mail server.</summary>
-    public bool NoMailSignIn { get; init; }
+    public bool IsMailSignInDisabled { get; init; }
 
     /// <summary>A description of the database without its password.</summary>
     /// <exception cref="SiloRefusedException">
@@ -113,14 +113,14 @@ public sealed record SiloSettings
 /// <summary>What the start banner shows about the silo.</summary>
 /// <param name="OperatorKeyFile">The file with the first operator key.</param>
 /// <param name="HasLoadedDemo">True if this start loaded the demo network, or waited for another silo that did.</param>
-/// <param name="SignInKey">The secret of the operator's sign-in link; null if none was requested.</param>
+/// <param name="OperatorSignInSecret">The secret of the operator's sign-in link; null if none was requested.</param>
 /// <param name="DemoLinkSecret">
 /// The secret of the link to the example centres; null if none was requested, or the demo created none.
 /// </param>
-public sealed record SiloStarted(
+public sealed record SiloStartSummary(
     string OperatorKeyFile,
     bool HasLoadedDemo,
-    string? SignInKey = null,
+    string? OperatorSignInSecret = null,
     string? DemoLinkSecret = null
 );
 
@@ -145,7 +145,7 @@ public static class NetworkSilo
             .AddSingleton<ISealingKey>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IWebhookSecrets>(it => it.GetRequiredService<KeySecrets>());
         builder.Services.AddSingleton(new HearingLists([.. settings.IsOffline ? [] : settings.ConsultationListUrls]));
-        builder.Services.AddSingleton(new MailSignInOption(IsOn: !settings.NoMailSignIn));
+        builder.Services.AddSingleton(new MailSignInOption(IsOn: !settings.IsMailSignInDisabled));
         builder.Services.AddSingleton(
             MailServer.CreateSender(settings.IsOffline ? null : settings.SmtpSetting, settings.PublicAddress)
         );
@@ -166,14 +166,16 @@ public static class NetworkSilo
             .AddSingleton<RepeatedRemovals>()
             .AddSingleton<FirstStart>();
         builder
-            .Services.AddHostedService<ClaimWatch>()
+            .Services.AddHostedService<DatabaseLockWatchdog>()
             .AddHostedService<SecretsWatch>()
             .AddSingleton<FormerStaffErasure>()
             .AddHostedService(it => it.GetRequiredService<FormerStaffErasure>())
             .AddHostedService<DiskWatch>()
             .AddSingleton<AbandonedContentCleanup>()
             .AddHostedService(it => it.GetRequiredService<AbandonedContentCleanup>());
-        builder.Services.AddSingleton<ClockService>().AddHostedService(it => it.GetRequiredService<ClockService>());
+        builder
+            .Services.AddSingleton<ClockCheckService>()
+            .AddHostedService(it => it.GetRequiredService<ClockCheckService>());
         OrleansHosting.UseSilo(builder, settings.Cluster);
     }
 
@@ -190,7 +192,7 @@ public static class NetworkSilo
     {
         await services.GetRequiredService<StorageStart>().Prepare(cancellation, progress);
         await services.GetRequiredService<KeySecrets>().LoadOrCreate();
-        await services.GetRequiredService<ClusterJoinDelay>().WaitUntilSilosAreKnown(cancellation);
+        await services.GetRequiredService<ClusterJoinDelay>().WaitUntilSiloLivenessKnown(cancellation);
     }
 
     /// <summary>Prepares the database and runs the host until it is stopped.</summary>
@@ -210,7 +212,7 @@ public static class NetworkSilo
         {
             await StartAndWaitForShutdown(host);
         }
-        catch (OperationCanceledException) when (claim.LostToken.IsCancellationRequested)
+        catch (OperationCanceledException) when (claim.ClaimLostToken.IsCancellationRequested)
         {
             // The process has lost the database, and some requests did not end in time.
         }
@@ -278,7 +280,7 @@ public static class NetworkSilo
     /// <summary>Replaces the journal key of a restored database, unless the right key is there after all.</summary>
     /// <returns>True if the event log is intact.</returns>
     /// <exception cref="SiloRefusedException">The key cannot be replaced.</exception>
-    public static async Task<bool> ReplaceLostJournalKey(
+    public static async Task<bool> ReplaceJournalKeyIfLost(
         SiloSettings settings,
         Action<string> say,
         Action<long, long> progress
@@ -296,7 +298,7 @@ public static class NetworkSilo
     /// <exception cref="SiloRefusedException">The export cannot be read, or the owner is not a centre.</exception>
     public static async Task<WordPressReport> ImportWordPress(
         IServiceProvider services,
-        WordPressSite site,
+        WordPressImportSource site,
         Action<long, long> progress,
         CancellationToken cancellation
     )
@@ -310,8 +312,10 @@ public static class NetworkSilo
     }
 
     /// <summary>Resumes the work of an earlier process, and loads the demo network into an empty database.</summary>
-    public static async Task<SiloStarted> RunStartSteps(IServiceProvider services, CancellationToken cancellation) =>
-        await FinishStart(services, await ResumePendingWork(services, cancellation), cancellation);
+    public static async Task<SiloStartSummary> RunStartSteps(
+        IServiceProvider services,
+        CancellationToken cancellation
+    ) => await FinishStart(services, await ResumePendingWork(services, cancellation), cancellation);
 
     /// <summary>The first half of RunStartSteps. Afterwards the server can accept requests.</summary>
     /// <returns>True if the second half has to load the demo network.</returns>
@@ -319,7 +323,7 @@ public static class NetworkSilo
         services.GetRequiredService<FirstStart>().ResumePendingWork(cancellation);
 
     /// <summary>The second half of RunStartSteps.</summary>
-    public static Task<SiloStarted> FinishStart(
+    public static Task<SiloStartSummary> FinishStart(
         IServiceProvider services,
         bool loadDemo,
         CancellationToken cancellation

@@ -69,12 +69,12 @@ internal sealed partial class RepeatedErasures(
                     Statement.Of($"UPDATE erasure SET due = FALSE WHERE number = {it.SequenceNumber}")
                 ),
             ]);
-            await session.Execute([.. recorded.Select(ListErasureStatement)]);
+            await session.Execute([.. recorded.Select(AddToErasureListStatement)]);
             await session.Commit();
             return true;
         });
 
-    private Statement ListErasureStatement(Erasure erasure)
+    private Statement AddToErasureListStatement(Erasure erasure)
     {
         var stream = erasure.Kind switch
         {
@@ -90,7 +90,7 @@ internal sealed partial class RepeatedErasures(
             _ when Erasure.NoteKinds.Contains(erasure.Kind) => new("note-erased", erasure.ErasedId),
             _ => new($"{erasure.Kind}-erased", erasure.ErasedId),
         };
-        return RemovalRows.AddToErasureList(stream, step);
+        return RemovalRows.ListRepeatedErasureStatement(stream, step);
     }
 
     private Task RecordInJournal(Erasure erasure, CancellationToken cancellation) =>

@@ -44,14 +44,14 @@ internal sealed partial class RepeatedRemovals(
         }
 
         await grains.HouseWatch.CatchUp(cancellation);
-        await mail.DropMailsFromRepeatedSteps(lost.Until, cancellation);
+        await mail.DropMailsCausedByRestore(lost.Until, cancellation);
         var tasks = Statement.Of(
             $"""
             INSERT INTO restore_task (organisation, type, stream, detail) SELECT id, {RestoreTaskTypes.Check}, '', '' FROM organisation
             WHERE TRUE ON CONFLICT DO NOTHING
             """
         );
-        var resync = WebhookResync.QueueStatement(await grains.Installation.Epoch(cancellation), lost.Until);
+        var resync = WebhookResyncNotice.QueueStatement(await grains.Installation.Epoch(cancellation), lost.Until);
         await store.Write(
             [tasks, resync, InstallationTimes.ClearStatement(RestoreRecord.Unfinished)],
             lost.Until,
@@ -60,7 +60,7 @@ internal sealed partial class RepeatedRemovals(
         restore.IsUnfinished = false;
 
         var repeated = await RemovalRows.ReadRepeatedRemovals(readModel, cancellation);
-        var first = repeated.Take(MostLogged).Select(it => $"{it.Stream} {it.Removal.StepKey}");
+        var first = repeated.Take(MostLogged).Select(it => $"{it.Stream} {it.Removal.ErasureLogKey}");
         Restored(lost.From, repeated.Length, string.Join("; ", first));
     }
 
@@ -75,7 +75,7 @@ internal sealed partial class RepeatedRemovals(
     {
         var grain = grains.GetGrain<IErasesAgain>(GrainId.Parse(removal.Stream, CultureInfo.InvariantCulture));
         Command command = new(Caller.System, $"removed-again/{removal.Stream}/{removal.SequenceNumber}", "");
-        var isRepeated = await grain.RemoveAgain(command, removal.Step, cancellation);
+        var isRepeated = await grain.RemoveAgain(command, removal.RemovalStep, cancellation);
         if (!(await store.ReadOutbox(removal.Stream, cancellation)).IsEmpty)
         {
             // An announcement has to follow before the first request, too.
@@ -84,7 +84,7 @@ internal sealed partial class RepeatedRemovals(
 
         var done = Statement.Of(
             $"""
-            UPDATE removal SET due = FALSE, repeated = {isRepeated} WHERE stream = {removal.Stream} AND step = {removal.Step}
+            UPDATE removal SET due = FALSE, repeated = {isRepeated} WHERE stream = {removal.Stream} AND step = {removal.RemovalStep}
             """
         );
         await store.Write([done], at, cancellation);

@@ -23,16 +23,16 @@ internal sealed partial class SecretsWatch(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await start.Ready.WaitAsync(stoppingToken);
+        await start.WhenReady.WaitAsync(stoppingToken);
         using PeriodicTimer timer = new(between, clock);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            CheckSecretFile(DataFiles.JournalKey, journal.EnsureKeyFile);
-            CheckSecretFile(DataFiles.KeysSecret, keys.EnsureSecretFile);
+            VerifyOrRestoreSecretFile(DataFiles.JournalKey, journal.EnsureKeyFile);
+            VerifyOrRestoreSecretFile(DataFiles.KeysSecret, keys.EnsureSecretFile);
         }
     }
 
-    private void CheckSecretFile(string name, Func<SecretFileState> keep)
+    private void VerifyOrRestoreSecretFile(string name, Func<SecretFileState> keep)
     {
         var file = Path.Combine(settings.DataFolder, name);
         try

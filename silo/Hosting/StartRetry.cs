@@ -69,7 +69,7 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
     /// A step that is repeated after a time-out can meet its own command, which is no reason to give up.
     /// </summary>
     /// <exception cref="StorageException">It has.</exception>
-    public static void ThrowIfStillRunning(Refusal? refusal)
+    public static void ThrowIfCommandInProgress(Refusal? refusal)
     {
         if (refusal?.Code == CommonRefusals.InProgress.Code)
         {

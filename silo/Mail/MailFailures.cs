@@ -60,7 +60,7 @@ internal static partial class MailFailures
                 e
             ),
             SmtpCommandException command => new(
-                IsPermanent(command) ? MailFault.Refused : MailFault.Message,
+                IsPermanentRecipientFailure(command) ? MailFault.Refused : MailFault.Message,
                 $"the mail server refused the {(IsRecipientRefused(e) ? "recipient's address" : "message")} ({FormatStatusCodes(command)})",
                 e
             ),
@@ -90,7 +90,7 @@ internal static partial class MailFailures
     /// other can come from a wrong setting, which the operator can correct, and many servers give no such code at all.
     /// Some use the same codes for the sender's mailbox.
     /// </summary>
-    private static bool IsPermanent(SmtpCommandException e) =>
+    private static bool IsPermanentRecipientFailure(SmtpCommandException e) =>
         EnhancedStatusCode(e) switch
         {
             _ when (int)e.StatusCode < 500 || SenderProblemPattern().IsMatch(RedactReply(e.Message)) => false,

@@ -48,7 +48,7 @@ internal sealed record MailServer(Uri SmtpUrl, MailboxAddress SenderAddress, Uri
 
         const string form = "--smtp must be like smtps://user:password@smtp.example.org?from=nettverk@example.org";
         if (
-            !Uri.TryCreate(WithEncodedAccount(setting), UriKind.Absolute, out var address)
+            !Uri.TryCreate(WithUrlEncodedCredentials(setting), UriKind.Absolute, out var address)
             || address.Scheme is not ("smtp" or "smtps")
             || address.Host.Length == 0
         )
@@ -76,7 +76,7 @@ internal sealed record MailServer(Uri SmtpUrl, MailboxAddress SenderAddress, Uri
     public IMailConnection Connect() => new MailConnection(this);
 
     /// <summary>The user is often an e-mail address, so the last @ before the sender ends the account.</summary>
-    private static string WithEncodedAccount(string setting)
+    private static string WithUrlEncodedCredentials(string setting)
     {
         var start = setting.IndexOf("://", StringComparison.Ordinal) + "://".Length;
         var end = setting.Split(["?from=", "&from="], StringSplitOptions.None)[0].LastIndexOf('@');

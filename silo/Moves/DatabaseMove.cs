@@ -52,7 +52,7 @@ internal sealed class DatabaseMove(
             NullLogger<PostgresDatabase>.Instance
         );
         await database.Open(cancellation);
-        await using var held = await database.TryLock(alone: true, cancellation)
+        await using var held = await database.TryTakeProcessLock(alone: true, cancellation)
             ?? throw new StartRefusedException(
                 "Another server uses the PostgreSQL database: stop it, or choose another database with --to."
             );
@@ -77,7 +77,7 @@ internal sealed class DatabaseMove(
             );
         }
 
-        there.CopyFiles();
+        there.CopySecretsAndAnchors();
         await MoveSource.MarkFullyCopied(source);
         FailurePoint.TriggerIfSelected("move-settled");
         await target.MarkComplete();

@@ -25,7 +25,7 @@ internal sealed class MoveFolder
         _to = to;
         if (
             Directory.Exists(to)
-            && Directory.GetFileSystemEntries(to).FirstOrDefault(it => !BelongsToThisMove(Path.GetFileName(it)))
+            && Directory.GetFileSystemEntries(to).FirstOrDefault(it => !IsFileOfThisMove(Path.GetFileName(it)))
                 is { } unexpected
         )
         {
@@ -36,7 +36,7 @@ internal sealed class MoveFolder
     }
 
     /// <summary>Copies the files. Safe to repeat.</summary>
-    public void CopyFiles()
+    public void CopySecretsAndAnchors()
     {
         PrivateFolder.Create(_to);
         foreach (
@@ -52,7 +52,7 @@ internal sealed class MoveFolder
         }
     }
 
-    private bool BelongsToThisMove(string name) =>
+    private bool IsFileOfThisMove(string name) =>
         name == DataFiles.Lock
         || files.Any(it => name == PrivateFile.PartialFileName(it))
         || files.Contains(name)

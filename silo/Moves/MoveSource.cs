@@ -78,7 +78,7 @@ internal static class MoveSource
         RestoreDueFile.Write(folder, name);
         return await source.RunInTransaction(async session =>
         {
-            await session.Execute([RestoreDueFile.WriteNameStatement(name)]);
+            await session.Execute([RestoreDueFile.StoreRestoreNameStatement(name)]);
             await session.RunScript($"DROP TABLE {StartObstacle.Moved}");
             await session.Commit();
             return true;

@@ -16,9 +16,9 @@ internal static class MovedTables
         CancellationToken cancellation
     )
     {
-        var names = await ReadTableNames(target, cancellation);
+        var names = await ReadNamesOfCopiedTables(target, cancellation);
         var strange = names.ToHashSet(StringComparer.Ordinal);
-        strange.SymmetricExceptWith(await ReadTableNames(source, cancellation));
+        strange.SymmetricExceptWith(await ReadNamesOfCopiedTables(source, cancellation));
         if (strange.Count > 0)
         {
             throw new StartRefusedException(
@@ -41,7 +41,7 @@ internal static class MovedTables
         return tables.ToImmutable();
     }
 
-    private static async Task<ImmutableArray<string>> ReadTableNames(
+    private static async Task<ImmutableArray<string>> ReadNamesOfCopiedTables(
         IDatabase database,
         CancellationToken cancellation
     ) =>

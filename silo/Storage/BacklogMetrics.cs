@@ -22,26 +22,26 @@ internal sealed class BacklogMetrics(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await start.Ready.WaitAsync(stoppingToken);
-        await ReportBackups(stoppingToken);
+        await start.WhenReady.WaitAsync(stoppingToken);
+        await RefreshBackupMetrics(stoppingToken);
         using var timer = new PeriodicTimer(between, clock);
         do
         {
             if (signals.HasBacklogListener)
             {
-                await ReportBacklogs(stoppingToken);
-                await ReportBackups(stoppingToken);
+                await RefreshBacklogMetrics(stoppingToken);
+                await RefreshBackupMetrics(stoppingToken);
             }
         } while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
-    private async Task ReportBacklogs(CancellationToken cancellation)
+    private async Task RefreshBacklogMetrics(CancellationToken cancellation)
     {
         try
         {
             var (untold, oldest) = await DatabaseProbe.ReadOutboxBacklog(database, cancellation);
             signals.ReportOutboxBacklog(untold, ElapsedSince(oldest));
-            var next = anchors.LastPosition() + 1;
+            var next = anchors.LastAnchoredPosition() + 1;
             var unanchored = await database.Read(
                 Statement.Of($"SELECT at FROM journal WHERE position = {next}"),
                 row => row.TimeOrNull("at"),
@@ -63,11 +63,15 @@ internal sealed class BacklogMetrics(
         }
     }
 
-    private async Task ReportBackups(CancellationToken cancellation)
+    private async Task RefreshBackupMetrics(CancellationToken cancellation)
     {
         try
         {
-            upkeep.Backups = await BackupTimestamp.ReadBackupState(database, clock.GetUtcNow(), cancellation);
+            upkeep.CurrentBackupState = await BackupTimestamp.ReadBackupState(
+                database,
+                clock.GetUtcNow(),
+                cancellation
+            );
             upkeep.LastBackupStarted = await BackupTimestamp.LastBackup.ReadTime(database, cancellation);
             upkeep.BackupShortfallBytes = await BackupShortfall.ReadMissingBytes(database, cancellation);
         }

@@ -43,7 +43,7 @@ internal sealed partial class DatabaseClaim(
     /// Cancelled when another process has taken the database, or it was replaced by an older copy. This process must
     /// then exit.
     /// </summary>
-    public CancellationToken LostToken => lost.Token;
+    public CancellationToken ClaimLostToken => lost.Token;
 
     /// <summary>Why the database was lost, as a sentence; null while it is not.</summary>
     public string? LossReason => whyLost;
@@ -74,7 +74,7 @@ internal sealed partial class DatabaseClaim(
         }
 
         StartRefusedException.ThrowIfReasonGiven(
-            await StartObstacle.FindRefusalReason(database, cancellation, options.IsTrialRestore)
+            await StartObstacle.FindReasonToRefuseStart(database, cancellation, options.IsTrialRestore)
         );
     }
 
@@ -82,10 +82,12 @@ internal sealed partial class DatabaseClaim(
     /// Replaces the owner in <c>journal_head</c>, which stops appends of an earlier process. Must precede everything
     /// that is read and cached.
     /// </summary>
-    public Task RegisterAsHolder() =>
+    public Task TakeOverAsJournalWriter() =>
         database.RunInTransaction(async session =>
         {
-            await session.Execute($"UPDATE journal_head SET holder = {name} WHERE holder <> {CommitLoss.Holder}");
+            await session.Execute(
+                $"UPDATE journal_head SET holder = {name} WHERE holder <> {LostCommitsMarker.Holder}"
+            );
             await session.Commit();
             return true;
         });
@@ -97,13 +99,13 @@ internal sealed partial class DatabaseClaim(
         var sentence = known.FindContradiction(end) ?? DescribeHolderConflict(end.HolderName);
         if (sentence is not null)
         {
-            if (end.Mismatch is not null && !options.IsSingleProcess)
+            if (end.MismatchDescription is not null && !options.IsSingleProcess)
             {
                 // Not awaited: it needs the lock that this append holds.
                 stoppingOthers ??= Task.Run(StopOtherSilos);
             }
 
-            DeclareLost(sentence);
+            MarkLostAndSignalShutdown(sentence);
             throw DatabaseFault.Unavailable.ToException();
         }
     }
@@ -120,7 +122,7 @@ internal sealed partial class DatabaseClaim(
     private string? DescribeHolderConflict(string? holder) =>
         holder switch
         {
-            CommitLoss.Holder => CommitLoss.Sentence,
+            LostCommitsMarker.Holder => LostCommitsMarker.Sentence,
             _ when holder == name => null,
             _ => Taken,
         };
@@ -163,7 +165,7 @@ internal sealed partial class DatabaseClaim(
         {
             // Without the lock, the process must not continue.
             NotTaken(error);
-            DeclareLost(
+            MarkLostAndSignalShutdown(
                 $"The lock on the database was lost and could not be acquired again, so this server has stopped: {error.Message}"
             );
         }
@@ -177,12 +179,12 @@ internal sealed partial class DatabaseClaim(
             try
             {
                 var again = await TryLockWithRetry(ending.Token);
-                if (await FindReasonForLoss(again) is not { } sentence)
+                if (await FindLossAndReleaseLock(again) is not { } sentence)
                 {
                     return again;
                 }
 
-                DeclareLost(sentence);
+                MarkLostAndSignalShutdown(sentence);
                 return null;
             }
             catch (StorageException)
@@ -197,7 +199,7 @@ internal sealed partial class DatabaseClaim(
     /// Why the database is lost although the lock may be free; null if it is not. Releases the lock if it is lost or
     /// cannot be checked.
     /// </summary>
-    private async Task<string?> FindReasonForLoss(IProcessLock? again)
+    private async Task<string?> FindLossAndReleaseLock(IProcessLock? again)
     {
         var sentence = Taken;
         try
@@ -231,7 +233,7 @@ internal sealed partial class DatabaseClaim(
     {
         for (var began = clock.GetTimestamp(); ; )
         {
-            if (await database.TryLock(options.IsSingleProcess, cancellation) is { } held)
+            if (await database.TryTakeProcessLock(options.IsSingleProcess, cancellation) is { } held)
             {
                 return held;
             }
@@ -246,7 +248,7 @@ internal sealed partial class DatabaseClaim(
         }
     }
 
-    private void DeclareLost(string sentence)
+    private void MarkLostAndSignalShutdown(string sentence)
     {
         if (Interlocked.CompareExchange(ref whyLost, sentence, null) is null)
         {

@@ -25,7 +25,7 @@ internal sealed class ErasureFile(string file)
         var isNew = stream.Length == 0;
         stream.Seek(0, SeekOrigin.End);
         var text = string.Concat(lines.Select(it => $"{it}\n"));
-        stream.Write(Encoding.ASCII.GetBytes($"{(EndsWithinALine(stream) ? "\n" : "")}{text}"));
+        stream.Write(Encoding.ASCII.GetBytes($"{(EndsWithIncompleteLine(stream) ? "\n" : "")}{text}"));
         stream.Flush(flushToDisk: true);
         if (isNew)
         {
@@ -44,7 +44,7 @@ internal sealed class ErasureFile(string file)
 
     private IEnumerable<string> ReadLines() => Exists ? File.ReadLines(file, Encoding.ASCII) : [];
 
-    private static bool EndsWithinALine(FileStream stream)
+    private static bool EndsWithIncompleteLine(FileStream stream)
     {
         if (stream.Length == 0)
         {

@@ -102,7 +102,7 @@ internal sealed partial class ErasureLog(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await start.Ready.WaitAsync(stoppingToken);
+        await start.WhenReady.WaitAsync(stoppingToken);
         while (true)
         {
             try

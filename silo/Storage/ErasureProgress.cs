@@ -31,7 +31,7 @@ internal static class ErasureProgress
 
     /// <summary>Records that each rewrite that ends from now on removes the erasures up to this number.</summary>
     /// <returns>The files that have to be replaced for that.</returns>
-    public static Task<ImmutableArray<TableFile>> RecordRemovableUpTo(IDatabase database, long number) =>
+    public static Task<ImmutableArray<TableFile>> RecordErasuresCoveredByRewrite(IDatabase database, long number) =>
         database.RunInTransaction(async session =>
         {
             // Otherwise a slow silo could store an outdated file, which would look like a rewrite.

@@ -142,7 +142,7 @@ internal sealed class EventStore(
             row.Long("position"),
             row.Long("version"),
             row.Text("type"),
-            EventTexts.WithTexts(row.Text("payload"), row.TextOrNull("texts")),
+            EventTexts.PayloadWithTextsInserted(row.Text("payload"), row.TextOrNull("texts")),
             row.TextOrNull("person"),
             row.TextOrNull("organisation"),
             row.Text("role"),

@@ -116,7 +116,7 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
         DateTimeOffset at,
         CancellationToken cancellation
     ) =>
-        (await entries.FindKnownEntry(feed, update, cancellation), revision) switch
+        (await entries.FindEntryPresence(feed, update, cancellation), revision) switch
         {
             ({ } known, _) when known.UpdateVersion >= version => null,
             ({ IsPresent: true }, { } shown) => new EntryChanged(update, version, shown),

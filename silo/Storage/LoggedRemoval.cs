@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.Storage;
 /// A row of the table <c>removal</c>, and its line in <c>erased.log</c>. Of several for one step, the highest number
 /// counts.
 /// </summary>
-internal sealed record LoggedRemoval(long SequenceNumber, string Stream, string Step, bool IsReversed)
+internal sealed record LoggedRemoval(long SequenceNumber, string Stream, string RemovalStep, bool IsReversed)
 {
     /// <summary>The second word of its line.</summary>
     public const string Kind = "removal";
@@ -18,7 +18,7 @@ internal sealed record LoggedRemoval(long SequenceNumber, string Stream, string 
     public string LogLine =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{SequenceNumber} {Kind} {Stream} {Step} {(IsReversed ? Reversed : Taken)}"
+            $"{SequenceNumber} {Kind} {Stream} {RemovalStep} {(IsReversed ? Reversed : Taken)}"
         );
 
     public static LoggedRemoval Of(IRow row) =>

@@ -44,7 +44,7 @@ internal sealed class MaintenanceMetrics : IDisposable
         );
         _meter.CreateObservableGauge<int>(
             "network.backup.missing",
-            () => Backups is { } known ? MeasureFlag(known == BackupState.Missing) : [],
+            () => CurrentBackupState is { } known ? MeasureFlag(known == BackupState.Missing) : [],
             "{flag}",
             "1 if there is no backup, and the operator has not declared that they are made elsewhere."
         );
@@ -72,7 +72,7 @@ internal sealed class MaintenanceMetrics : IDisposable
     public DateTimeOffset? LastBackupStarted { get; set; }
 
     /// <summary>Null until it is known.</summary>
-    public BackupState? Backups { get; set; }
+    public BackupState? CurrentBackupState { get; set; }
 
     /// <summary>The bytes that the disk with the backups lacks.</summary>
     public long BackupShortfallBytes { get; set; }
@@ -106,7 +106,7 @@ internal sealed class MaintenanceMetrics : IDisposable
 
     /// <summary>A time from a wrong clock must not look recent until it has come.</summary>
     private IEnumerable<Measurement<double>> MeasureBackupAge() =>
-        LastBackupStarted is { } last && Backups != BackupState.Elsewhere
+        LastBackupStarted is { } last && CurrentBackupState != BackupState.Elsewhere
             ? [new((_clock.GetUtcNow() - last).Duration().TotalSeconds)]
             : [];
 }

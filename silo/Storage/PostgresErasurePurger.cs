@@ -71,11 +71,11 @@ internal sealed partial class PostgresErasurePurger(
     /// <summary>Writes the tables anew if that is due, and possible now. One call at a time.</summary>
     /// <param name="now">The time, which decides whether it is night.</param>
     /// <returns>False if erased rows may still be in the files.</returns>
-    public async Task<bool> RunIfDue(DateTimeOffset now, CancellationToken cancellation)
+    public async Task<bool> RewriteTablesIfDue(DateTimeOffset now, CancellationToken cancellation)
     {
         try
         {
-            return database is not PostgresDatabase || await RunOnPostgres(now, cancellation);
+            return database is not PostgresDatabase || await RewriteOnPostgresIfDue(now, cancellation);
         }
         catch (Exception error) when (error is StorageException or DbException or StatementFailedException)
         {
@@ -120,15 +120,15 @@ internal sealed partial class PostgresErasurePurger(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await start.Ready.WaitAsync(stoppingToken);
+        await start.WhenReady.WaitAsync(stoppingToken);
         using PeriodicTimer timer = new(between, clock);
         while (database is PostgresDatabase && await timer.WaitForNextTickAsync(stoppingToken))
         {
-            await RunIfDue(clock.GetUtcNow(), stoppingToken);
+            await RewriteTablesIfDue(clock.GetUtcNow(), stoppingToken);
         }
     }
 
-    private async Task<bool> RunOnPostgres(DateTimeOffset now, CancellationToken cancellation)
+    private async Task<bool> RewriteOnPostgresIfDue(DateTimeOffset now, CancellationToken cancellation)
     {
         var isNight = Oslo.TimeOf(now).IsBetween(night.From, night.To);
         if (!isNight)
@@ -157,7 +157,8 @@ internal sealed partial class PostgresErasurePurger(
             return false;
         }
 
-        var files = oldFiles ?? await ErasureProgress.RecordRemovableUpTo(database, horizon.LastErasure);
+        var files = oldFiles
+            ?? await ErasureProgress.RecordErasuresCoveredByRewrite(database, horizon.LastErasureNumber);
         oldFiles = files;
         if (isNight)
         {
@@ -180,7 +181,7 @@ internal sealed partial class PostgresErasurePurger(
         // Before the query: something can be erased meanwhile.
         var isErasedHere = Interlocked.Exchange(ref isErased, false);
         var horizon = await CurrentHorizon(cancellation);
-        var isNew = horizon.LastErasure != afterErasures?.LastErasure;
+        var isNew = horizon.LastErasureNumber != afterErasures?.LastErasureNumber;
         if (isErasedHere || (isNew && (await ErasureProgress.ReadBacklog(database, cancellation)).Waiting > 0))
         {
             afterErasures = horizon;
@@ -339,6 +340,6 @@ internal sealed partial class PostgresErasurePurger(
     }
 
     /// <param name="NextTransactionId">The id of the next transaction.</param>
-    /// <param name="LastErasure">The number of the newest erasure before it.</param>
-    private sealed record ErasureHorizon(string NextTransactionId, long LastErasure);
+    /// <param name="LastErasureNumber">The number of the newest erasure before it.</param>
+    private sealed record ErasureHorizon(string NextTransactionId, long LastErasureNumber);
 }

@@ -23,7 +23,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
     /// <param name="cancellation">Cancels it without any change.</param>
     /// <param name="progress">Is notified of the last event only after the commit.</param>
     /// <returns>1 if it was rebuilt, otherwise 0.</returns>
-    public async Task<int> RunIfDue(CancellationToken cancellation, PreparationProgress? progress = null) =>
+    public async Task<int> RebuildIfDue(CancellationToken cancellation, PreparationProgress? progress = null) =>
         await database.RunInTransaction(IsDue, hasNoTimeLimit: true)
         && await Rebuild(onlyIfDue: true, progress, cancellation) is not null
             ? 1
@@ -58,10 +58,10 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
 
         progress?.OnStep("Rebuilding the read model and the search index.");
         var tables = replays.SelectMany(replay => replay.Tables).Distinct().ToList();
-        SqliteSearchIndex? suspended = null;
+        SqliteSearchIndexSuspension? suspended = null;
         if (database is SqliteDatabase && tables.Contains(SearchDocument.Table))
         {
-            suspended = await SqliteSearchIndex.DropTriggersAndClear(session);
+            suspended = await SqliteSearchIndexSuspension.DropTriggersAndClear(session);
         }
 
         foreach (var table in tables)
@@ -105,7 +105,9 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
             );
 
             // PostgreSQL keeps each version of a feed's counter until the commit, and reads them all at each write.
-            var rows = Increments.MergeByRow([.. found.SelectMany(it => streams.ProjectEvent(it.Stream, it.Event))]);
+            var rows = Increments.MergeIncrementsOfSameRow([
+                .. found.SelectMany(it => streams.ProjectEvent(it.Stream, it.Event)),
+            ]);
             await WriteRows(session, [.. rows.Select(it => it.Statement)]);
             FailurePoint.TriggerIfSelected("rebuild-replayed");
         }
@@ -149,7 +151,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
             }
 
             return replay
-                .RowsForNextEvent(recorded)
+                .ApplyEventAndGetRows(recorded)
                 .Select(row => BatchStatement.ForEventRow(work: 0, row, recorded.Position));
         }
     }

@@ -71,7 +71,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
             return [];
         }
 
-        var query = MatchAmongIdsQuery(match, kind, ids);
+        var query = FilterIdsByMatchQuery(match, kind, ids);
         return await database.Read(query, row => row.Text("id"), cancellation);
     }
 
@@ -79,7 +79,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     /// Looks up each id in a subquery. With <c>IN</c>, a planner without statistics reads all documents of the kind.
     /// As a column, the condition cannot tempt it to read the index of words.
     /// </summary>
-    public Statement MatchAmongIdsQuery(Clause match, ThingKind kind, IReadOnlyCollection<string> ids)
+    public Statement FilterIdsByMatchQuery(Clause match, ThingKind kind, IReadOnlyCollection<string> ids)
     {
         List<object?> values = [kind.LowerCaseName(), .. ids];
         var rows = Enumerable.Range(1, ids.Count).Select(it => FormattableString.Invariant($"(@p{it})"));
@@ -109,7 +109,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         {
             List<object?> values =
             [
-                ToTsQuery(WithoutPhrases(match)),
+                ToTsQuery(WithPhrasesAsWords(match)),
                 low,
                 below,
                 maxCandidates,
@@ -158,15 +158,15 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         };
 
     /// <summary>A clause without phrases that matches at least the same documents.</summary>
-    private static Clause WithoutPhrases(Clause clause) =>
+    private static Clause WithPhrasesAsWords(Clause clause) =>
         clause switch
         {
             Clause.Phrase phrase => new Clause.All([.. phrase.Terms.Select(term => new Clause.Term(term))]),
-            Clause.All all => new Clause.All([.. all.Clauses.Select(WithoutPhrases)]),
-            Clause.Any any => new Clause.Any([.. any.Clauses.Select(WithoutPhrases)]),
+            Clause.All all => new Clause.All([.. all.Clauses.Select(WithPhrasesAsWords)]),
+            Clause.Any any => new Clause.Any([.. any.Clauses.Select(WithPhrasesAsWords)]),
             Clause.Except except => HasPhrase(except.Excluded)
-                ? WithoutPhrases(except.Included)
-                : new Clause.Except(WithoutPhrases(except.Included), except.Excluded),
+                ? WithPhrasesAsWords(except.Included)
+                : new Clause.Except(WithPhrasesAsWords(except.Included), except.Excluded),
             _ => clause,
         };
 

@@ -117,12 +117,12 @@ internal sealed class SearchTermsRebuild(IDatabase database)
     /// <summary>Captions and bylines are stored as JSON, and have terms but no summary.</summary>
     private static (string Terms, string Summary) ComputeTermsAndSummary(string title, string body)
     {
-        if (CaptionTerms.OfStoredText(body) is { } terms)
+        if (CaptionTerms.FromStoredCaptionOrByline(body) is { } terms)
         {
             return (terms, "");
         }
 
-        var text = WrittenText.ToSearchable(title, body);
+        var text = StoredTextFactory.ToSearchable(title, body);
         return (text.SearchIndexTerms, text.Summary);
     }
 
@@ -141,7 +141,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
             }
 
             await session.Execute(
-                $"UPDATE file SET terms = {SearchTerms.OfFileText(next[0].Text)} WHERE id = {next[0].Id}"
+                $"UPDATE file SET terms = {SearchTerms.TermsOfFileText(next[0].Text)} WHERE id = {next[0].Id}"
             );
             last = next[0].Id;
         }

@@ -31,7 +31,7 @@ internal sealed class SqliteErasurePurger(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await start.Ready.WaitAsync(stoppingToken);
+        await start.WhenReady.WaitAsync(stoppingToken);
         RequestPurge();
         while (await purgeRequests.Reader.ReadAsync(stoppingToken))
         {

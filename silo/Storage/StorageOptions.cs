@@ -67,7 +67,7 @@ internal sealed record StorageOptions
     /// Called by everything that needs an existing database. Opening a missing SQLite file would create one.
     /// </summary>
     /// <exception cref="StartRefusedException">There is no SQLite file in the data folder.</exception>
-    public void EnsureDatabaseExists()
+    public void DemandDatabaseExists()
     {
         if (PostgresConnectionString is null && !File.Exists(Path.Combine(DataFolder, DataFiles.Sqlite)))
         {

@@ -78,7 +78,7 @@ internal static class StorageServices
             services.GetRequiredService<TimeProvider>()
         )
         {
-            ShutdownTimeout = services.GetRequiredService<StorageOptions>().ProcessLockTimeout,
+            OtherServersStopTimeout = services.GetRequiredService<StorageOptions>().ProcessLockTimeout,
         };
     }
 }

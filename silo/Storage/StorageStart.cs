@@ -9,7 +9,7 @@ namespace NetworkBackend.Silo.Storage;
 /// <param name="WasEmpty">True if the database was empty.</param>
 internal sealed record StorageStartResult(int SchemaVersion, bool WasEmpty);
 
-/// <summary>Prepares the storage. Everything else waits for <see cref="Ready"/>.</summary>
+/// <summary>Prepares the storage. Everything else waits for <see cref="WhenReady"/>.</summary>
 internal sealed class StorageStart(
     StorageOptions options,
     DatabaseClaim claim,
@@ -25,7 +25,7 @@ internal sealed class StorageStart(
     private readonly TaskCompletionSource ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Completes when the storage is ready.</summary>
-    public Task Ready => ready.Task;
+    public Task WhenReady => ready.Task;
 
     /// <summary>
     /// Opens and locks the database, migrates its schema, reads the journal key, compares the event log with its
@@ -40,7 +40,7 @@ internal sealed class StorageStart(
             var (version, fresh) = await OpenAndMigrate(applied: null, progress, cancellation);
             await restore.BeginEpochOrVerify(cancellation);
             await terms.RunIfDue(cancellation, progress);
-            await rebuild.RunIfDue(cancellation, progress);
+            await rebuild.RebuildIfDue(cancellation, progress);
             await news.DeliverAll(cancellation);
             await joint.RemoveUnsharedUpdates(cancellation);
             ready.TrySetResult();
@@ -55,7 +55,7 @@ internal sealed class StorageStart(
     /// <exception cref="StartRefusedException">
     /// The database cannot be used; the message says why in one sentence.
     /// </exception>
-    public Task<(ImmutableArray<MigrationScript> Applied, bool Rebuilt)> PrepareBeforeStart(
+    public Task<(ImmutableArray<MigrationScript> Applied, bool Rebuilt)> MigrateAndRebuildInAdvance(
         PreparationProgress progress,
         CancellationToken cancellation
     ) =>
@@ -63,9 +63,9 @@ internal sealed class StorageStart(
         {
             List<MigrationScript> applied = [];
             await OpenAndMigrate(applied.Add, progress, cancellation);
-            await restore.CheckBeforePreparation(cancellation);
+            await restore.VerifyUnlessRestoreDeclared(cancellation);
             await terms.RunIfDue(cancellation, progress);
-            var rebuilt = await rebuild.RunIfDue(cancellation, progress) > 0;
+            var rebuilt = await rebuild.RebuildIfDue(cancellation, progress) > 0;
             await news.DeliverAll(cancellation);
             await joint.RemoveUnsharedUpdates(cancellation);
             return (applied.ToImmutableArray(), rebuilt);
@@ -82,7 +82,7 @@ internal sealed class StorageStart(
         await claim.Acquire(cancellation);
         var found = await migrations.ApplyMissing(applied, progress);
         await key.LoadOrCreate();
-        await claim.RegisterAsHolder();
+        await claim.TakeOverAsJournalWriter();
         return found;
     }
 

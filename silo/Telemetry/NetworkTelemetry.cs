@@ -48,10 +48,10 @@ public static class NetworkTelemetry
             .ConfigureResource(it => AddServiceName(it))
             .WithTracing(traces =>
                 traces
-                    .AddSource(Requests, Calls, Diagnostics.Name, "Npgsql", SqliteSpans.Name)
+                    .AddSource(Requests, Calls, Diagnostics.Name, "Npgsql", SqliteTracing.Name)
                     .AddProcessor(new ExceptionMessageFilter())
                     .AddProcessor(new PersonIdFilter())
-                    .AddProcessor(new PollingFilter())
+                    .AddProcessor(new PollingTraceFilter())
                     .AddOtlpExporter(exporter => ConfigureExporter(exporter, settings, "v1/traces"))
             )
             .WithMetrics(metrics =>

@@ -40,7 +40,7 @@ internal static partial class AccessRestrictions
 
     /// <summary>Why not everybody may have seen the whole text; null without a sign of that.</summary>
     /// <param name="text">The stored text, with its reusable blocks.</param>
-    public static string? FindReasonInText(string text)
+    public static string? FindRestrictionInText(string text)
     {
         var block = BlockPattern()
             .Matches(text)
@@ -65,7 +65,7 @@ internal static partial class AccessRestrictions
             .FirstOrDefault(shortcode =>
                 ended.Contains(shortcode)
                     ? RestrictingWordPattern().IsMatch(shortcode) || !IsFormattingShortcode(shortcode)
-                    : HidesRestPattern().IsMatch(shortcode)
+                    : HidingShortcodeNamePattern().IsMatch(shortcode)
             );
         name ??= DisabledPartPattern().Match(text) is { Success: true } disabled ? disabled.Groups["name"].Value : null;
         return name is null ? null : $"not everybody may have seen what is in [{name}]";
@@ -82,7 +82,7 @@ internal static partial class AccessRestrictions
     /// <summary>
     /// The plugin that kept elsewhere who may read the texts of a site; null if there is no sign of one.
     /// </summary>
-    public static string? FindPlugin(IEnumerable<WordPressItem> site) =>
+    public static string? FindRestrictionPlugin(IEnumerable<WordPressItem> site) =>
         (
             from item in site
             where item.Status == "publish"
@@ -129,7 +129,7 @@ internal static partial class AccessRestrictions
 
     /// <summary>Names of shortcodes that hide what follows, without an end.</summary>
     [GeneratedRegex("privat|restrict|protect|paywall|passw|passster|members?[-_]?only", RegexOptions.IgnoreCase)]
-    private static partial Regex HidesRestPattern();
+    private static partial Regex HidingShortcodeNamePattern();
 
     /// <summary>A part that somebody switched off in a page builder, or showed to some only.</summary>
     [GeneratedRegex(

@@ -28,7 +28,7 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
     /// <param name="uploads">Its files.</param>
     /// <param name="left">What stays behind.</param>
     /// <param name="mayStore">False to find only what an earlier import has stored.</param>
-    public async Task<ImmutableArray<AttachedFile>> ImportLinked(
+    public async Task<ImmutableArray<AttachedFile>> ImportLinkedDocuments(
         ImportedText text,
         OrganisationId owner,
         ImportedSite site,
@@ -39,7 +39,9 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
     )
     {
         var taken = ImmutableArray.CreateBuilder<AttachedFile>();
-        var linked = text.Item.Upload is null ? uploads.LinkedIn(text.RenderedText, text.BaseUrl) : [text.Item];
+        var linked = text.Item.Upload is null
+            ? uploads.UploadsLinkedInText(text.RenderedText, text.BaseUrl)
+            : [text.Item];
         foreach (var document in linked.Where(it => !Uploads.IsPicture(it)))
         {
             var against = uploads.RestrictionReason(document)

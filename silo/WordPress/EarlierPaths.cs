@@ -9,12 +9,12 @@ internal sealed partial class EarlierPaths(WordPressExport export)
     private readonly HashSet<string> current = [.. export.Items.Select(CurrentPathOf)];
 
     /// <summary>Those of one item, except where something else has the path now.</summary>
-    public IEnumerable<string> Of(WordPressItem item)
+    public IEnumerable<string> FormerPathsOf(WordPressItem item)
     {
         var path = CurrentPathOf(item);
         var renamed = item
             .OldSlugs.Select(it =>
-                WithSlug(path, OldAddresses.NormalisePath(item.Slug), OldAddresses.NormalisePath(it))
+                WithSlug(path, LegacyUrlRedirects.NormalisePath(item.Slug), LegacyUrlRedirects.NormalisePath(it))
             )
             .Append(path);
         return renamed
@@ -24,7 +24,9 @@ internal sealed partial class EarlierPaths(WordPressExport export)
     }
 
     private static string CurrentPathOf(WordPressItem item) =>
-        Uri.TryCreate(item.Url, UriKind.Absolute, out var link) ? OldAddresses.NormalisePath(link.AbsolutePath) : "";
+        Uri.TryCreate(item.Url, UriKind.Absolute, out var link)
+            ? LegacyUrlRedirects.NormalisePath(link.AbsolutePath)
+            : "";
 
     private static string WithSlug(string path, string slug, string earlier)
     {
@@ -36,9 +38,9 @@ internal sealed partial class EarlierPaths(WordPressExport export)
 
     /// <summary>A path has the year, the year and the month, or the whole date.</summary>
     private static string WithDate(string path, string date) =>
-        DateInPath()
+        DateInPathPattern()
             .Replace(path, it => date.Length < it.Length ? it.Value : date[..it.Length].Replace('-', '/'), count: 1);
 
     [GeneratedRegex("(?<=/)(?:19|20)[0-9]{2}(?:/[0-9]{2}){0,2}(?=/)")]
-    private static partial Regex DateInPath();
+    private static partial Regex DateInPathPattern();
 }

@@ -18,7 +18,13 @@ internal sealed class ImportHistory(IReadModel readModel, IEnumerable<IConcept> 
     {
         var written = concepts.Single(it => it.ResourceType == concept);
         var last = await readModel.Query(
-            TextHistory.SelectEvents("command", written.StreamOf(id), [.. written.EventTypesOfEdits], long.MaxValue, 1),
+            TextHistory.SelectEventsStatement(
+                "command",
+                written.StreamOf(id),
+                [.. written.EventTypesOfEdits],
+                long.MaxValue,
+                1
+            ),
             row => row.TextOrNull("command"),
             cancellation
         );
@@ -34,9 +40,9 @@ internal sealed class ImportHistory(IReadModel readModel, IEnumerable<IConcept> 
 
     /// <summary>True if the post came and was removed after a backup that has been restored.</summary>
     public Task<bool> WasRemovedAfterBackup(OriginalPost post, CancellationToken cancellation) =>
-        posts.WasRemovedBeforeRestore(
+        posts.WasRemovalLostInRestore(
             post,
-            [.. UpdateRemovals.EndingSteps, UpdateRemovals.WithdrawnAtSource],
+            [.. UpdateRemovals.WithdrawalAndDeletionSteps, UpdateRemovals.WithdrawnAtSource],
             cancellation
         );
 
@@ -49,9 +55,9 @@ internal sealed class ImportHistory(IReadModel readModel, IEnumerable<IConcept> 
         CancellationToken cancellation
     )
     {
-        var begin = $"{OldAddresses.NormalisePath(folder)}?p=";
+        var begin = $"{LegacyUrlRedirects.NormalisePath(folder)}?p=";
         var known = await readModel.Query(
-            $"SELECT path, target FROM old_address WHERE host = {OldAddresses.NormaliseHost(host)} AND path LIKE {$"{begin}%"}",
+            $"SELECT path, target FROM old_address WHERE host = {LegacyUrlRedirects.NormaliseHost(host)} AND path LIKE {$"{begin}%"}",
             row => (Path: row.Text("path"), There: row.Text("target")),
             cancellation
         );

@@ -30,7 +30,7 @@ internal sealed record ImportedSite(
     public string Host { get; } = Export.HomeUrl?.IdnHost ?? "";
 
     /// <summary>The plugin that kept elsewhere who may read the texts; null if there is no sign of one.</summary>
-    public string? RestrictionPlugin { get; } = AccessRestrictions.FindPlugin(Export.Items);
+    public string? RestrictionPlugin { get; } = AccessRestrictions.FindRestrictionPlugin(Export.Items);
 
     /// <summary>
     /// A text that only this item has on this server, because ids are unique only within one site. With
@@ -50,7 +50,7 @@ internal sealed record ImportedSite(
     /// The part of a page's URL that it is named after. WordPress allows the same last part below different pages, so
     /// it is the whole path for these.
     /// </summary>
-    public string NamingPathOf(WordPressItem page)
+    public string PathToDerivePageIdFrom(WordPressItem page)
     {
         var isAlone =
             page.ParentId == 0
@@ -64,22 +64,22 @@ internal sealed record ImportedSite(
 
     /// <summary>The centre of a post: the one that a category names, else that of the site.</summary>
     public OrganisationId? OwnerOf(WordPressItem post) =>
-        Centres.FirstOrDefault(it => post.Categories.Any(category => MatchesCategory(it, category)))?.Id
+        Centres.FirstOrDefault(it => post.Categories.Any(category => IsCentreNamedByCategory(it, category)))?.Id
         ?? OwningCentre;
 
     /// <summary>The centre that a category names; null for another category.</summary>
-    public OrganisationId? CentreOf(WordPressTerm category) =>
-        Centres.FirstOrDefault(it => MatchesCategory(it, category))?.Id;
+    public OrganisationId? CentreNamedByCategory(WordPressTerm category) =>
+        Centres.FirstOrDefault(it => IsCentreNamedByCategory(it, category))?.Id;
 
     /// <summary>
     /// The tags of an update: categories that name no centre, and tags. The second part does not fit.
     /// </summary>
-    public (ImmutableArray<string> Taken, ImmutableArray<string> Left) PartitionTags(WordPressItem post)
+    public (ImmutableArray<string> Taken, ImmutableArray<string> Left) SplitTakenAndSkippedTags(WordPressItem post)
     {
         string[] all =
         [
             .. post
-                .Categories.Where(it => CentreOf(it) is null && !IsUncategorised(it))
+                .Categories.Where(it => CentreNamedByCategory(it) is null && !IsUncategorised(it))
                 .Concat(post.Tags)
                 .Select(TagNameOf)
                 .Where(it => it.Length > 0)
@@ -100,7 +100,7 @@ internal sealed record ImportedSite(
     {
         if (ToPlainText(item.TitleHtml) is { Length: > 0 } title)
         {
-            return WrittenText.TruncateTitle(title);
+            return StoredTextFactory.TruncateTitle(title);
         }
 
         if (item.Upload is { } upload)
@@ -108,7 +108,7 @@ internal sealed record ImportedSite(
             return Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(new Uri(upload.Url).AbsolutePath));
         }
 
-        return Titles.ChooseTitle(null, text, isMade: false)
+        return FeedItemTitles.ChooseTitle(null, text, isMade: false)
             ?? string.Create(CultureInfo.InvariantCulture, $"Uten tittel ({item.Id})");
     }
 
@@ -119,9 +119,9 @@ internal sealed record ImportedSite(
             item.Terms.FirstOrDefault(it => it.Taxonomy == "language")?.Slug ?? Export.Language
         );
 
-    public static string ToPlainText(string html) => FeedHeading.FromHtml(html) ?? "";
+    public static string ToPlainText(string html) => FeedTitleText.HtmlToPlainLine(html) ?? "";
 
-    private static bool MatchesCategory(CentreView centre, WordPressTerm category) =>
+    private static bool IsCentreNamedByCategory(CentreView centre, WordPressTerm category) =>
         centre.Id.Value == category.Slug
         || centre.Profile.Name.Equals(WebUtility.HtmlDecode(category.NameHtml), StringComparison.OrdinalIgnoreCase);
 }

@@ -17,7 +17,7 @@ internal static class ListRedirects
         var posts = site.Export.Items.Where(it => it is { Type: "post", Status: "publish" }).ToArray();
         foreach (var category in posts.SelectMany(it => it.Categories).DistinctBy(it => it.Slug))
         {
-            var centre = site.CentreOf(category);
+            var centre = site.CentreNamedByCategory(category);
             var tag =
                 centre is null && !ImportedSite.IsUncategorised(category) ? ImportedSite.TagNameOf(category) : null;
             var to = NewsPath(centre ?? site.OwningCentre, tag);

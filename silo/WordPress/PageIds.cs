@@ -22,9 +22,14 @@ internal static partial class PageIds
     /// </param>
     /// <param name="centre">The centre that it belongs to; null for the whole network.</param>
     /// <param name="digest">A text that only this page has.</param>
-    public static IEnumerable<PageId> Candidates(WordPressItem page, string path, OrganisationId? centre, string digest)
+    public static IEnumerable<PageId> CandidateIdsBestFirst(
+        WordPressItem page,
+        string path,
+        OrganisationId? centre,
+        string digest
+    )
     {
-        path = OldAddresses.NormalisePath(path);
+        path = LegacyUrlRedirects.NormalisePath(path);
         var name =
             $"{(centre is null ? "" : $"{centre}-")}{NonAlphanumericPattern().Replace(path, "-").Trim('-')}".Trim('-');
         string Ended(string end) =>

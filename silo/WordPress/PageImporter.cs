@@ -24,14 +24,14 @@ internal sealed class PageImporter(
     public int AlreadyImportedCount { get; private set; }
 
     /// <summary>Returns where the content of a page is now; null if it could not be taken.</summary>
-    public async Task<string?> Import(ImportedText text, CancellationToken cancellation)
+    public async Task<string?> ImportAndReturnPath(ImportedText text, CancellationToken cancellation)
     {
-        if (text.CleanedText.WithPictureDescriptions(text.Title) is not { Length: > 0 } body)
+        if (text.CleanedText.MarkdownWithAltTexts(text.Title) is not { Length: > 0 } body)
         {
             var instead = site.OwningCentre switch
             {
                 null => "/nyheter",
-                { } centre when text.RenderedText.UnsupportedNames.IsEmpty => $"/nyheter?senter={centre}",
+                { } centre when text.RenderedText.UnsupportedShortcodesAndBlocks.IsEmpty => $"/nyheter?senter={centre}",
                 { } centre => $"/sentre/{centre}",
             };
             left.Add(text, $"it has no text of its own; its URL leads to {instead}");
@@ -59,9 +59,9 @@ internal sealed class PageImporter(
     {
         Refusal? refusal = null;
         foreach (
-            var id in PageIds.Candidates(
+            var id in PageIds.CandidateIdsBestFirst(
                 text.Item,
-                site.NamingPathOf(text.Item),
+                site.PathToDerivePageIdFrom(text.Item),
                 site.OwningCentre,
                 site.UniqueHashOf(text.Item)
             )
@@ -155,7 +155,7 @@ internal sealed class PageImporter(
             {
                 Expected = page.Version,
             };
-            left.AcceptOrReport(
+            left.SucceededOrRecordRefusal(
                 await grains.Page(id).Bring(command, page.Centre ?? site.OwningCentre, wanted, cancellation),
                 text
             );

@@ -31,7 +31,7 @@ internal sealed class PostImporter(
     public int AlreadyImportedCount => known;
 
     /// <summary>Returns where the content of a post is now; null if it could not be taken.</summary>
-    public async Task<string?> Import(ImportedText text, CancellationToken cancellation)
+    public async Task<string?> ImportAndReturnPath(ImportedText text, CancellationToken cancellation)
     {
         if (site.OwnerOf(text.Item) is not { } centre)
         {
@@ -39,7 +39,7 @@ internal sealed class PostImporter(
             return null;
         }
 
-        var (tags, others) = site.PartitionTags(text.Item);
+        var (tags, others) = site.SplitTakenAndSkippedTags(text.Item);
         if (others.Length > 0)
         {
             left.Add(text, $"these tags are too long or too many: {string.Join(", ", others)}");
@@ -59,7 +59,7 @@ internal sealed class PostImporter(
             return null;
         }
 
-        var wrong = await wrongPictures.FindAndRemember(text, updates.FirstOrDefault(), cancellation);
+        var wrong = await wrongPictures.FindAndRememberForReport(text, updates.FirstOrDefault(), cancellation);
         var isOurs = update is null || update.History.CanBeOverwrittenByExport;
         if (kept != id && !isOurs)
         {
@@ -70,7 +70,7 @@ internal sealed class PostImporter(
             return PublicPathOf(kept);
         }
 
-        var takesLead = update?.Writer != PostWriter.Mirror;
+        var takesLead = update?.TextWrittenBy != PostWriter.Mirror;
         var (gallery, figures) = await pictures.ImportForPost(
             text,
             centre,
@@ -81,7 +81,15 @@ internal sealed class PostImporter(
             takesLead,
             cancellation
         );
-        var files = await documents.ImportLinked(text, centre, site, uploads, left, mayStore: isOurs, cancellation);
+        var files = await documents.ImportLinkedDocuments(
+            text,
+            centre,
+            site,
+            uploads,
+            left,
+            mayStore: isOurs,
+            cancellation
+        );
         if (text.Item.Upload is not null && files.IsEmpty)
         {
             return null;
@@ -93,7 +101,7 @@ internal sealed class PostImporter(
                 : [.. (update?.View.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
         var body =
             gallery.Count == 0
-                ? text.CleanedText.WithPictureDescriptions(text.Title)
+                ? text.CleanedText.MarkdownWithAltTexts(text.Title)
                 : text.MarkdownWithoutCaptions(figures);
         var content = new UpdateContent([new(text.Language, text.Title, body)], Topics: [], tags, Networks: [])
         {
@@ -102,7 +110,7 @@ internal sealed class PostImporter(
         if (update is not null)
         {
             Interlocked.Add(ref known, text.Item.Upload is null ? 1 : 0);
-            return isOurs && !await UpdateFromWordPress(update.View, text, content, cancellation)
+            return isOurs && !await SyncFromWordPressAndPublish(update.View, text, content, cancellation)
                 ? null
                 : PublicPathOf(kept);
         }
@@ -112,11 +120,11 @@ internal sealed class PostImporter(
             Files = [.. content.Files.Select(file => file.Id)],
         };
         if (
-            !left.AcceptOrReport(
+            !left.SucceededOrRecordRefusal(
                 await grains.Update(id).Draft(site.CommandFor("draft", text.Item), draft, cancellation),
                 text
             )
-            || !left.AcceptOrReport(
+            || !left.SucceededOrRecordRefusal(
                 await grains.Update(id).Publish(site.CommandFor("publish", text.Item), cancellation),
                 text
             )
@@ -148,7 +156,7 @@ internal sealed class PostImporter(
     private static string PublicPathOf(UpdateId id) => $"/nyheter/{id}";
 
     /// <summary>Brings along what the update lacks of the post, and publishes a draft.</summary>
-    private async Task<bool> UpdateFromWordPress(
+    private async Task<bool> SyncFromWordPressAndPublish(
         UpdateView update,
         ImportedText text,
         UpdateContent content,
@@ -166,7 +174,10 @@ internal sealed class PostImporter(
             Files = [.. content.Files.Select(file => file.Id)],
             Then = Publication.Now,
         };
-        return left.AcceptOrReport(await grains.Update(update.Id).FollowExport(command, change, cancellation), text);
+        return left.SucceededOrRecordRefusal(
+            await grains.Update(update.Id).FollowExport(command, change, cancellation),
+            text
+        );
     }
 
     /// <summary>The id of a post here: as release 0.3.0 derived it, if that has imported this post.</summary>

@@ -46,15 +46,15 @@ internal sealed partial class Shortcodes
     private static readonly string[] buttons = ["button_text", "text", "title", "label"];
 
     /// <summary>The uploads that they show.</summary>
-    public Galleries Galleries { get; } = new();
+    public ShortcodePictures Galleries { get; } = new();
 
     /// <summary>The names of commands that show something else, such as a form, a map or a list.</summary>
-    public SortedSet<string> UnsupportedNames { get; } = new(StringComparer.Ordinal);
+    public SortedSet<string> UnsupportedShortcodeNames { get; } = new(StringComparer.Ordinal);
 
     public string ExpandShortcodes(string text)
     {
         text = HtmlCommentPattern().Replace(text, "");
-        text = RawCodePattern().Replace(text, it => DropUnsupported(it.Groups[1].Value));
+        text = RawCodePattern().Replace(text, it => RecordUnsupportedAndDrop(it.Groups[1].Value));
         text = CaptionedPicturePattern().Replace(text, CaptionToFigureHtml);
         text = WithoutHiddenGalleries(text);
         return ShortcodePattern().Replace(text, RenderShortcode);
@@ -73,10 +73,10 @@ internal sealed partial class Shortcodes
             .Replace(text, command =>
             {
                 var isHidden = IsGallery(command) && !visible.Contains(MarkerOf(command), StringComparison.Ordinal);
-                return isHidden ? DropUnsupported(command.Groups["name"].Value) : command.Value;
+                return isHidden ? RecordUnsupportedAndDrop(command.Groups["name"].Value) : command.Value;
             });
 
-        static bool IsGallery(Match command) => Galleries.IsKnownShortcode(command.Groups["name"].Value);
+        static bool IsGallery(Match command) => ShortcodePictures.IsKnownShortcode(command.Groups["name"].Value);
 
         static string MarkerOf(Match command) => $"shortcode{command.Index}marker";
     }
@@ -114,10 +114,10 @@ internal sealed partial class Shortcodes
             .ToLookup(it => it.Groups["key"].Value.ToLowerInvariant(), it => it.Groups["value"].Value.Trim('"', '\''));
         string? First(IEnumerable<string> keys) =>
             keys.SelectMany(it => values[it]).FirstOrDefault(it => it.Length > 0);
-        var namesUploads = Galleries.RefersToUploads(name, values);
+        var namesUploads = ShortcodePictures.RefersToUploads(name, values);
         if (namesUploads && !Galleries.TryAddShortcode(name, values))
         {
-            DropUnsupported(name);
+            RecordUnsupportedAndDrop(name);
         }
 
         var isLayout =
@@ -130,7 +130,9 @@ internal sealed partial class Shortcodes
                 return $"\n\n<a href=\"{address}\">{First(buttons) ?? address}</a>\n\n";
             }
 
-            return isLayout ? $"\n\n<img src=\"{address}\" alt=\"{First(["alt"])}\">\n\n" : DropUnsupported(name);
+            return isLayout
+                ? $"\n\n<img src=\"{address}\" alt=\"{First(["alt"])}\">\n\n"
+                : RecordUnsupportedAndDrop(name);
         }
 
         if (name is "caption" or "wp_caption")
@@ -143,12 +145,12 @@ internal sealed partial class Shortcodes
             return First(titles) is { } title ? $"\n\n<h3>{title}</h3>\n\n" : "";
         }
 
-        return name is "embed" || namesUploads ? "\n\n" : DropUnsupported(name);
+        return name is "embed" || namesUploads ? "\n\n" : RecordUnsupportedAndDrop(name);
     }
 
-    private string DropUnsupported(string name)
+    private string RecordUnsupportedAndDrop(string name)
     {
-        UnsupportedNames.Add(name);
+        UnsupportedShortcodeNames.Add(name);
         return "";
     }
 

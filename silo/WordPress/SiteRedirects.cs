@@ -28,7 +28,7 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         }
 
         return SaveRedirects(
-            OldAddressesOf(item).Concat(earlier.Of(item)).Select(it => (site.Host, it, there)),
+            OldAddressesOf(item).Concat(earlier.FormerPathsOf(item)).Select(it => (site.Host, it, there)),
             cancellation
         );
     }
@@ -39,7 +39,7 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     /// </summary>
     public async Task RedirectUploads(Uploads uploads, CancellationToken cancellation)
     {
-        foreach (var upload in uploads.All.Concat(uploads.Imported.Select(it => it.Upload)).Distinct())
+        foreach (var upload in uploads.All.Concat(uploads.ImportedWithPaths.Select(it => it.Upload)).Distinct())
         {
             var file = uploads.ImportedPathOf(upload);
             var there = targets.GetValueOrDefault(upload.Id) ?? targets.GetValueOrDefault(upload.ParentId);
@@ -59,18 +59,18 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     /// <summary>
     /// Redirects lists, and the front page of a centre's site, unless the whole network has that host now.
     /// </summary>
-    public Task RedirectLists(Uri? here, CancellationToken cancellation)
+    public Task RedirectListsAndFrontPage(Uri? here, CancellationToken cancellation)
     {
         var isOfNetwork =
             site.OwningCentre is null
-            || OldAddresses.NormaliseHost(here?.IdnHost ?? "") == OldAddresses.NormaliseHost(site.Host);
+            || LegacyUrlRedirects.NormaliseHost(here?.IdnHost ?? "") == LegacyUrlRedirects.NormaliseHost(site.Host);
         (string, string, string)[] front = isOfNetwork
             ? []
             :
             [
                 (
                     site.Host,
-                    site.BasePath.Length > 0 ? site.BasePath : OldAddresses.Front,
+                    site.BasePath.Length > 0 ? site.BasePath : LegacyUrlRedirects.Front,
                     $"/sentre/{site.OwningCentre}"
                 ),
             ];
@@ -87,7 +87,7 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     public async Task<bool> WasRedirectedTo(WordPressItem item, string there, CancellationToken cancellation) =>
         Uri.TryCreate(item.Url, UriKind.Absolute, out var link)
         && await grains.PageQueries.MovedTo(
-            OldAddresses.NormalisePath(link.AbsolutePath),
+            LegacyUrlRedirects.NormalisePath(link.AbsolutePath),
             link.IdnHost,
             isOnlyOfHost: false,
             cancellation
@@ -119,7 +119,7 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
             };
             if (title is not null && types.Contains(type))
             {
-                left.AddStillPublic(
+                left.AddWronglyPublicText(
                     type,
                     text.Min(it => it.Id),
                     title,
@@ -146,9 +146,9 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         Statement[] rows =
         [
             .. addresses
-                .Select(it => it with { From = OldAddresses.NormalisePath(it.From) })
+                .Select(it => it with { From = LegacyUrlRedirects.NormalisePath(it.From) })
                 .Where(it => it.From.Length > 0)
-                .Select(it => OldAddresses.SaveRedirectStatement(it.Host, it.From, it.To)),
+                .Select(it => LegacyUrlRedirects.SaveRedirectStatement(it.Host, it.From, it.To)),
         ];
         if (rows.Length > 0)
         {

@@ -57,7 +57,7 @@ internal sealed class SkippedItems
     public static bool IsSiteSetting(WordPressItem item) => settings.Contains(item.Type);
 
     /// <summary>How many texts are public here, and not there.</summary>
-    public int StillPublicCount => _all.Count(it => it.Place == -1);
+    public int WronglyPublicTextCount => _all.Count(it => it.Place == -1);
 
     /// <summary>How many pictures an earlier import should not have taken.</summary>
     public int WrongPictureCount => _all.Count(it => it.Place == -2);
@@ -80,7 +80,7 @@ internal sealed class SkippedItems
     /// <summary>
     /// Adds a text that is public here, because an earlier import published it, and not there. These are listed first.
     /// </summary>
-    public void AddStillPublic(string type, long id, string title, string why, string there) =>
+    public void AddWronglyPublicText(string type, long id, string title, string why, string there) =>
         _all.Add(
             SortableLine(
                 type,
@@ -95,7 +95,7 @@ internal sealed class SkippedItems
     public void Add(ImportedText text, string why) => Add(text.Item, text.Title, why);
 
     /// <summary>Adds a text that was refused. True if it was not.</summary>
-    public bool AcceptOrReport<T>(Outcome<T> outcome, ImportedText text)
+    public bool SucceededOrRecordRefusal<T>(Outcome<T> outcome, ImportedText text)
     {
         if (!outcome.Succeeded)
         {
@@ -115,8 +115,8 @@ internal sealed class SkippedItems
             {
                 (text.Item.CommentCount > 0, $"its comments are not taken ({text.Item.CommentCount})"),
                 (
-                    !text.RenderedText.UnsupportedNames.IsEmpty,
-                    $"what WordPress and plugins showed in it is not taken: {string.Join(", ", text.RenderedText.UnsupportedNames)}"
+                    !text.RenderedText.UnsupportedShortcodesAndBlocks.IsEmpty,
+                    $"what WordPress and plugins showed in it is not taken: {string.Join(", ", text.RenderedText.UnsupportedShortcodesAndBlocks)}"
                 ),
                 (
                     !text.Item.CustomFieldNames.IsEmpty,
@@ -139,11 +139,11 @@ internal sealed class SkippedItems
     /// Adds all uploads that a page shows or links to, because pages have none, and returns the documents among them.
     /// Those may be taken later.
     /// </summary>
-    public IEnumerable<WordPressItem> AddUploadsOfPage(ImportedText page, Uploads uploads)
+    public IEnumerable<WordPressItem> SkipUploadsAndReturnDocuments(ImportedText page, Uploads uploads)
     {
         WordPressItem[] files =
         [
-            .. uploads.LinkedIn(page.RenderedText, page.BaseUrl).Where(it => !Uploads.IsPicture(it)),
+            .. uploads.UploadsLinkedInText(page.RenderedText, page.BaseUrl).Where(it => !Uploads.IsPicture(it)),
         ];
         foreach (var upload in files.Concat(PostPicture.AllShownInPost(page, uploads).Select(it => it.Upload)))
         {

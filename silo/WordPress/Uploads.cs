@@ -33,7 +33,7 @@ internal sealed partial class Uploads
         var addresses = All.Select(it => it.Upload!.Url).ToArray();
         var home = export.HomeUrl?.AbsoluteUri ?? export.Items.FirstOrDefault()?.Url ?? "";
         _hosts = [.. addresses.Append(home).Select(ComparableHostOf)];
-        _files = [.. addresses.Select(FileNameOf)];
+        _files = [.. addresses.Select(OriginalMonthAndFileName)];
 
         // Before others, so that a file with the same name as an original is found by its own name.
         foreach (var item in All)
@@ -59,7 +59,7 @@ internal sealed partial class Uploads
     public bool HasLocalFolder => _folder is not null;
 
     /// <summary>The imported uploads, each with its path on this site.</summary>
-    public IEnumerable<(WordPressItem Upload, string Target)> Imported => _taken.Values;
+    public IEnumerable<(WordPressItem Upload, string Target)> ImportedWithPaths => _taken.Values;
 
     /// <summary>Remembers where an imported upload is.</summary>
     public void MarkImported(WordPressItem upload, string target) => _taken[upload.Upload!.Url] = (upload, target);
@@ -105,13 +105,13 @@ internal sealed partial class Uploads
 
         // The number alone proves nothing: it comes along when a picture is copied from another site.
         return shown.Select(address =>
-            ids[ComparablePath(address)].Select(Find).FirstOrDefault(it => HasSameFileName(it, address))
+            ids[ComparablePath(address)].Select(Find).FirstOrDefault(it => HasSameOriginalFile(it, address))
             ?? ResolveByUrl(address)
         );
     }
 
     /// <summary>The uploads of the site that a text links to.</summary>
-    public IEnumerable<WordPressItem> LinkedIn(WordPressText text, Uri? at) =>
+    public IEnumerable<WordPressItem> UploadsLinkedInText(WordPressText text, Uri? at) =>
         (
             from link in LinkHrefPattern().Matches(text.Html)
             let address = Uri.TryCreate(at, WebUtility.HtmlDecode(link.Groups[1].Value), out var whole)
@@ -167,7 +167,7 @@ internal sealed partial class Uploads
             return $"not everybody may have seen it ({field})";
         }
 
-        if (MayBeForeign(upload))
+        if (MayBelongToOtherSite(upload))
         {
             return "it may be a file of another website";
         }
@@ -210,7 +210,7 @@ internal sealed partial class Uploads
     /// </summary>
     public static string ComparablePath(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var whole)
-            ? OldAddresses.NormalisePath(
+            ? LegacyUrlRedirects.NormalisePath(
                 JetpackHostPattern().IsMatch(whole.IdnHost)
                     ? FirstPathSegmentPattern().Replace(whole.AbsolutePath, "")
                     : whole.AbsolutePath
@@ -254,15 +254,15 @@ internal sealed partial class Uploads
     private bool IsOnSiteHost(string address) => _hosts.Contains(ComparableHostOf(address));
 
     /// <summary>The uploads folder can have another file of that name. Sites in a network share their host.</summary>
-    private bool MayBeForeign(WordPressItem upload) =>
+    private bool MayBelongToOtherSite(WordPressItem upload) =>
         upload is { Id: 0, Upload.Url: var address }
-        && (!IsOnSiteHost(address) || _files.Contains(FileNameOf(address)));
+        && (!IsOnSiteHost(address) || _files.Contains(OriginalMonthAndFileName(address)));
 
-    private static bool HasSameFileName(WordPressItem? upload, string address) =>
-        upload is not null && FileNameOf(upload.Upload!.Url) == FileNameOf(address);
+    private static bool HasSameOriginalFile(WordPressItem? upload, string address) =>
+        upload is not null && OriginalMonthAndFileName(upload.Upload!.Url) == OriginalMonthAndFileName(address);
 
     /// <summary>The month and name of the original, which stay when a site moves.</summary>
-    private static string FileNameOf(string address)
+    private static string OriginalMonthAndFileName(string address)
     {
         var path = EditedSuffixPattern().Replace(SizeSuffixPattern().Replace(ComparablePath(address), ""), "");
         return MonthAndFilePattern().Match(path) is { Success: true } month ? month.Value : path;
@@ -276,7 +276,7 @@ internal sealed partial class Uploads
         }
 
         var host = JetpackHostPattern().IsMatch(whole.IdnHost) ? whole.AbsolutePath.Split('/')[1] : whole.IdnHost;
-        return OldAddresses
+        return LegacyUrlRedirects
             .NormaliseHost(host)
             .Replace(".files.wordpress.com", ".wordpress.com", StringComparison.Ordinal);
     }

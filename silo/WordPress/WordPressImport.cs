@@ -11,7 +11,7 @@ namespace NetworkBackend.Silo.WordPress;
 /// The centre that owns the pages, and the posts whose categories name no centre; null for the site of the network.
 /// </param>
 /// <param name="ServerUrl">The public URL of this server; null if it is unknown.</param>
-public sealed record WordPressSite(
+public sealed record WordPressImportSource(
     string ExportPath,
     string? UploadsFolder,
     string? OwningCentreId,
@@ -22,20 +22,21 @@ public sealed record WordPressSite(
 /// <param name="ImportedPostCount">The number of posts that were imported now.</param>
 /// <param name="ImportedPageCount">The number of pages that were imported now.</param>
 /// <param name="ImportedPictureCount">The number of pictures that were imported now.</param>
-/// <param name="AlreadyImported">The number of items that had been imported before.</param>
-/// <param name="Skipped">What could not be imported, each thing by name and with the reason.</param>
+/// <param name="AlreadyImportedCount">The number of items that had been imported before.</param>
+/// <param name="SkippedItemLines">What could not be imported, each thing by name and with the reason.</param>
 /// <param name="ImportedDocumentCount">The number of documents that were imported now.</param>
-/// <param name="StillPublicCount">
-/// How many texts an earlier import published that are not public there; the first lines of <paramref name="Skipped"/>.
+/// <param name="WronglyPublicTextCount">
+/// How many texts an earlier import published that are not public there; the first lines of
+/// <paramref name="SkippedItemLines"/>.
 /// </param>
 public sealed record WordPressReport(
     int ImportedPostCount,
     int ImportedPageCount,
     int ImportedPictureCount,
-    int AlreadyImported,
-    ImmutableArray<string> Skipped,
+    int AlreadyImportedCount,
+    ImmutableArray<string> SkippedItemLines,
     int ImportedDocumentCount = 0,
-    int StillPublicCount = 0
+    int WronglyPublicTextCount = 0
 )
 {
     /// <summary>
@@ -72,7 +73,7 @@ internal sealed class WordPressImport(
     /// <param name="cancellation">Interrupts the import; another one continues it.</param>
     /// <exception cref="SiloRefusedException">The file cannot be read, or the owner is not a centre.</exception>
     public async Task<WordPressReport> Run(
-        WordPressSite source,
+        WordPressImportSource source,
         Action<long, long> progress,
         CancellationToken cancellation
     )
@@ -124,7 +125,7 @@ internal sealed class WordPressImport(
         SiteMenus.ReportSkipped(site.Export, left);
         await redirects.ReportDeletedInWordPress(written, left, cancellation);
         await redirects.RedirectUploads(uploads, cancellation);
-        await redirects.RedirectLists(source.ServerUrl, cancellation);
+        await redirects.RedirectListsAndFrontPage(source.ServerUrl, cancellation);
         return new(
             posts.AddedCount,
             pages.AddedCount,
@@ -132,7 +133,7 @@ internal sealed class WordPressImport(
             posts.AlreadyImportedCount + pages.AlreadyImportedCount,
             left.ReportLines(uploads),
             documents.AddedCount,
-            left.StillPublicCount
+            left.WronglyPublicTextCount
         )
         {
             WrongPictureCount = left.WrongPictureCount,
@@ -155,22 +156,29 @@ internal sealed class WordPressImport(
                 }
                 else
                 {
-                    left.AddStillPublic(item.Type, item.Id, text.Title, reason, copy);
+                    left.AddWronglyPublicText(item.Type, item.Id, text.Title, reason, copy);
                 }
             }
-            else if (await (item.Type == "page" ? pages.Import(text, token) : posts.Import(text, token)) is { } there)
+            else if (
+                await (
+                    item.Type == "page"
+                        ? pages.ImportAndReturnPath(text, token)
+                        : posts.ImportAndReturnPath(text, token)
+                ) is
+                { } there
+            )
             {
                 await redirects.RedirectItem(item, there, token);
                 left.AddUnsupportedParts(text, uploads);
                 if (item.Type == "page")
                 {
-                    ofPages.AddRange(left.AddUploadsOfPage(text, uploads));
+                    ofPages.AddRange(left.SkipUploadsAndReturnDocuments(text, uploads));
                 }
             }
         }
     }
 
-    private async Task<ImportedSite> ReadSite(WordPressSite source, CancellationToken cancellation)
+    private async Task<ImportedSite> ReadSite(WordPressImportSource source, CancellationToken cancellation)
     {
         var centres = await grains.CentreQueries.List(
             kind: null,
@@ -217,7 +225,7 @@ internal sealed class WordPressImport(
                     is { } term => $"not everybody may have seen what is in '{term.NameHtml}'",
             _ when site.RestrictionPlugin is { } plugin =>
                 $"{plugin} decided who saw it, and the export does not say who",
-            _ => text.RenderedText.RestrictionReason ?? AccessRestrictions.FindReasonInText(text.Item.Excerpt),
+            _ => text.RenderedText.RestrictionReason ?? AccessRestrictions.FindRestrictionInText(text.Item.Excerpt),
         };
 }
 

@@ -6,14 +6,14 @@ namespace NetworkBackend.Silo.WordPress;
 /// <summary>A stored text as the HTML that visitors saw.</summary>
 /// <param name="PictureIds">The ids of pictures that are shown without an HTML element, in order.</param>
 /// <param name="ShowsAllPictures">True if a gallery shows all pictures that were uploaded for the text.</param>
-/// <param name="UnsupportedNames">
+/// <param name="UnsupportedShortcodesAndBlocks">
 /// The names of shortcodes and blocks whose content is not in the text, such as forms and maps.
 /// </param>
 internal sealed partial record WordPressText(
     string Html,
     ImmutableArray<long> PictureIds,
     bool ShowsAllPictures,
-    ImmutableArray<string> UnsupportedNames
+    ImmutableArray<string> UnsupportedShortcodesAndBlocks
 )
 {
     /// <summary>Reusable blocks can contain others, and also themselves.</summary>
@@ -52,12 +52,12 @@ internal sealed partial record WordPressText(
             html,
             [.. galleries.PictureIds],
             galleries.ShowsAllPictures,
-            [.. shortcodes.UnsupportedNames, .. missing]
+            [.. shortcodes.UnsupportedShortcodeNames, .. missing]
         )
         {
             ExcludedPictureIds = [.. galleries.ExcludedIds],
-            RestrictionReason = WordPress.AccessRestrictions.FindReasonInText(stored)
-                ?? WordPress.AccessRestrictions.FindReasonInText(text),
+            RestrictionReason = WordPress.AccessRestrictions.FindRestrictionInText(stored)
+                ?? WordPress.AccessRestrictions.FindRestrictionInText(text),
         };
     }
 

@@ -16,7 +16,7 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
     /// Returns the wrong pictures of a post, and remembers them and its right ones for <see cref="AddToImportReport"/>.
     /// </summary>
     /// <remarks>Looks at all revisions, so that every import reports a picture until it is erased.</remarks>
-    public async Task<List<PictureId>> FindAndRemember(
+    public async Task<List<PictureId>> FindAndRememberForReport(
         ImportedText post,
         PostCopy? update,
         CancellationToken cancellation

@@ -89,14 +89,14 @@ internal static class LabelledUpdates
         };
         var (id, at, owner) = ($"upd-{number:d20}", start.AddMinutes(number), $"c{number % Centres}");
         var body = $"Alle er velkomne på senteret neste torsdag. Ta med {word}.";
-        var ofText = terms.GetValueOrDefault(word) ?? (terms[word] = SearchTerms.Of("Nytt", body));
+        var ofText = terms.GetValueOrDefault(word) ?? (terms[word] = SearchTerms.TermsOfTitleAndText("Nytt", body));
         string[] all =
         [
-            SearchLabels.KindTerm(ThingKind.Update),
-            SearchLabels.Public,
-            SearchLabels.CentreTerm(new(owner)),
-            SearchLabels.TopicTerm(topic),
-            SearchLabels.TagTerm(tag),
+            SearchLabelTerms.KindTerm(ThingKind.Update),
+            SearchLabelTerms.Public,
+            SearchLabelTerms.CentreTerm(new(owner)),
+            SearchLabelTerms.TopicTerm(topic),
+            SearchLabelTerms.TagTerm(tag),
             ofText,
         ];
         var key = SearchDocument.SortNumberOf(at, ThingKind.Update, id);

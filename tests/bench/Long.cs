@@ -94,7 +94,7 @@ internal static class Long
         await Write(copy, $"ANALYZE {string.Join(", ", tables)}", []);
         FeedEntries without = new(new ReadModel(original));
         FeedEntries analysed = new(new ReadModel(copy));
-        await Compare("the newest", it => it.ReadWindow(large, IFeedGrain.WindowSize, none));
+        await Compare("the newest", it => it.ReadNewestAndPinnedEntries(large, IFeedGrain.WindowSize, none));
         await Compare("a page in the middle", it => it.ListOlderEntries(large, length / 2, Page + 1, none));
 
         PostgresDatabase Open(string connection) =>

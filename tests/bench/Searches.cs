@@ -130,7 +130,7 @@ internal static class Searches
     {
         Random random = new(number);
         var (title, text) = (words.Some(random, 6), words.Some(random, 50));
-        return (title, text, SearchTerms.Of(title, text));
+        return (title, text, SearchTerms.TermsOfTitleAndText(title, text));
     }
 
     private static IEnumerable<Statement> Rows(int i, string title, string text, string terms, bool isSqlite)
@@ -139,7 +139,7 @@ internal static class Searches
         var dated = start.AddMinutes(i);
         var number = SearchDocument.SortNumberOf(dated, ThingKind.Activity, id);
         var labels =
-            $"{SearchLabels.KindTerm(ThingKind.Activity)} {SearchLabels.Public} {SearchLabels.LanguageTerm("nb")}";
+            $"{SearchLabelTerms.KindTerm(ThingKind.Activity)} {SearchLabelTerms.Public} {SearchLabelTerms.LanguageTerm("nb")}";
         var texts = JournalJson.Write(new[] { new SearchDocumentText("nb", null, title, text) });
         var noLabels = JournalJson.Write(new SearchDocumentLabels([], [], []));
         yield return Statement.Of(

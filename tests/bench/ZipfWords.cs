@@ -15,7 +15,7 @@ internal sealed class ZipfWords
     {
         Random random = new(1);
         string[] forms = [.. Lexicon.CanonicalWordsByForm.Keys.Order(StringComparer.Ordinal)];
-        string[] firsts = [.. Lexicon.FirstParts.Order(StringComparer.Ordinal)];
+        string[] firsts = [.. Lexicon.CompoundFirstParts.Order(StringComparer.Ordinal)];
         random.Shuffle(forms);
         _words =
         [

@@ -15,7 +15,7 @@ namespace NetworkBackend.Web.Activities;
 /// <summary>The model of the list of activities.</summary>
 /// <param name="Query">The parsed query string.</param>
 /// <param name="Centres">All centres, for the filter.</param>
-/// <param name="NearPlace">The place that somebody asked for; null without one, or for an unknown one.</param>
+/// <param name="DistancesFromPlace">The place that somebody asked for; null without one, or for an unknown one.</param>
 /// <param name="FilterMonths">The first days of the months in the filter.</param>
 /// <param name="FirstDay">The first day of the list; what began earlier stands under it.</param>
 /// <param name="Occurrences">The activities or their days, in display order.</param>
@@ -24,7 +24,7 @@ namespace NetworkBackend.Web.Activities;
 public sealed record ShownActivities(
     PageQuery Query,
     ImmutableArray<CentreView> Centres,
-    DoorsFromPlace? NearPlace,
+    DoorsFromPlace? DistancesFromPlace,
     ImmutableArray<DateTime> FilterMonths,
     DateOnly FirstDay,
     ImmutableArray<Occurrence> Occurrences,
@@ -35,14 +35,14 @@ public sealed record ShownActivities(
 /// <summary>The model of an activity's page.</summary>
 /// <param name="NextOccurrence">Its next day, or its last one.</param>
 /// <param name="Days">All its days.</param>
-/// <param name="OrganiserHours">The opening statuses of its organisers.</param>
-/// <param name="Offering">The offering of which it is one date.</param>
+/// <param name="OrganiserOpeningStatuses">The opening statuses of its organisers.</param>
+/// <param name="ParentOffering">The offering of which it is one date.</param>
 public sealed record ShownActivity(
     Occurrence NextOccurrence,
     ImmutableArray<Occurrence> Days,
-    ImmutableArray<Door> OrganiserHours,
+    ImmutableArray<Door> OrganiserOpeningStatuses,
     ShownPicture? Picture,
-    OfferingView? Offering
+    OfferingView? ParentOffering
 )
 {
     /// <summary>Its minutes, once the report is published.</summary>
@@ -52,7 +52,7 @@ public sealed record ShownActivity(
     public ImmutableArray<PartView> GroupWork { get; init; } = [];
 
     /// <summary>The news that was made from its report, which has the photos.</summary>
-    public ImmutableArray<UpdateSummary> News { get; init; } = [];
+    public ImmutableArray<UpdateSummary> NewsMadeFromReport { get; init; } = [];
 }
 
 /// <summary>Renders the pages of activities.</summary>
@@ -72,7 +72,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         path switch
         {
             ["aktiviteter"] => RenderList(at, query, cancellation),
-            ["aktiviteter", var activity] when SiteLinks.ExtractId<ActivityId>(activity, "act") is { } id =>
+            ["aktiviteter", var activity] when SiteLinks.ParseTrailingId<ActivityId>(activity, "act") is { } id =>
                 RenderActivity(at, id, cancellation),
             _ => null,
         };
@@ -174,12 +174,12 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             {
                 Minutes = minutes.Value,
                 GroupWork = await grains.Proceedings(id).ReadGroupWork(Caller.Public, cancellation),
-                News = await grains.UpdateQueries.ReadNewsMadeFrom(activity, cancellation),
+                NewsMadeFromReport = await grains.UpdateQueries.ReadNewsMadeFrom(activity, cancellation),
             };
         }
 
         var rendered = await renderer.RenderSitePage<ActivityPage>(at, shown);
-        var page = rendered.ValidUntilStatusChanges(doors.AsSpan());
+        var page = rendered.WithExpiryAtStatusChange(doors.AsSpan());
 
         // Never cached: a fast answer would show that somebody else has just opened the link.
         if (activity.IsUnlisted)

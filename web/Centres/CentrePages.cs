@@ -37,13 +37,17 @@ public sealed record ShownClosedCentre(
 
 /// <summary>The model of the list of centres.</summary>
 /// <param name="TypedPlace">The place that somebody asked for, as typed.</param>
-/// <param name="NearPlace">
+/// <param name="DistancesFromPlace">
 /// The centres' opening statuses, with their distances from there; null without a place, or for an unknown one.
 /// </param>
 /// <param name="OpeningStatuses">
 /// The opening statuses of all centres: nearest first from a place, else open ones first.
 /// </param>
-public sealed record ShownCentres(string? TypedPlace, DoorsFromPlace? NearPlace, ImmutableArray<Door> OpeningStatuses)
+public sealed record ShownCentres(
+    string? TypedPlace,
+    DoorsFromPlace? DistancesFromPlace,
+    ImmutableArray<Door> OpeningStatuses
+)
 {
     /// <summary>True to show the help numbers before the centres.</summary>
     public bool ShowsHelpFirst { get; init; }
@@ -96,7 +100,7 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
         var doors = near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation);
         return (
             await renderer.RenderSitePage<CentresPage>(at, new ShownCentres(query.Place, near, doors))
-        ).ValidUntilStatusChanges(doors.AsSpan());
+        ).WithExpiryAtStatusChange(doors.AsSpan());
     }
 
     private async Task<Outcome<SitePage>> RenderCentre(
@@ -113,7 +117,9 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
 
         if (centre.Value.Closing is not null)
         {
-            var open = OpenCentresOnPages.FirstOpenTelephone(await grains.DoorQueries.Now(at.Now, cancellation));
+            var open = OpenCentresOnPages.TelephoneOfFirstOpenCentre(
+                await grains.DoorQueries.Now(at.Now, cancellation)
+            );
             return await renderer.RenderSitePage<ClosedCentrePage>(
                 at,
                 new ShownClosedCentre(centre.Value, open, await ReadLatestNews(id, cancellation))
@@ -145,7 +151,7 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
             at,
             new ShownCentre(centre.Value, doors, news, await soon, pictures.FirstOrDefault(), await pages)
         );
-        return page.ValidUntilStatusChanges(doors.Door);
+        return page.WithExpiryAtStatusChange(doors.Door);
     }
 
     private async Task<ImmutableArray<FeedEntry>> ReadLatestNews(OrganisationId id, CancellationToken cancellation)

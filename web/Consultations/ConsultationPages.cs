@@ -54,12 +54,12 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         path switch
         {
             ["horingssvar"] => RenderList(at, query, cancellation),
-            ["horingssvar", var hearing] when SiteLinks.ExtractId<ConsultationId>(hearing, "con") is { } id =>
+            ["horingssvar", var hearing] when SiteLinks.ParseTrailingId<ConsultationId>(hearing, "con") is { } id =>
                 RenderConsultation(at, id, cancellation),
             _ => null,
         };
 
-    public bool CanBeLarge(string[] path) => path is ["horingssvar", _];
+    public bool CanPageBeLarge(string[] path) => path is ["horingssvar", _];
 
     public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         SitemapEntry

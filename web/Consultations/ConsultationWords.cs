@@ -72,16 +72,16 @@ internal static class ConsultationWords
         /// <summary>Where the response stands, in one line.</summary>
         public string StatusLine(ListedConsultation consultation, SiteContext at) => consultation switch
         {
-            { Consultation.Profile.Kind: not JointTextKind.Response, Submission: null } => words.DescribeDates(consultation.Consultation, at),
+            { Consultation.Profile.Kind: not JointTextKind.Response, Submission: null } => words.DescribeDeadlineAndHearingTime(consultation.Consultation, at),
             { Consultation.Profile.Kind: not JointTextKind.Response, Submission: { } agreed } =>
-                $"{words.SignatureCountText(agreed, at)}. {words.DescribeDates(consultation.Consultation, at)}",
+                $"{words.SignatureCountText(agreed, at)}. {words.DescribeDeadlineAndHearingTime(consultation.Consultation, at)}",
             { Submission: { IsUnsent: true } made } => $"{words.SignatureCountText(made, at)}. {words.IsReady}",
             { Submission: { } sent } => $"{words.SignatureCountText(sent, at)}. {words.AnsweredAt} {NorwegianDates.FormatDate(sent.SentAt, words, at.Now)}",
-            _ => words.UnsentResponseStatus(consultation.Consultation, at),
+            _ => words.UnsentResponseStatusText(consultation.Consultation, at),
         };
 
         /// <summary>Where a response stands that has not been sent.</summary>
-        public string UnsentResponseStatus(ConsultationView consultation, SiteContext at) => consultation switch
+        public string UnsentResponseStatusText(ConsultationView consultation, SiteContext at) => consultation switch
         {
             { Profile.IsCancelled: true } => words.HearingIsCancelled,
             { State: ConsultationState.Closed } => words.NotAnswered,

@@ -18,7 +18,7 @@ internal static class JointTextWords
 
         public string HearingIsCancelled => words["Høringen er avlyst", "Høyringa er avlyst", "The hearing has been cancelled"];
         public string OpenConsultations => words["Åpne høringer", "Opne høyringar", "Open consultations"];
-        public string OpEdIn(string newspaper) => $"{words["Kronikk i", "Kronikk i", "Op-ed in"]} {newspaper}.";
+        public string OpEdInNewspaperText(string newspaper) => $"{words["Kronikk i", "Kronikk i", "Op-ed in"]} {newspaper}.";
         public string Speaking => words["Har ordet", "Har ordet", "Speaking"];
         public string DeadlineForNotes =>
             words["Frist for skriftlig notat", "Frist for skriftleg notat", "Deadline for written notes"];
@@ -81,7 +81,7 @@ internal static class JointTextWords
         public string DeadlineLabel(JointTextKind kind) => kind == JointTextKind.OralHearing ? words.DeadlineToTakePart : words.Deadline;
 
         /// <summary>The deadline, and the time of an oral hearing, without a final full stop.</summary>
-        public string DescribeDates(ConsultationView text, SiteContext at)
+        public string DescribeDeadlineAndHearingTime(ConsultationView text, SiteContext at)
         {
             var kindName = words.DisplayName(text.Profile.Kind);
             var deadline = NorwegianDates.FormatDeadline(text.Deadline, words, at.Now);

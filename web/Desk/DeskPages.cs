@@ -87,7 +87,7 @@ internal sealed class DeskPages(
             SessionOrganisations = [.. request.BrowserSessions.Select(it => it.Organisation).Distinct()],
             Grains = grains,
             PageUrl = LanguageLinkAddress(page, request.Context),
-            DropsFormFromHistory = page.HasPersonalData,
+            DropsFormFromHistory = page.DropsFormFromHistory,
         };
         request = request with { Context = context };
         if (!HasRequiredRole(page, request) || !HasValidOrganisation(page, request))
@@ -113,10 +113,10 @@ internal sealed class DeskPages(
         request = request with { Context = request.Context with { SubmittedFields = form } };
         if (!page.NeedsRecentSignIn || !request.By.IsOldSession)
         {
-            return await DispatchOnce(page, request, cancellation);
+            return await DispatchMergingDuplicates(page, request, cancellation);
         }
 
-        await unsaved.KeepText(request, cancellation);
+        await unsaved.StoreUnsavedText(request, cancellation);
         return await signIn.AskToConfirmIdentity(page, request, cancellation) with
         {
             StatusCode = StatusCodes.Status401Unauthorized,
@@ -177,7 +177,11 @@ internal sealed class DeskPages(
     /// Handles a form. A duplicate that arrives while the first is being processed, e.g. after a double click, gets the
     /// same response.
     /// </summary>
-    private async Task<DeskResponse> DispatchOnce(DeskPage page, DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> DispatchMergingDuplicates(
+        DeskPage page,
+        DeskRequest request,
+        CancellationToken cancellation
+    )
     {
         if (page.HttpMethodName == "GET")
         {
@@ -213,7 +217,7 @@ internal sealed class DeskPages(
 
     private async Task<DeskResponse> SubmitForm(DeskPage page, DeskRequest request, CancellationToken cancellation)
     {
-        if (page.KeepsNoUnsavedText)
+        if (page.SkipsKeepingUnsavedText)
         {
             return await page.Handler(request, cancellation);
         }
@@ -245,7 +249,7 @@ internal sealed class DeskPages(
 
     private async Task<DeskResponse> KeepTextAndShowFailure(DeskRequest request, CancellationToken cancellation)
     {
-        await unsaved.KeepText(request, cancellation);
+        await unsaved.StoreUnsavedText(request, cancellation);
         return await renderer.RenderDeskPage<NotSavedPage>(request.Context);
     }
 }

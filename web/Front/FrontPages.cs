@@ -11,13 +11,13 @@ namespace NetworkBackend.Web.Front;
 
 /// <summary>The model of the front page. Each item is in it once.</summary>
 /// <param name="CentresToVisit">The centres that people can go to, open ones first.</param>
-/// <param name="Upcoming">What is on today and tomorrow, and the next activities.</param>
+/// <param name="UpcomingOccurrences">What is on today and tomorrow, and the next activities.</param>
 /// <param name="LeadStory">The large story, if there is any news.</param>
 /// <param name="OtherStories">Smaller stories.</param>
 /// <param name="Consultations">What the centres answer together.</param>
-public sealed record ShownFront(
+public sealed record FrontPageModel(
     ImmutableArray<Door> CentresToVisit,
-    ImmutableArray<Occurrence> Upcoming,
+    ImmutableArray<Occurrence> UpcomingOccurrences,
     FeedEntry? LeadStory,
     ImmutableArray<FeedEntry> OtherStories,
     ImmutableArray<ListedConsultation> Consultations
@@ -72,8 +72,8 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
         var signed = await consultations;
         var news = FrontNews.ChooseStories(newest, at, signed.Select(it => it.Submission?.Update).OfType<UpdateId>());
         var toVisit = OpenCentresOnPages.SplitByVisitOrCall(await doors).ToVisit;
-        var days = (await soon).Items.GroupBy(it => it.ListedUnder(at.Today));
-        ShownFront front = new(
+        var days = (await soon).Items.GroupBy(it => it.HeadingDayOrPeriod(at.Today));
+        FrontPageModel front = new(
             toVisit,
             [.. days.Take(DaysShown).SelectMany(it => it)],
             news.Stories.FirstOrDefault(),
@@ -84,6 +84,6 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
             RegionalCentreNews = news.RegionalCentreNews,
         };
         var page = await renderer.RenderSitePage<FrontPage>(at, front);
-        return page.ValidUntilStatusChanges((await doors).AsSpan());
+        return page.WithExpiryAtStatusChange((await doors).AsSpan());
     }
 }

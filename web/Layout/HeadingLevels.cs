@@ -8,7 +8,7 @@ internal static partial class HeadingLevels
     private const int Deepest = 6;
 
     /// <summary>Shifts the headings of sanitised HTML, so that the highest comes directly below this level.</summary>
-    public static string ShiftBelow(int level, string html)
+    public static string ShiftHeadingsBelowLevel(int level, string html)
     {
         var highest = HeadingLevelDigit().Matches(html).Select(LevelOf).DefaultIfEmpty().Min();
         var shift = level + 1 - highest;

@@ -13,7 +13,7 @@ internal interface ISiteSection : ISingleton
     Task<Outcome<SitePage>>? RenderPage(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation);
 
     /// <summary>True if the page at a path can have many megabytes. Few of those are rendered at a time.</summary>
-    bool CanBeLarge(string[] path) => false;
+    bool CanPageBeLarge(string[] path) => false;
 
     /// <summary>The pages that search engines should know.</summary>
     IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>

@@ -27,14 +27,14 @@ internal static class LanguageLinks
     /// <summary>
     /// For people who cannot read the page. It is outside the menu, which they would have to find first.
     /// </summary>
-    public static string HeaderHtml(SiteWords words, Func<SiteWords, string> addressIn)
+    public static string HeaderLinkHtml(SiteWords words, Func<SiteWords, string> addressIn)
     {
         var (other, name) = words.IsEnglish ? (SiteWords.Bokmal, "Norsk") : (SiteWords.English, "English");
         return $"<a class=\"language\" {LinkAttributes(other, addressIn)}>{name}</a>";
     }
 
     /// <summary>A list item for each other language.</summary>
-    public static string FooterHtml(SiteWords words, Func<SiteWords, string> addressIn) =>
+    public static string FooterListItemsHtml(SiteWords words, Func<SiteWords, string> addressIn) =>
         string.Concat(
             from other in SiteWords.All
             where other != words
@@ -42,7 +42,7 @@ internal static class LanguageLinks
         );
 
     /// <summary>The same for the desk, where the list is in the header.</summary>
-    public static string ListItemsHtml(SiteWords words, Func<SiteWords, string> addressIn) =>
+    public static string DeskListItemsHtml(SiteWords words, Func<SiteWords, string> addressIn) =>
         string.Concat(
             from other in SiteWords.All
             where other != words

@@ -14,7 +14,11 @@ internal static class LanguageMarks
     /// <param name="sentence">The whole sentence, as plain text.</param>
     /// <param name="language">The language of the written part; null if it needs no mark.</param>
     /// <param name="written">What people wrote. The first of these that is in the sentence is marked.</param>
-    public static MarkupString MarkUserText(string? sentence, string? language, params IEnumerable<string?> written)
+    public static MarkupString MarkLanguageOfUserText(
+        string? sentence,
+        string? language,
+        params IEnumerable<string?> written
+    )
     {
         var text = sentence ?? "";
         var part = written.FirstOrDefault(it =>

@@ -68,7 +68,7 @@ public static partial class PageFrame
             {HelpBarHtml(words)}<header class="header"><div class="wrap">
             <a class="brand" href="{new SiteLinks(words.Prefix).FrontPagePath}">{logo}{WebUtility.HtmlEncode(name)}</a>
             <nav class="menu" aria-label="{words.Menu}">{menu}</nav>
-            {LanguageLinks.HeaderHtml(words, addressIn)}
+            {LanguageLinks.HeaderLinkHtml(words, addressIn)}
             <details><summary>{words.Menu}</summary>{menu}</details>
             </div></header>
 
@@ -104,7 +104,7 @@ public static partial class PageFrame
                 <li><a href="{links.Accessibility}">{words.Accessibility}</a></li>
                 <li><a href="/feeds.html?lang={words.Language}">{words.GetTheNews}</a></li>
                 <li><a href="{links.ShareOnWebsite}">{words.ShowOnYourSite}</a></li>
-                {LanguageLinks.FooterHtml(words, addressIn)}
+                {LanguageLinks.FooterListItemsHtml(words, addressIn)}
                 <li><a href="{links.EasyToRead}" lang="nb">Lettlest</a></li>
                 <li><a href="{links.SamiLanguagePage}" lang="se" hreflang="se">Davvisámegiella</a></li>
                 <li><a href="{DeskPathFor(words)}" rel="nofollow">{words.ForStaff}</a></li>

@@ -105,7 +105,7 @@ public sealed record PageQuery
             Year = ParseYear(value("ar")),
             Tag = value("merke")?.Trim() is { Length: > 0 and <= 200 } tag ? tag : null,
             Week = ParseWeekStart(value("uke")),
-            Sought = SoughtWords.Parse(value("hva")),
+            Sought = SoughtCategoryWords.Parse(value("hva")),
             IsJoint = value("felles") == "ja",
             IsPast = value("tidligere") == "ja",
             Kind = ParseEnum<MaterialKind>(value("slag")),

@@ -95,21 +95,21 @@ public sealed record SiteContext(SiteWords Words, string PublicOrigin, string Pa
     public string SiteName => NationalNetwork?.Profile.Name ?? Words.SiteName;
 
     /// <summary>Formats names for a line in a list: the first one, and the number of others.</summary>
-    public string AbbreviateNames(ImmutableArray<OrganisationId> all) =>
+    public string FirstNameAndOthersCount(ImmutableArray<OrganisationId> all) =>
         all.Length < 3 ? JoinNames(all) : $"{NameOf(all[0])} {Words.AndOthersLabel(all.Length - 1)}";
 
     /// <summary>Formats a list of names, e.g. "Sagatun, KBT og VÅRRES".</summary>
     public string JoinNames(IEnumerable<OrganisationId> all) => Words.JoinWithAnd([.. all.Select(NameOf)]);
 
     /// <summary>The URL of the same page in a language.</summary>
-    public string AddressInLanguage(SiteWords words) =>
+    public string PageUrlInLanguage(SiteWords words) =>
         $"{SiteLinks.PathInLanguage(words, Words.Prefix + PathWithoutLanguage)}{(FilterQuery.Length > 0 ? $"?{FilterQuery}" : "")}";
 }
 
 /// <summary>The age of the data on a page that is shown while the database or the silos are away.</summary>
-/// <param name="ConfirmedAt">When the data was last known to be current.</param>
+/// <param name="DataLastConfirmedAt">When the data was last known to be current.</param>
 /// <param name="IsStale">True if it no longer says what is open.</param>
-public sealed record SiteOutage(DateTimeOffset ConfirmedAt, bool IsStale);
+public sealed record SiteOutage(DateTimeOffset DataLastConfirmedAt, bool IsStale);
 
 /// <summary>The metadata of a page.</summary>
 /// <param name="Title">The title, as plain text.</param>

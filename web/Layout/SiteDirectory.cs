@@ -26,7 +26,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     private SiteDirectorySnapshot? known;
 
     /// <summary>The last change of any centre, its hours, a member or a network. It takes one statement.</summary>
-    public Task<long> ReadLastChange(CancellationToken cancellation) =>
+    public Task<long> ReadLastChangeNumber(CancellationToken cancellation) =>
         grains.ChangeQueries.LastOf(changes, cancellation);
 
     /// <summary>Returns the context with the current centres, networks and names. Called once per page.</summary>
@@ -56,14 +56,18 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         var today = at.Today;
         var check = VersionCheck.Begin(at.Now);
         var names = Volatile.Read(ref known);
-        if (names is not null && names.ChangeAndDay.Day == today && check?.IsCoveredBy(names.LastVersionCheck) == true)
+        if (
+            names is not null
+            && names.ChangeNumberAndDay.Day == today
+            && check?.IsCoveredBy(names.LastVersionCheck) == true
+        )
         {
             return names;
         }
 
-        var version = (await ReadLastChange(cancellation), today);
+        var version = (await ReadLastChangeNumber(cancellation), today);
         names = Volatile.Read(ref known);
-        if (names is null || names.ChangeAndDay != version)
+        if (names is null || names.ChangeNumberAndDay != version)
         {
             names = await ReadSnapshot(version, cancellation);
         }
@@ -74,13 +78,13 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
 
     private async Task<SiteDirectorySnapshot> ReadSnapshot((long, DateOnly) version, CancellationToken cancellation)
     {
-        var asked = AllPages.ReadAll<CentreView>(
+        var asked = PaginatedLists.ReadAll<CentreView>(
             (last, limit) => grains.CentreQueries.ListShown(last?.Id.Value, limit, cancellation)
         );
-        var members = AllPages.ReadAll<MemberView>(
+        var members = PaginatedLists.ReadAll<MemberView>(
             (last, limit) => grains.MemberQueries.List(null, last?.Id.Value, limit, cancellation)
         );
-        var networks = AllPages.ReadAll<NetworkView>(
+        var networks = PaginatedLists.ReadAll<NetworkView>(
             (last, limit) => grains.NetworkQueries.List(last?.Id.Value, limit, cancellation)
         );
         var centres = await asked;
@@ -126,7 +130,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     }
 
     private sealed record SiteDirectorySnapshot(
-        (long Change, DateOnly Day) ChangeAndDay,
+        (long Change, DateOnly Day) ChangeNumberAndDay,
         ImmutableArray<CentreView> Centres,
         ImmutableArray<CentreView> ClosedCentres,
         ImmutableArray<NetworkView> Networks,

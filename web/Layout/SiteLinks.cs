@@ -94,7 +94,7 @@ public sealed record SiteLinks(string LanguagePrefix)
     /// <summary>
     /// Keeps the reader's language in an address that staff typed, if it is that of a list or of one of its pages.
     /// </summary>
-    public string WithLanguagePrefix(string address)
+    public string LocaliseKnownSitePath(string address)
     {
         string[] lists =
         [
@@ -122,7 +122,7 @@ public sealed record SiteLinks(string LanguagePrefix)
     public string FeedPathOf(FeedId feed) => $"/feeds/{feed}.rss{LanguageQueryString}";
 
     /// <summary>Returns the id at the end of a path segment; null if there is none.</summary>
-    public static TId? ExtractId<TId>(string part, string prefix)
+    public static TId? ParseTrailingId<TId>(string part, string prefix)
         where TId : struct, IId<TId>
     {
         var at = part.LastIndexOf($"{prefix}-", StringComparison.Ordinal);

@@ -7,7 +7,7 @@ internal static class TelephoneNumber
     /// Converts a number for a <c>tel:</c> link. Norwegian numbers get the country code, so that they also work from
     /// abroad.
     /// </summary>
-    public static string ToDiallable(string telephone) => Html.DialledNumber.Extract(telephone);
+    public static string ToDiallable(string telephone) => Html.DialledNumber.ExtractFirstNumber(telephone);
 
     /// <summary>Returns whether a number can get text messages: Norwegian mobile numbers begin with 4 or 9.</summary>
     public static bool IsMobile(string telephone) => ToDiallable(telephone) is ['+', '4', '7', '4' or '9', ..];

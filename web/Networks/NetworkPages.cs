@@ -11,17 +11,17 @@ namespace NetworkBackend.Web.Networks;
 /// <param name="Members">Its members, coordinators first. After its last day, all that ever took part.</param>
 /// <param name="NewestItems">Its newest items.</param>
 /// <param name="Responses">Its joint responses, newest first.</param>
-/// <param name="RecordedParticipants">The others that take part, according to a coordinator.</param>
+/// <param name="CoordinatorReportedParticipants">The others that take part, according to a coordinator.</param>
 /// <param name="PastActivities">Its newest activities that are over. After its last day, all of them.</param>
-/// <param name="FinalFigures">Its figures; null while it is open.</param>
+/// <param name="FiguresAfterClosing">Its figures; null while it is open.</param>
 public sealed record ShownNetwork(
     NetworkView Network,
     ImmutableArray<Participant> Members,
     NewestPublicItems NewestItems,
     ImmutableArray<SubmittedResponse> Responses,
-    ImmutableArray<Participant> RecordedParticipants,
+    ImmutableArray<Participant> CoordinatorReportedParticipants,
     ImmutableArray<ActivityView> PastActivities,
-    NetworkFigures? FinalFigures
+    NetworkFigures? FiguresAfterClosing
 );
 
 /// <summary>The model of a member organisation's page, with its active memberships.</summary>
@@ -85,7 +85,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
         }
 
         var isClosed = network.Value.IsClosed;
-        var participants = await AllPages.ReadAll<Participant>(
+        var participants = await PaginatedLists.ReadAll<Participant>(
             (last, limit) => grains.NetworkQueries.Participants(id, last?.Organisation.Value, limit, cancellation)
         );
         var members = participants
@@ -93,7 +93,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
             .OrderBy(it => it.Role != MembershipView.Coordinator)
             .ThenBy(it => it.Name, NorwegianOrder.NameComparer);
         var items = await NewestPublicItems.Load(FeedId.OfNetwork(id), grains, at, cancellation);
-        var responses = await AllPages.ReadAll<SubmittedResponse>(
+        var responses = await PaginatedLists.ReadAll<SubmittedResponse>(
             (last, limit) =>
                 grains.ConsultationQueries.Submitted(
                     new Selection { Networks = [id] },
@@ -127,7 +127,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
     )
     {
         ActivityFilter filter = new(Centre: null, id, Kind: null, State: null, From: null, To: null);
-        return AllPages.ReadAll<ActivityView>(
+        return PaginatedLists.ReadAll<ActivityView>(
             (last, limit) =>
                 grains.ActivityQueries.List(
                     Caller.Public,

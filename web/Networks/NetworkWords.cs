@@ -15,11 +15,11 @@ internal static class NetworkWords
         public string Members => words["Hvem er med", "Kven er med", "Members"];
         public string ClosedNetwork => words[
             "Nettverket er avsluttet.", "Nettverket er avslutta.", "The network has ended."];
-        public string ShowAllOf(int count) => words[$"Vis alle {count}", $"Vis alle {count}", $"Show all {count}"];
+        public string ShowAllLabel(int count) => words[$"Vis alle {count}", $"Vis alle {count}", $"Show all {count}"];
         public string FormerMembers => words["Hvem var med", "Kven var med", "Former members"];
         public string AccordingToCoordinator => words[
             "Med ifølge koordinatoren", "Med ifølgje koordinatoren", "Taking part according to the coordinator"];
-        public string TotalAndRecorded(int all, int recorded) => words[
+        public string DescribeTotalAndRecorded(int all, int recorded) => words[
             $"{all}, av dem {recorded} ifølge koordinatoren",
             $"{all}, av dei {recorded} ifølgje koordinatoren",
             $"{all}, of which {recorded} according to the coordinator"];

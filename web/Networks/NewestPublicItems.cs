@@ -8,12 +8,12 @@ namespace NetworkBackend.Web.Networks;
 
 /// <summary>The newest public items of a network or a member organisation.</summary>
 /// <param name="Feed">Its feed, which says whose they are.</param>
-/// <param name="Upcoming">The next date of each activity and offering.</param>
+/// <param name="UpcomingOccurrences">The next date of each activity and offering.</param>
 /// <param name="News">Updates, without those that the page shows in another way.</param>
 /// <param name="Materials">Reports, guides and films.</param>
 public sealed record NewestPublicItems(
     FeedId Feed,
-    ImmutableArray<Occurrence> Upcoming,
+    ImmutableArray<Occurrence> UpcomingOccurrences,
     ImmutableArray<FeedEntry> News,
     ImmutableArray<UpdateSummary> Materials
 )

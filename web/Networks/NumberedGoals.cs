@@ -7,7 +7,7 @@ internal static class NumberedGoals
 {
     /// <summary>A first line such as "Vi skal:", which is no goal; null if there is none.</summary>
     public static string? FindIntroductionLine(ImmutableArray<string> lines) =>
-        lines is [[.., ':'] first, _, ..] && TextAfterLabel(first, 1) is null ? first : null;
+        lines is [[.., ':'] first, _, ..] && TextAfterListMarker(first, 1) is null ? first : null;
 
     /// <summary>Only labels that every goal has are left out, because a goal may begin with "1. linje".</summary>
     public static ImmutableArray<string> WithoutNumbersOrBullets(ImmutableArray<string> lines)
@@ -15,12 +15,12 @@ internal static class NumberedGoals
         var goals = FindIntroductionLine(lines) is null ? lines : lines[1..];
         ImmutableArray<string> texts =
         [
-            .. goals.Select((goal, index) => TextAfterLabel(goal, index + 1)).OfType<string>(),
+            .. goals.Select((goal, index) => TextAfterListMarker(goal, index + 1)).OfType<string>(),
         ];
         return goals.Length > 1 && texts.Length == goals.Length ? texts : goals;
     }
 
-    private static string? TextAfterLabel(string goal, int number)
+    private static string? TextAfterListMarker(string goal, int number)
     {
         var letter = (char)('a' + number - 1);
         string[] labels = [$"{number}.", $"{number})", $"{letter}.", $"{letter})"];

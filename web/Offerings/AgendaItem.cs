@@ -42,7 +42,7 @@ public sealed record AgendaItem(string Title, string PracticalDetails, string Pa
     }
 
     /// <summary>A link to what is on elsewhere, because an empty feed looks like an error.</summary>
-    public static AgendaItem LinkToOtherEvents(SiteContext at) =>
+    public static AgendaItem EmptyFeedPlaceholder(SiteContext at) =>
         new(at.Words.WhatIsOnElsewhere, "", at.Links.Offerings, at.Links.Offerings);
 
     private static string FormatStartAndEnd(Occurrence occurrence, SiteContext at)
@@ -67,6 +67,6 @@ internal static class AgendaItemWords
             words["Se hva som skjer på sentrene", "Sjå kva som skjer på sentera", "See what’s on at the centres"];
 
         /// <summary>The title of the feed.</summary>
-        public string WhatHappensNext => words["Hva skjer", "Kva skjer", "What’s on"];
+        public string AgendaFeedTitle => words["Hva skjer", "Kva skjer", "What’s on"];
     }
 }

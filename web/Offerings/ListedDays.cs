@@ -12,12 +12,12 @@ internal static class ListedDays
     /// <summary>
     /// Its day or, if it has no exact time, its period. What began earlier stands under the first day.
     /// </summary>
-    public static (DateOnly? Day, string Period) ListedUnder(this Occurrence occurrence, DateOnly firstDay) =>
+    public static (DateOnly? Day, string Period) HeadingDayOrPeriod(this Occurrence occurrence, DateOnly firstDay) =>
         occurrence.Precision == TimePrecision.Exact
-            ? (occurrence.DayFrom(firstDay), "")
+            ? (occurrence.DayClampedToFirst(firstDay), "")
             : (null, occurrence.Activity!.Period ?? "");
 
-    public static DateOnly DayFrom(this Occurrence occurrence, DateOnly firstDay) =>
+    public static DateOnly DayClampedToFirst(this Occurrence occurrence, DateOnly firstDay) =>
         occurrence.Day < firstDay ? firstDay : occurrence.Day;
 
     /// <summary>
@@ -26,12 +26,19 @@ internal static class ListedDays
     /// </summary>
     /// <param name="week">At most seven days, so that a weekday names one date.</param>
     /// <param name="firstDay">The first of these days.</param>
-    public static ILookup<string, Occurrence> RepeatsIn(IEnumerable<Occurrence> week, DateOnly firstDay)
+    public static ILookup<string, Occurrence> DailyRepeatsByFirstId(IEnumerable<Occurrence> week, DateOnly firstDay)
     {
         var alike = week.Where(it => it is { Activity: null, State: OccurrenceState.On, Reason: null })
             .Where(it => it.Day >= firstDay)
             .GroupBy(it =>
-                (it.Offering!.Id, ClockOf(it.Starts), ClockOf(it.Ends), it.Place.Venue, it.Place.Address, it.Way)
+                (
+                    it.Offering!.Id,
+                    LocalTimeOfDay(it.Starts),
+                    LocalTimeOfDay(it.Ends),
+                    it.Place.Venue,
+                    it.Place.Address,
+                    it.Way
+                )
             );
         return alike
             .Where(dates => dates.Count() >= DailyFrom)
@@ -39,5 +46,5 @@ internal static class ListedDays
             .ToLookup(it => it.FirstId, it => it.Later);
     }
 
-    private static TimeSpan ClockOf(DateTimeOffset instant) => NorwegianDates.ToLocal(instant).TimeOfDay;
+    private static TimeSpan LocalTimeOfDay(DateTimeOffset instant) => NorwegianDates.ToLocal(instant).TimeOfDay;
 }

@@ -10,13 +10,13 @@ namespace NetworkBackend.Web.Offerings;
 
 /// <summary>The model of the page with what is on during a week.</summary>
 /// <param name="Query">The parsed query string.</param>
-/// <param name="Days">The days of the week.</param>
+/// <param name="WeekSelection">The days of the week.</param>
 /// <param name="NearPlace">The place that somebody asked for; null without one, or for an unknown one.</param>
 /// <param name="Agenda">What is on, as far as it has room on this page.</param>
 /// <param name="CentresToVisit">Where people can go instead, if nothing is on; nearest or open ones first.</param>
 public sealed record ShownWeek(
     PageQuery Query,
-    AgendaSelection Days,
+    AgendaSelection WeekSelection,
     DoorsFromPlace? NearPlace,
     AgendaPage Agenda,
     ImmutableArray<Door> CentresToVisit
@@ -61,12 +61,8 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         path switch
         {
             ["tilbud"] => RenderWeek(at, query, cancellation),
-            ["tilbud", var offering] when SiteLinks.ExtractId<OfferingId>(offering, "off") is { } id => RenderOffering(
-                at,
-                id,
-                query,
-                cancellation
-            ),
+            ["tilbud", var offering] when SiteLinks.ParseTrailingId<OfferingId>(offering, "off") is { } id =>
+                RenderOffering(at, id, query, cancellation),
             _ => null,
         };
 
@@ -112,7 +108,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         {
             CentresOpenWithoutProgramme = await LoadCentresOpenWithoutProgramme(week, at.Now, cancellation),
         };
-        return (await renderer.RenderSitePage<WeekPage>(at, week)).ValidUntilStatusChanges(doors.AsSpan());
+        return (await renderer.RenderSitePage<WeekPage>(at, week)).WithExpiryAtStatusChange(doors.AsSpan());
     }
 
     private async Task<ImmutableArray<OpenHouse>> LoadCentresOpenWithoutProgramme(
@@ -123,7 +119,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
     {
         var onPage = Enumerable
             .Range(0, DaysOfWeek)
-            .Select(week.Days.From.AddDays)
+            .Select(week.WeekSelection.From.AddDays)
             .Where(it => week.Agenda.Next is null || it <= week.Agenda.Items[^1].Day);
         ImmutableArray<DateOnly> empty =
         [
@@ -134,7 +130,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             return [];
         }
 
-        var centres = week.Days.Centres;
+        var centres = week.WeekSelection.Centres;
         if (centres.IsEmpty)
         {
             var near = week.NearPlace?.Doors.Where(it => it.Distance <= PlaceLocator.Reach);
@@ -178,7 +174,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             (await withSeats).Items,
             doors.FirstOrDefault()
         );
-        return (await renderer.RenderSitePage<OfferingPage>(at, shown)).ValidUntilStatusChanges(doors.AsSpan());
+        return (await renderer.RenderSitePage<OfferingPage>(at, shown)).WithExpiryAtStatusChange(doors.AsSpan());
     }
 
     /// <summary>If all of them are cancelled, the date on which it begins again follows.</summary>

@@ -86,7 +86,7 @@ internal static class OfferingWords
         public string RingBefore => words["Ring først", "Ring først", "Call first"];
 
         /// <summary>Says how people come, e.g. "Ring først".</summary>
-        public string HowToCome(OfferingView offering, DateOnly today) => offering switch
+        public string DescribeHowToAttend(OfferingView offering, DateOnly today) => offering switch
         {
             { State: OfferingState.Paused } => words.TakesABreak,
             { IsHouseDeclined: true } => words.RingBefore,
@@ -142,7 +142,7 @@ internal static class OfferingWords
         /// Says between which days something returns, e.g. "Fra 11. januar til og med 31. mai"; empty if it already
         /// does, and always will.
         /// </summary>
-        public string DescribeSeason(WeeklyTimes times, DateOnly today) => NorwegianDates.Capitalise(string.Join(" ", new[]
+        public string DescribeValidityPeriod(WeeklyTimes times, DateOnly today) => NorwegianDates.Capitalise(string.Join(" ", new[]
         {
             times.From is { } from && from > today ? $"{words["fra", "frå", "from"]} {NorwegianDates.FormatDateRange(from, from, words, today)}" : null,
             times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {NorwegianDates.FormatDateRange(until, until, words, today)}" : null,

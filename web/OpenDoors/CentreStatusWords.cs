@@ -98,7 +98,7 @@ internal static class CentreStatusWords
         /// Says the announced days that differ from other weeks, e.g. "24.–26. desember: Stengt". Neighbours that say
         /// the same are one.
         /// </summary>
-        public ImmutableArray<string> DescribeExceptions(ImmutableArray<DoorDay> days, DateOnly? today = null)
+        public ImmutableArray<string> DescribeExceptionDays(ImmutableArray<DoorDay> days, DateOnly? today = null)
         {
             var lines = ImmutableArray.CreateBuilder<string>();
             for (var first = 0; first < days.Length;)

@@ -10,7 +10,7 @@ internal static class OpenCentresOnPages
     /// <summary>
     /// Sets until when a page is valid: until the first of the centres on it changes its opening status.
     /// </summary>
-    public static SitePage ValidUntilStatusChanges(this SitePage page, params ReadOnlySpan<Door> doors)
+    public static SitePage WithExpiryAtStatusChange(this SitePage page, params ReadOnlySpan<Door> doors)
     {
         var until = page.ValidUntil;
         foreach (var door in doors)
@@ -38,17 +38,17 @@ internal static class OpenCentresOnPages
         DoorsFromPlace? near,
         CancellationToken cancellation
     ) =>
-        MightBeSeekingHelp(typed, near)
+        IsMoreThanPlaceName(typed, near)
         && !(await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation)).IsEmpty
             ? new(null, $"{at.Links.Search}?q={Uri.EscapeDataString(typed)}")
             : null;
 
     /// <summary>True if a text is not just the name of a place.</summary>
-    public static bool MightBeSeekingHelp([NotNullWhen(true)] string? typed, DoorsFromPlace? near) =>
+    public static bool IsMoreThanPlaceName([NotNullWhen(true)] string? typed, DoorsFromPlace? near) =>
         typed is not null && (near is null or { IsGuess: true } || LooksLikeSentence(typed));
 
     /// <summary>The first centre that is open and has a telephone; null if there is none.</summary>
-    public static OtherTelephone? FirstOpenTelephone(ImmutableArray<Door> doors) =>
+    public static OtherTelephone? TelephoneOfFirstOpenCentre(ImmutableArray<Door> doors) =>
         doors.FirstOrDefault(it => it.State == DoorState.Open && it.Telephone is not null)
             is { Telephone: { } number } open
             ? new(open.Centre, number)

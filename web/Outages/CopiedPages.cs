@@ -8,7 +8,7 @@ using NetworkBackend.Web.OpenDoors;
 namespace NetworkBackend.Web.Outages;
 
 /// <summary>The pages that say where to go.</summary>
-internal enum CopiedPageKind
+internal enum OutagePageKind
 {
     Front,
     Centres,
@@ -23,12 +23,12 @@ internal enum CopiedPageKind
 internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
 {
     /// <summary>The kind of page at a path with its language prefix; null if the copy cannot show it.</summary>
-    public static CopiedPageKind? PageKindAtPath(OpeningHoursSnapshot copy, string path) =>
+    public static OutagePageKind? PageKindAtPath(OpeningHoursSnapshot copy, string path) =>
         Site.SplitLanguagePrefix(path).Path switch
         {
-            "/" => CopiedPageKind.Front,
-            "/sentre" => CopiedPageKind.Centres,
-            var other => FindCentreByPath(copy, other) is null ? null : CopiedPageKind.Centre,
+            "/" => OutagePageKind.Front,
+            "/sentre" => OutagePageKind.Centres,
+            var other => FindCentreByPath(copy, other) is null ? null : OutagePageKind.Centre,
         };
 
     /// <summary>Renders a page that has a <see cref="PageKindAtPath"/>.</summary>
@@ -49,7 +49,7 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
         SiteContext at = new(words, host, here, now)
         {
             FilterQuery = query.Chosen,
-            Outage = new(copy.ConfirmedAt, copy.IsStale(now)),
+            Outage = new(copy.ConfirmedAt, copy.IsTooOldToTrust(now)),
             IsSandbox = known.IsSandbox,
             OrganisationNames = known.OrganisationNames,
             Centres = known.Centres,
@@ -58,17 +58,17 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
         };
         return PageKindAtPath(copy, path) switch
         {
-            CopiedPageKind.Front => renderer.RenderSitePage<FrontPage>(
+            OutagePageKind.Front => renderer.RenderSitePage<FrontPage>(
                 at,
-                new ShownFront(
+                new FrontPageModel(
                     OpenCentresOnPages.SplitByVisitOrCall(copy.CentreStatusesAt(now)).ToVisit,
-                    Upcoming: [],
+                    UpcomingOccurrences: [],
                     LeadStory: null,
                     OtherStories: [],
                     Consultations: []
                 )
             ),
-            CopiedPageKind.Centres => RenderCentreList(copy, at, query.Place),
+            OutagePageKind.Centres => RenderCentreList(copy, at, query.Place),
             _ => RenderCentre(copy, at, FindCentreByPath(copy, here)!),
         };
     }
@@ -88,7 +88,7 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
             at,
             new ShownCentres(place, near, near?.Doors ?? copy.CentreStatusesAt(at.Now))
             {
-                ShowsHelpFirst = OpenCentresOnPages.MightBeSeekingHelp(place, near),
+                ShowsHelpFirst = OpenCentresOnPages.IsMoreThanPlaceName(place, near),
             }
         );
     }
@@ -101,7 +101,7 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
                 at,
                 new ShownClosedCentre(
                     centre,
-                    OpenCentresOnPages.FirstOpenTelephone(copy.CentreStatusesAt(at.Now)),
+                    OpenCentresOnPages.TelephoneOfFirstOpenCentre(copy.CentreStatusesAt(at.Now)),
                     LatestNews: []
                 )
             );

@@ -27,12 +27,12 @@ namespace NetworkBackend.Web.Outages;
 /// </remarks>
 /// <param name="ContextWithNames">A context with the names of centres and networks.</param>
 /// <param name="OpeningForecast">The doors.</param>
-/// <param name="LastChange">It includes all changes of them up to this one.</param>
+/// <param name="LastChangeNumber">It includes all changes of them up to this one.</param>
 /// <param name="ConfirmedAt">When the database last said that nothing had changed.</param>
 internal sealed record OpeningHoursSnapshot(
     SiteContext ContextWithNames,
     DoorForecast OpeningForecast,
-    long LastChange,
+    long LastChangeNumber,
     DateTimeOffset ConfirmedAt
 )
 {
@@ -42,25 +42,25 @@ internal sealed record OpeningHoursSnapshot(
         OpeningForecast.Centres.ToFrozenDictionary(it => it.Centre);
 
     /// <summary>True if it need not be read again, given the database's last change.</summary>
-    public bool IsCurrent(long change, DateTimeOffset now) =>
-        change == LastChange
+    public bool IsUpToDateWithDatabase(long change, DateTimeOffset now) =>
+        change == LastChangeNumber
         && now >= OpeningForecast.Moments[0].From
         && now - OpeningForecast.Moments[0].From < DoorForecast.RenewedAfter;
 
     /// <summary>True if it no longer says what is open.</summary>
-    public bool IsStale(DateTimeOffset now) =>
+    public bool IsTooOldToTrust(DateTimeOffset now) =>
         now - ConfirmedAt >= DoorForecast.TrustedFor || now >= OpeningForecast.Until;
 
     /// <summary>The opening status of all centres, open ones first.</summary>
     public ImmutableArray<Door> CentreStatusesAt(DateTimeOffset now) =>
-        IsStale(now)
+        IsTooOldToTrust(now)
             ? OpeningForecast.InDoubt
             : OpeningForecast.Moments.LastOrDefault(it => it.From <= now, OpeningForecast.Moments[0]).Doors;
 
     /// <summary>The centres as seen from a place; null if the text is no place in Norway.</summary>
     public DoorsFromPlace? CentresNear(string place, DateTimeOffset now) =>
         PlaceLocator.FindSoughtPlace(place) is { } sought
-            ? sought.WithCentres(
+            ? sought.ToNearestCentresResult(
                 NearestCentres.SortByDistanceFrom(
                     sought.Place,
                     CentreStatusesAt(now).Select(it => (it, CoordinatesOf(centres[it.Centre])))

@@ -74,12 +74,12 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
         SitemapEntry
             .ReadAll<PageView>(
                 (last, most) => grains.PageQueries.List(last?.Id.Value, most, cancellation),
-                it => IsOfClosedCentre(at, it.Centre) ? null : new(it.Id.Path, it.Changed)
+                it => IsOwnedByClosedCentre(at, it.Centre) ? null : new(it.Id.Path, it.Changed)
             )
             .Concat(PageId.Fixed.Select(it => new SitemapEntry(it.Path)).ToAsyncEnumerable())
             .DistinctBy(it => it.PagePath);
 
-    internal static bool IsOfClosedCentre(SiteContext at, OrganisationId? owner) =>
+    internal static bool IsOwnedByClosedCentre(SiteContext at, OrganisationId? owner) =>
         at.ClosedCentres.Any(it => it.Id == owner);
 
     /// <summary>Returns the default text of a fixed page; null for others.</summary>

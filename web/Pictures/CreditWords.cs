@@ -12,8 +12,8 @@ public static partial class CreditWords
 
     public static string BylineOf(this SiteWords words, string writer) => AddLabelIfMissing(words["Tekst", "Tekst", "Text"], writer);
 
-    private static string AddLabelIfMissing(string label, string name) => ExistingLabel().IsMatch(name) ? name : $"{label}: {name}";
+    private static string AddLabelIfMissing(string label, string name) => ExistingLabelPattern().IsMatch(name) ? name : $"{label}: {name}";
 
     [GeneratedRegex(@":(?!//)|^©|^(av|by|foto|fotograf|photo|tekst|text|skrevet|skrive|written) ", RegexOptions.IgnoreCase)]
-    private static partial Regex ExistingLabel();
+    private static partial Regex ExistingLabelPattern();
 }

@@ -15,7 +15,7 @@ namespace NetworkBackend.Web.Search;
 /// <param name="SearchResults">The results, best first.</param>
 /// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
 /// <param name="SuggestedQueries">Alternative queries that have results, if this one has none.</param>
-public sealed record ShownResults(
+public sealed record SearchPageModel(
     string? SearchText,
     ImmutableArray<FoundThing> SearchResults,
     string? NextPageUrl,
@@ -23,13 +23,13 @@ public sealed record ShownResults(
 )
 {
     /// <summary>What the help words among the search words lead to. It stands above the results.</summary>
-    public ImmutableArray<FoundHelp> HelpResults { get; init; } = [];
+    public ImmutableArray<FoundHelp> HelpAboveResults { get; init; } = [];
 
     /// <summary>Centres to visit for somebody who needs help, open ones first.</summary>
     public ImmutableArray<Door> CentresToVisit { get; init; } = [];
 
     /// <summary>The centres as seen from the place that the words name; null if they name none.</summary>
-    public DoorsFromPlace? NearPlace { get; init; }
+    public DoorsFromPlace? CentresNearSearchedPlace { get; init; }
 
     /// <summary>
     /// True if nothing was found. The visitor may need help all the same, so the numbers and an open centre stand
@@ -69,12 +69,12 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         if (query.Words is not { } words || !words.Any(char.IsLetterOrDigit))
         {
             var street = await LoadCentresToVisit(at, cancellation);
-            ShownResults nothing = new(query.Words, SearchResults: [], NextPageUrl: null, SuggestedQueries: [])
+            SearchPageModel nothing = new(query.Words, SearchResults: [], NextPageUrl: null, SuggestedQueries: [])
             {
-                HelpResults = HelpNumbersAsResults(at.Words.Language),
+                HelpAboveResults = HelpNumbersAsResults(at.Words.Language),
                 CentresToVisit = street,
             };
-            return (await renderer.RenderSitePage<SearchPage>(at, nothing)).ValidUntilStatusChanges(street.AsSpan());
+            return (await renderer.RenderSitePage<SearchPage>(at, nothing)).WithExpiryAtStatusChange(street.AsSpan());
         }
 
         // Somebody who asks for a place wants to go there, and somebody in a crisis needs help: both stand before what
@@ -97,15 +97,20 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
             more = $"{at.Links.Search}?q={UrlEncoder.Default.Encode(words)}&fra={cursor}";
         }
 
-        ShownResults results = new(words, shown, more, shown.IsEmpty ? await SuggestQueries(words, cancellation) : [])
+        SearchPageModel results = new(
+            words,
+            shown,
+            more,
+            shown.IsEmpty ? await SuggestQueries(words, cancellation) : []
+        )
         {
-            HelpResults = isLost ? HelpNumbersAsResults(at.Words.Language) : help,
+            HelpAboveResults = isLost ? HelpNumbersAsResults(at.Words.Language) : help,
             CentresToVisit = all,
-            NearPlace = near,
+            CentresNearSearchedPlace = near,
             HasNoResults = isLost,
             MatchingMembers = members,
         };
-        return (await renderer.RenderSitePage<SearchPage>(at, results)).ValidUntilStatusChanges([
+        return (await renderer.RenderSitePage<SearchPage>(at, results)).WithExpiryAtStatusChange([
             .. all,
             .. near?.Doors ?? [],
         ]);

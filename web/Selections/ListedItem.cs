@@ -27,10 +27,10 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
 
     /// <summary>The text as HTML for a page in a language.</summary>
     public MarkupString TextWithLanguageMarks(SiteWords words) =>
-        LanguageMarks.MarkUserText(Text, words.AssumedLanguage, WrittenInText);
+        LanguageMarks.MarkLanguageOfUserText(Text, words.AssumedLanguage, WrittenInText);
 
     /// <summary>The title as HTML, with the language of that part.</summary>
-    public MarkupString MarkedTitle => LanguageMarks.MarkUserText(Title, Written.Language, Written.Text);
+    public MarkupString MarkedTitle => LanguageMarks.MarkLanguageOfUserText(Title, Written.Language, Written.Text);
 
     /// <summary>The names of the centres behind it.</summary>
     public ImmutableArray<string> Authors { get; init; } = [];
@@ -80,7 +80,7 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
     {
         var id = open.Consultation.Id;
         var profile = open.Consultation.Profile;
-        var dates = at.Words.DescribeDates(open.Consultation, at);
+        var dates = at.Words.DescribeDeadlineAndHearingTime(open.Consultation, at);
         return new(
             $"consultations/{id}",
             $"{profile.Title} – {dates}",
@@ -100,7 +100,7 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
         var text = Languages.Choose(entry.Texts, at.RequestedTextLanguage);
         var title = text?.Title ?? "";
         var byline =
-            $"{at.AbbreviateNames(entry.Centres)}, {NorwegianDates.FormatDate(entry.Published, at.Words, at.Now)}";
+            $"{at.FirstNameAndOthersCount(entry.Centres)}, {NorwegianDates.FormatDate(entry.Published, at.Words, at.Now)}";
         return new($"updates/{entry.Update}", title, byline, at.Links.PathOf(entry.Update, title))
         {
             Written = (title, text?.Language ?? "nb"),

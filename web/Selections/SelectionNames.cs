@@ -50,7 +50,7 @@ internal static class SelectionNames
                     .Regions.Where(it => at.FindRegionByName(it) is null)
                     .Select(it => new UnknownName("region", it)),
                 .. selection
-                    .Counties.Where(it => Counties.FindByName(it).IsEmpty)
+                    .Counties.Where(it => Counties.CurrentCountiesForName(it).IsEmpty)
                     .Select(it => new UnknownName("county", it)),
                 .. selection.Place is { } place && SelectedArea.FromText(place) is null
                     ? new UnknownName[] { new("place", place) }

@@ -11,8 +11,8 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Web.Selections;
 
 /// <summary>What a webmaster has chosen, and the addresses for it.</summary>
-/// <param name="Reader">The selection.</param>
-public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
+/// <param name="ParsedSelection">The selection.</param>
+public sealed record ShareChoice(PublicList ChosenList, SelectionReader ParsedSelection)
 {
     /// <summary>The number of items in the snippet and in its preview.</summary>
     public const int Shown = 5;
@@ -34,23 +34,23 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
         PublicList.Consultations,
     ];
 
-    public Selection Selection => Reader.Selection;
+    public Selection Selection => ParsedSelection.Selection;
 
     /// <summary>The query string of the page that shows this choice.</summary>
-    public string QueryString => string.Join('&', Reader.Parts.Prepend($"{ListParameter}={ChosenList.Name}"));
+    public string QueryString => string.Join('&', ParsedSelection.Parts.Prepend($"{ListParameter}={ChosenList.Name}"));
 
     /// <summary>The other places that the typed one may mean, with their counties.</summary>
     public ImmutableArray<string> AlternativePlaces =>
         Selection.Place is { } place ? SelectedArea.FromText(place)?.OnlyPlace?.OtherCandidates ?? [] : [];
 
     /// <summary>The places that count, if more were typed; otherwise null.</summary>
-    public string? PlacesInEffect
+    public string? PlacesUsedIfSomeIgnored
     {
         get
         {
             var typed = Selection.Place;
             var area = typed is null ? null : SelectedArea.FromText(typed);
-            return area is not null && area.OmitsPartOf(typed!) ? area.Name : null;
+            return area is not null && area.OmitsNamesListedIn(typed!) ? area.CommaSeparatedNames : null;
         }
     }
 
@@ -88,7 +88,7 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
     public ShareChoice WithoutActivities() => WithParameter("withActivities", "false");
 
     /// <summary>The same near another place.</summary>
-    public ShareChoice NearPlace(string place) => WithParameter("place", place);
+    public ShareChoice WithPlace(string place) => WithParameter("place", place);
 
     /// <summary>
     /// The same with another value of a parameter, if the list takes it; with an empty one, without it.
@@ -105,8 +105,8 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
     /// The same for readers of an interface: in English for those who read English, unless it names a language.
     /// </summary>
     public ShareChoice ForInterfaceLanguage(SiteWords words) =>
-        words.IsEnglish && Selection.Language is null && Reader.Errors.Count == 0
-            ? Of(ChosenList, SelectionReader.Split(string.Join('&', Reader.Parts.Append("lang=en"))))
+        words.IsEnglish && Selection.Language is null && ParsedSelection.Errors.Count == 0
+            ? Of(ChosenList, SelectionReader.Split(string.Join('&', ParsedSelection.Parts.Append("lang=en"))))
             : this;
 
     /// <summary>The path of the feed in a format.</summary>
@@ -115,7 +115,7 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
 
     /// <summary>A path with the selection.</summary>
     public string PathWithSelection(string path, params string[] more) =>
-        $"{path}?{string.Join('&', Reader.Parts.Concat(more))}".TrimEnd('?');
+        $"{path}?{string.Join('&', ParsedSelection.Parts.Concat(more))}".TrimEnd('?');
 
     /// <summary>
     /// The HTML for other sites. Its link names no tag and no word, because it ends up in a visitor's history.
@@ -150,5 +150,5 @@ public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
             : query[name];
 
     private IEnumerable<string> QueryPartsWithout(params string[] names) =>
-        Reader.Parts.Where(it => !names.Contains(it.Split('=')[0]));
+        ParsedSelection.Parts.Where(it => !names.Contains(it.Split('=')[0]));
 }

@@ -10,7 +10,7 @@ namespace NetworkBackend.Web.Selections;
 /// <param name="TypedFields">The fields as they were sent, also wrong ones.</param>
 /// <param name="ErrorMessages">What is wrong, in sentences.</param>
 /// <param name="PreviewItems">The first items of the list.</param>
-public sealed record ShownShare(
+public sealed record SharePageModel(
     ShareChoice Choice,
     ILookup<string, string> TypedFields,
     ImmutableArray<string> ErrorMessages,
@@ -51,12 +51,12 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
             : ShareChoice.Of(list, typed).ForInterfaceLanguage(at.Words);
         ImmutableArray<string> errors =
         [
-            .. choice.Reader.Errors.Keys.Select(it => at.Words.InvalidFieldMessage(it)),
+            .. choice.ParsedSelection.Errors.Keys.Select(it => at.Words.InvalidFieldMessage(it)),
             .. at.FindUnknownNames(choice.Selection).Select(it => at.Words.UnknownNameMessage(it)),
             .. choice.Selection.HasEmptyPeriod ? new[] { at.Words.EndsBeforeItBegins } : [],
         ];
         var items = errors.IsEmpty ? await LoadPreview(choice.WithoutActivities(), at, cancellation) : [];
-        ShownShare shown = new(choice, typed, errors, [.. items])
+        SharePageModel shown = new(choice, typed, errors, [.. items])
         {
             OmitsUntimedOfferings = errors.IsEmpty && await OmitsUntimedOfferings(choice, at.Today, cancellation),
         };
@@ -95,7 +95,7 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
         if (choice.ChosenList == PublicList.Agenda)
         {
             var wanted = AgendaSelection.NextOfEach(selection, at.Today);
-            return (await ListedAgenda.Read(grains, wanted, after: null, ShareChoice.Shown, at, cancellation)).Items;
+            return (await AgendaFeedPage.Read(grains, wanted, after: null, ShareChoice.Shown, at, cancellation)).Items;
         }
 
         if (choice.ChosenList == PublicList.Consultations)

@@ -131,7 +131,7 @@ internal static class ShareWords
         public string ContactTheCentres => words["Kontakt sentrene", "Kontakt sentera", "Contact the centres"];
         public string MoreOfTheList => words["Vis flere", "Vis fleire", "Show more"];
 
-        public string OnlyThesePlaces(string places) => words[
+        public string OnlySomePlacesUsedNotice(string places) => words[
             $"Lista tar bare utgangspunkt i {places}. Resten av det du skrev, ligger like ved eller er ukjent.",
             $"Lista tek berre utgangspunkt i {places}. Resten av det du skreiv, ligg like ved eller er ukjent.",
             $"The list is based only on {places}. The rest of what you entered is close by, or unknown."];

@@ -47,7 +47,7 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
             _ => null,
         };
 
-    public bool CanBeLarge(string[] path) =>
+    public bool CanPageBeLarge(string[] path) =>
         path is [var file] && file.StartsWith("sitemap-", StringComparison.Ordinal);
 
     /// <summary>Returns <c>robots.txt</c>, which excludes search results and the API.</summary>

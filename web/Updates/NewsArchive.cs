@@ -45,7 +45,7 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
         var choice = ShareChoiceOf(query);
         UpdateCursor? before = query.BeforeUpdate is { } place ? new(place.Dated, place.Id) : null;
         FeedPage found = new(Entries: [], Next: null, Version: null, Pinned: []);
-        if (choice.Reader.Errors.Count == 0)
+        if (choice.ParsedSelection.Errors.Count == 0)
         {
             FeedQuery wanted = new(
                 choice.ChosenList.Feed!.Value,

@@ -44,7 +44,7 @@ public sealed record NewsListLink(string Label, string Url, bool IsCurrent);
 /// <param name="Entry">The update.</param>
 /// <param name="ShownTranslation">The language variant shown.</param>
 /// <param name="BodyHtml">The text, as sanitised HTML.</param>
-/// <param name="OriginalWebsite">The website where it was first published; null if it has no URL.</param>
+/// <param name="OriginalWebsiteHost">The website where it was first published; null if it has no URL.</param>
 /// <param name="AnnouncedSource">The activity or consultation that it announces, if any.</param>
 /// <param name="CentresToVisit">
 /// Centres that a reader can go to: the update's own centre first, if open. None for a joint update, which names its
@@ -54,7 +54,7 @@ public sealed record ShownUpdate(
     SyndicatedEntry Entry,
     SyndicatedText ShownTranslation,
     string BodyHtml,
-    string? OriginalWebsite,
+    string? OriginalWebsiteHost,
     Announced? AnnouncedSource,
     ImmutableArray<Door> CentresToVisit
 )
@@ -66,7 +66,7 @@ public sealed record ShownUpdate(
     public RecommendationsView? Recommendations { get; init; }
 
     /// <summary>The listed activity from whose minutes it was made.</summary>
-    public ActivityId? SourceActivity { get; init; }
+    public ActivityId? ActivityOfSourceMinutes { get; init; }
 
     /// <summary>The networks that it belongs to.</summary>
     public ImmutableArray<NetworkId> Networks { get; init; } = [];
@@ -91,7 +91,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         path switch
         {
             ["nyheter"] => RenderUpdateList(at, query, cancellation),
-            ["nyheter", var item] when SiteLinks.ExtractId<UpdateId>(item, "upd") is { } id => RenderUpdate(
+            ["nyheter", var item] when SiteLinks.ParseTrailingId<UpdateId>(item, "upd") is { } id => RenderUpdate(
                 at,
                 id,
                 query.Language,
@@ -179,7 +179,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
     {
         if (await grains.SyndicationQueries.PublicUpdate(id, cancellation) is not { } update)
         {
-            return await ExplainMissingUpdate(at, id, cancellation);
+            return await RespondForMissingUpdate(at, id, cancellation);
         }
 
         var entry = update.Entry;
@@ -211,18 +211,18 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             new ShownUpdate(entry, text, HtmlSanitizer.RenderMarkdown(text.Body), via, announced, doors)
             {
                 Networks = update.Networks,
-                SourceActivity = update.MadeFrom,
+                ActivityOfSourceMinutes = update.MadeFrom,
                 OlderFiles = entry.Files.IsEmpty
                     ? []
                     : await grains.FileQueries.Older([.. entry.Files.Select(it => it.Address)], cancellation),
                 Recommendations = recommendations?.Value,
             }
         );
-        return page.ValidUntilStatusChanges(doors.AsSpan());
+        return page.WithExpiryAtStatusChange(doors.AsSpan());
     }
 
     /// <summary>The grain decides what the public may learn about an update that has no page.</summary>
-    private async Task<Outcome<SitePage>> ExplainMissingUpdate(
+    private async Task<Outcome<SitePage>> RespondForMissingUpdate(
         SiteContext at,
         UpdateId id,
         CancellationToken cancellation

@@ -25,7 +25,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule PlaceAndHouse =>
+    public static ApiRule ActivityOnCentrePremises =>
         new(
             [ActivityOperations.ProposeActivity],
             """
@@ -145,7 +145,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule CausesOfRingFirst =>
+    public static ApiRule CausesOfCallFirst =>
         new(
             [ActivityOperations.ReshapeActivity],
             """
@@ -176,7 +176,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule NewsAboutTheActivity =>
+    public static ApiRule ConfirmingAndAnnouncing =>
         new(
             [ActivityOperations.ConfirmActivity],
             """
@@ -242,7 +242,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule AnswersOfHosts =>
+    public static ApiRule AcceptingAsOrganiserOrHost =>
         new(
             [ActivityOperations.AcceptActivity],
             """
@@ -312,7 +312,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule PollingTheList =>
+    public static ApiRule PollingForRegistrationChanges =>
         new(
             [ActivityOperations.ListRegistrations],
             """
@@ -404,7 +404,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule CopiedFields =>
+    public static ApiRule FieldsCopiedWhenRepeating =>
         new(
             [ActivityOperations.RepeatActivity],
             """
@@ -455,7 +455,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule RingFirstDays =>
+    public static ApiRule UncertainDaysField =>
         new(
             [ActivityOperations.GetActivity],
             """

@@ -25,8 +25,12 @@ internal sealed class ActivityEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/activities").InChapter(Chapter);
         group.MapPost("", Propose).WithOperation(ActivityOperations.ProposeActivity);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(ActivityOperations.ListActivities);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(ActivityOperations.GetActivity);
+        group
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .WithOperation(ActivityOperations.ListActivities);
+        group
+            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(ActivityOperations.GetActivity);
         group.MapPost("/{id}/again", CreateRepeatOfActivity).WithOperation(ActivityOperations.RepeatActivity);
         group.MapPatch("/{id}", Change).WithOperation(ActivityOperations.ChangeActivity);
         group
@@ -96,7 +100,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         }
 
         var found = await grains.ActivityQueries.List(
-            caller.ScopedToActivities(),
+            caller.PublicIfLackingActivityScope(),
             filter.Filter,
             filter.Before,
             filter.Page.Fetch,
@@ -114,8 +118,8 @@ internal sealed class ActivityEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        await ToActivityResult(
-            await grains.Activity(id).Get(caller.ScopedToActivities(), cancellation),
+        await LoadResultWithDayWarnings(
+            await grains.Activity(id).Get(caller.PublicIfLackingActivityScope(), cancellation),
             grains,
             cancellation
         );
@@ -126,7 +130,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        RunCommandAtRevision(write, grains, (command, basedOn) =>
+        RunCommandCheckingRevision(write, grains, (command, basedOn) =>
             grains.Activity(id).Change(command, basedOn, write.Body.ToChange(), cancellation)
         );
 
@@ -136,7 +140,10 @@ internal sealed class ActivityEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => RunCommandAtRevision(write, grains, (command, _) => grains.Activity(id).Accept(command, centre, cancellation));
+    ) =>
+        RunCommandCheckingRevision(write, grains, (command, _) =>
+            grains.Activity(id).Accept(command, centre, cancellation)
+        );
 
     private static Task<ApiResult<ActivityResponse>> DeclineOrLeave(
         ActivityId id,
@@ -144,7 +151,10 @@ internal sealed class ActivityEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => RunCommandAtRevision(write, grains, (command, _) => grains.Activity(id).Leave(command, centre, cancellation));
+    ) =>
+        RunCommandCheckingRevision(write, grains, (command, _) =>
+            grains.Activity(id).Leave(command, centre, cancellation)
+        );
 
     private static Task<ApiResult<ActivityResponse>> Confirm(
         ActivityId id,
@@ -152,7 +162,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        RunCommandAtRevision(write, grains, (command, basedOn) =>
+        RunCommandCheckingRevision(write, grains, (command, basedOn) =>
             write.Body.Announce
                 ? grains.Activity(id).Confirm(command, basedOn, cancellation)
                 : grains.Activity(id).ConfirmQuietly(command, basedOn, cancellation)
@@ -164,7 +174,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        RunCommandAtRevision(write, grains, (command, basedOn) =>
+        RunCommandCheckingRevision(write, grains, (command, basedOn) =>
             grains.Activity(id).Open(command, basedOn, cancellation)
         );
 
@@ -173,7 +183,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         Write<HoldRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => RunCommandAtRevision(write, grains, (command, basedOn) => write.Body switch
+    ) => RunCommandCheckingRevision(write, grains, (command, basedOn) => write.Body switch
             {
                 { AskParticipants: true } => grains
                     .Activity(id)
@@ -190,7 +200,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        RunCommandAtRevision(write, grains, (command, basedOn) =>
+        RunCommandCheckingRevision(write, grains, (command, basedOn) =>
             grains.Activity(id).Report(command, basedOn, cancellation)
         );
 
@@ -218,7 +228,7 @@ internal sealed class ActivityEndpoints : IEndpoints
     }
 
     /// <summary>The ETag of an activity covers its revision, which registrations do not change.</summary>
-    private static async Task<ApiResult<ActivityResponse>> RunCommandAtRevision<TBody>(
+    private static async Task<ApiResult<ActivityResponse>> RunCommandCheckingRevision<TBody>(
         Write<TBody> write,
         IGrainFactory grains,
         Func<Command, long?, Task<Outcome<ActivityView>>> ask
@@ -226,10 +236,10 @@ internal sealed class ActivityEndpoints : IEndpoints
         where TBody : class
     {
         var outcome = await ask(write.Command with { Expected = null }, write.Command.Expected);
-        return await ToActivityResult(outcome, grains, CancellationToken.None);
+        return await LoadResultWithDayWarnings(outcome, grains, CancellationToken.None);
     }
 
-    internal static async Task<ApiResult<ActivityResponse>> ToActivityResult(
+    internal static async Task<ApiResult<ActivityResponse>> LoadResultWithDayWarnings(
         Outcome<ActivityView> outcome,
         IGrainFactory grains,
         CancellationToken cancellation

@@ -7,7 +7,7 @@ namespace NetworkBackend.Api.Activities;
 internal static class ActivityFileResults
 {
     /// <summary>The file, with the extension of its format.</summary>
-    public static FileResult ToResult(this Outcome<ActivityFile> outcome, string name)
+    public static FileResult ToFileResult(this Outcome<ActivityFile> outcome, string name)
     {
         if (!outcome.Succeeded)
         {

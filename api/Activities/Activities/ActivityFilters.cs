@@ -25,7 +25,7 @@ internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, Acti
     : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
-    private static readonly string[] states = [.. EnumNames.AllOf(typeof(ActivityState))];
+    private static readonly string[] states = [.. EnumNames.ApiNamesOf(typeof(ActivityState))];
 
     private static readonly SelectionRules rules = new(
         "centre",
@@ -74,7 +74,7 @@ internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, Acti
             filter = filter with { From = http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow() };
         }
 
-        var page = query.ReadPage();
+        var page = query.ReadPaginationParameters();
         return new(new ActivityListFilter(filter, page, ParseCursor(page.After)));
     }
 
@@ -89,16 +89,24 @@ internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, Acti
             ("centre", "Staff who name only their own centre also see what it plans or is invited to."),
             ("lang", "An activity has only one text.")
         );
-        builder.TakesQueryParameter("series", "Only activities of this series.", most: 64);
-        builder.TakesQueryParameter("offering", "Only activities that are dates of this offering.", typeof(OfferingId));
-        builder.TakesQueryParameter("state", "Only activities in this state.", typeof(ActivityState));
-        builder.TakesListOf("states", "Only activities in one of these states, separated by commas.", states);
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter("series", "Only activities of this series.", most: 64);
+        builder.DocumentOptionalQueryParameter(
+            "offering",
+            "Only activities that are dates of this offering.",
+            typeof(OfferingId)
+        );
+        builder.DocumentOptionalQueryParameter("state", "Only activities in this state.", typeof(ActivityState));
+        builder.DocumentListQueryParameter(
+            "states",
+            "Only activities in one of these states, separated by commas.",
+            states
+        );
+        builder.DocumentOptionalQueryParameter(
             "order",
             "latest sorts by start, the latest first (default). soonest starts with the next one, from now or from `from`.",
             typeof(ActivityOrder)
         );
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 
     private static ActivityCursor? ParseCursor(string? key) =>
@@ -117,7 +125,7 @@ internal sealed record RegistrationListFilter(RegistrationState? State, Page Pag
     {
         var query = new QueryReader(http);
         var state = query.ReadEnum<RegistrationState>("state");
-        var page = query.ReadPage();
+        var page = query.ReadPaginationParameters();
         return new(
             new RegistrationListFilter(state, page, RegistrationId.TryFrom(page.After, out var after) ? after : null)
         );
@@ -125,8 +133,8 @@ internal sealed record RegistrationListFilter(RegistrationState? State, Page Pag
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter("state", "Only registrations in this state.", typeof(RegistrationState));
-        builder.TakesPagination();
+        builder.DocumentOptionalQueryParameter("state", "Only registrations in this state.", typeof(RegistrationState));
+        builder.DocumentPaginationParameters();
     }
 }
 
@@ -137,9 +145,13 @@ internal sealed record DryRun(bool IsDry, Problem? Problem) : IBoundParameter, I
     {
         var query = new QueryReader(http);
         var isDry = query.ReadEnum<BooleanParameter>("dryRun") == BooleanParameter.True;
-        return new(new DryRun(isDry, query.ProblemWithAllErrors));
+        return new(new DryRun(isDry, query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesQueryParameter("dryRun", "true returns a preview and changes nothing.", typeof(BooleanParameter));
+        builder.DocumentOptionalQueryParameter(
+            "dryRun",
+            "true returns a preview and changes nothing.",
+            typeof(BooleanParameter)
+        );
 }

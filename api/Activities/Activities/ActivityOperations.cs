@@ -5,11 +5,11 @@ namespace NetworkBackend.Api.Activities;
 
 internal static class ActivityOperations
 {
-    private static readonly Access editorsOfOwner = Access.RoleInOrganisation(Role.Editor, "the activity's owner");
-    private static readonly Access editorsOfOrganisers = Access.RoleInOrganisation(Role.Editor, "a centre that arranges the activity");
-    private static readonly Access editorsOfOrganisersOrPartners = Access.RoleInOrganisation(Role.Editor, "a centre or partner that organises the activity");
-    private static readonly Access editorsOfInvited = Access.RoleInOrganisation(Role.Editor, "the organisation that was asked or named");
-    private static readonly Access editorsOfOrganisersOrOneself = Access.RoleInOrganisation(Role.Editor, "a centre that arranges the activity")
+    private static readonly Access editorsOfOwner = Access.RoleInOrganisationOrOperator(Role.Editor, "the activity's owner");
+    private static readonly Access editorsOfOrganisers = Access.RoleInOrganisationOrOperator(Role.Editor, "a centre that arranges the activity");
+    private static readonly Access editorsOfOrganisersOrPartners = Access.RoleInOrganisationOrOperator(Role.Editor, "a centre or partner that organises the activity");
+    private static readonly Access editorsOfInvited = Access.RoleInOrganisationOrOperator(Role.Editor, "the organisation that was asked or named");
+    private static readonly Access editorsOfOrganisersOrOneself = Access.RoleInOrganisationOrOperator(Role.Editor, "a centre that arranges the activity")
         with { Oneself = true };
 
     public static Operation ProposeActivity { get; } = Operation.CreateWrite(
@@ -21,7 +21,7 @@ internal static class ActivityOperations
     public static Operation ListActivities { get; } = Operation.CreateRead(
         "listActivities", "Lists the activities that the caller may see, the latest first.") with { Cost = RequestCosts.Page };
     public static Operation GetActivity { get; } = Operation.CreateRead("getActivity", "Returns an activity, with its available seats.");
-    public static Operation ChangeActivity { get; } = Operation.ConditionalWrite(
+    public static Operation ChangeActivity { get; } = Operation.CreateConditionalWrite(
         "changeActivity", "Changes an activity, invites more centres, or adds seats.", "activities.write").WithAccess(editorsOfOrganisers);
     public static Operation AcceptActivity { get; } = Operation.CreateWrite(
         "acceptActivity", "Accepts an invitation to organise an activity, or a change that another organiser made.",
@@ -29,18 +29,18 @@ internal static class ActivityOperations
     public static Operation LeaveActivity { get; } = Operation.CreateWrite(
         "leaveActivity", "Declines an invitation to arrange an activity, or withdraws an organiser, partner or host.",
         "activities.write").WithAccess(editorsOfInvited);
-    public static Operation ConfirmActivity { get; } = Operation.ConditionalWrite(
+    public static Operation ConfirmActivity { get; } = Operation.CreateConditionalWrite(
         "confirmActivity",
         "Confirms and publishes an activity, and announces it in a joint update, "
         + "unless `announce` is false or the key's scopes lack `updates.publish`.",
         "activities.write").WithAccess(editorsOfOrganisers);
-    public static Operation OpenActivity { get; } = Operation.ConditionalWrite(
+    public static Operation OpenActivity { get; } = Operation.CreateConditionalWrite(
         "openActivity", "Opens an activity for registration.", "activities.write").WithAccess(editorsOfOrganisers);
-    public static Operation HoldActivity { get; } = Operation.ConditionalWrite(
+    public static Operation HoldActivity { get; } = Operation.CreateConditionalWrite(
         "holdActivity", "Records that an activity took place.", "activities.write").WithAccess(editorsOfOrganisers);
-    public static Operation ReportActivity { get; } = Operation.ConditionalWrite(
+    public static Operation ReportActivity { get; } = Operation.CreateConditionalWrite(
         "reportActivity", "Marks an activity as reported.", "activities.write").WithAccess(editorsOfOrganisers);
-    public static Operation ReshapeActivity { get; } = Operation.ConditionalWrite(
+    public static Operation ReshapeActivity { get; } = Operation.CreateConditionalWrite(
         "reshapeActivity",
         "Moves, postpones or cancels an activity, or changes its format or size. All registrations are kept.",
         "activities.write").WithAccess(editorsOfOrganisers);
@@ -126,5 +126,5 @@ internal static class ActivityOperations
     public static Operation GetActivityPage { get; } = Operation.CreateRead("getActivityPage", "Returns a public activity as HTML. Links in calendars lead here.");
 
     /// <summary>A key without a scope for activities sees what the public sees.</summary>
-    public static Caller ScopedToActivities(this Caller caller) => ProposeActivity.IsWithinScopesOf(caller) ? caller : Caller.Public;
+    public static Caller PublicIfLackingActivityScope(this Caller caller) => ProposeActivity.IsWithinScopesOf(caller) ? caller : Caller.Public;
 }

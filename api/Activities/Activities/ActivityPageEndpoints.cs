@@ -10,7 +10,7 @@ internal sealed class ActivityPageEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes) =>
         routes
-            .Files.MapMethods("/activities/{id}.html", Endpoints.ReadMethods, Get)
+            .Files.MapMethods("/activities/{id}.html", EndpointMetadataExtensions.GetAndHeadMethods, Get)
             .WithOperation(ActivityOperations.GetActivityPage)
             .ProducesFile(DocumentMediaTypes.Html)
             .InChapter(ActivityEndpoints.Chapter);
@@ -18,5 +18,5 @@ internal sealed class ActivityPageEndpoints : IEndpoints
     /// <summary>The path of an activity's page. It has no title, so that it stays the same.</summary>
     public static string PagePathOf(ActivityId id) => new SiteLinks("").PathOf(id, null);
 
-    private static IResult Get(ActivityId id, SitePages pages) => pages.PageResultAt(PagePathOf(id));
+    private static IResult Get(ActivityId id, SitePages pages) => pages.ResultServingPageAtPath(PagePathOf(id));
 }

@@ -21,7 +21,7 @@ internal sealed partial record ActivityPatch : IMergePatch
     public string? Title
     {
         get;
-        init => field = value is null ? null : TextCleaner.CleanTitle(value);
+        init => field = value is null ? null : TextCleaner.ReplacePastedControlCharacters(value);
     }
 
     /// <summary>The language of the title and summary.</summary>

@@ -50,7 +50,7 @@ internal sealed record SessionRequest
     public required string Title
     {
         get;
-        init => field = TextCleaner.CleanTitle(value);
+        init => field = TextCleaner.ReplacePastedControlCharacters(value);
     }
 
     /// <summary>The name of the track, for parallel sessions.</summary>
@@ -169,7 +169,7 @@ internal partial record ProfileRecord
     public required string Title
     {
         get;
-        init => field = TextCleaner.CleanTitle(value);
+        init => field = TextCleaner.ReplacePastedControlCharacters(value);
     }
 
     /// <summary>The language of the title and summary.</summary>
@@ -334,7 +334,7 @@ internal sealed record ActivityRequest : ProfileRecord
             RequestTimes.ParseActivityTime(Starts, Ends, Period),
             [.. Programme.Select(it => it.ToSession())],
             Organisers,
-            Pools?.ToPlan() ?? UnlimitedSeats(),
+            Pools?.ToPlan() ?? DefaultUnlimitedSeatPlan(),
             Rules?.ToRules() ?? SeatRules.Usual
         )
         {
@@ -347,7 +347,7 @@ internal sealed record ActivityRequest : ProfileRecord
             Then = Publish ? ActivityStep.Publish : ActivityStep.None,
         };
 
-    private SeatPlan UnlimitedSeats() =>
+    private SeatPlan DefaultUnlimitedSeatPlan() =>
         new(
             Physical: Format == ActivityFormat.Digital ? null : PoolPlan.Unlimited,
             Digital: Format == ActivityFormat.Physical ? null : PoolPlan.Unlimited,

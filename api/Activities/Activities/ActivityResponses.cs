@@ -219,7 +219,7 @@ internal sealed partial record ActivityResponse(
             SignUpUntil: activity.SignUpUntil
         )
         {
-            Members = ConsentResponse.ListForMembers(activity.Members),
+            Members = ConsentResponse.ConsentsOfMembers(activity.Members),
             OwnerKind = ConsentResponse.KindOfOwner(activity.Members),
             RemovedFrom = NetworkRemovalResponse.From(activity.Removals),
             Tag = EntityTag.Of(
@@ -253,7 +253,7 @@ internal sealed partial record ActivityResponse(
     /// <summary>Adds its own among these days, also to the ETag: a closed house does not change the revision.</summary>
     public ActivityResponse WithDayWarnings(ImmutableArray<Occurrence> inDoubt)
     {
-        if (DayWarning.From(inDoubt.Where(it => it.Activity!.Id == Id)) is not { } days)
+        if (DayWarning.ListFromUncertainOrCancelledDays(inDoubt.Where(it => it.Activity!.Id == Id)) is not { } days)
         {
             return this;
         }

@@ -17,7 +17,7 @@ internal sealed record AttendanceDay(DateOnly? Day, Problem? Problem)
     {
         var query = new QueryReader(http);
         var day = query.ReadDate("day");
-        return new(new AttendanceDay(day, query.ProblemWithAllErrors));
+        return new(new AttendanceDay(day, query.CombinedErrorsProblem));
     }
 
     /// <summary>An idempotency key covers the path and the body, so that the day needs a command of its own.</summary>
@@ -35,7 +35,7 @@ internal sealed record AttendanceDay(DateOnly? Day, Problem? Problem)
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "day",
             "The day of an activity over several, for example 2027-01-11. Omit it for the day that it is.",
             typeof(DateOnly)

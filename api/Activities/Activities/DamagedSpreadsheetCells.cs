@@ -23,7 +23,7 @@ internal static partial class DamagedSpreadsheetCells
         );
 
     /// <summary>The error; null if the details are whole.</summary>
-    public static Problem? CheckDetails(RegistrantDetails details)
+    public static Problem? CheckForSpreadsheetDamage(RegistrantDetails details)
     {
         if (AnyCellMatches(ScientificNotationPattern(), details.Phone, details.ExternalId))
         {
@@ -36,7 +36,7 @@ internal static partial class DamagedSpreadsheetCells
         }
 
         var hasErrorValue = AnyCellMatches(
-            ErrorValuePattern(),
+            SpreadsheetErrorPattern(),
             details.Name,
             details.Phone,
             details.Note,
@@ -61,5 +61,5 @@ internal static partial class DamagedSpreadsheetCells
     /// narrow.
     /// </summary>
     [GeneratedRegex(@"^\s*#(?:N/A|I/T|DIV/0!|(?:VALUE|VERDI|REF|NUM|NULL|ERROR)!|(?:NAME|NAVN)\?|##+)\s*\z")]
-    private static partial Regex ErrorValuePattern();
+    private static partial Regex SpreadsheetErrorPattern();
 }

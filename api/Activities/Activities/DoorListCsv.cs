@@ -65,12 +65,12 @@ internal static class DoorListCsv
         [
             response.Name ?? "",
             response.Party,
-            EnumNames.Of(response.State),
-            EnumNames.Of(response.Mode),
+            EnumNames.ApiNameOf(response.State),
+            EnumNames.ApiNameOf(response.Mode),
             response.Organisation?.Value ?? "",
             response.Phone ?? "",
             response.Email ?? "",
-            JoinNotes(response),
+            JoinNotesOfRepeatedSignUps(response),
             response.ExternalId ?? "",
             response.Id.Value,
             response.Food ?? "",
@@ -85,7 +85,7 @@ internal static class DoorListCsv
         ];
 
     /// <summary>A likely duplicate has its note in a row of its own.</summary>
-    private static string JoinNotes(RegistrationResponse person)
+    private static string JoinNotesOfRepeatedSignUps(RegistrationResponse person)
     {
         var repeats = (person.SignedUpAgain ?? []).Where(it => it.Registration is null);
         return string.Join("; ", repeats.Select(it => it.Note).Prepend(person.Note).OfType<string>());

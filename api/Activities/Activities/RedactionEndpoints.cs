@@ -30,6 +30,6 @@ internal static class RedactionEndpoints
     )
     {
         var outcome = await grains.Activity(id).Redact(write.Command, write.Body.Reason, cancellation);
-        return await ActivityEndpoints.ToActivityResult(outcome, grains, cancellation);
+        return await ActivityEndpoints.LoadResultWithDayWarnings(outcome, grains, cancellation);
     }
 }

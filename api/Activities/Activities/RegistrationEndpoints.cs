@@ -14,23 +14,23 @@ internal static class RegistrationEndpoints
     public static void MapRegistrations(this RouteGroupBuilder group)
     {
         group.MapPost("/{id}/registrations", Register).WithOperation(ActivityOperations.Register);
-        group.MapMethods("/{id}/registrations", Endpoints.ReadMethods, List).WithOperation(ActivityOperations.ListRegistrations);
-        group.MapPost("/{id}/registrations/list", RegisterAll).WithOperation(ActivityOperations.RegisterSeveral);
-        group.MapMethods("/{id}/registrations.csv", Endpoints.ReadMethods, DoorListCsv.Download)
+        group.MapMethods("/{id}/registrations", EndpointMetadataExtensions.GetAndHeadMethods, List).WithOperation(ActivityOperations.ListRegistrations);
+        group.MapPost("/{id}/registrations/list", RegisterEachRowInOrder).WithOperation(ActivityOperations.RegisterSeveral);
+        group.MapMethods("/{id}/registrations.csv", EndpointMetadataExtensions.GetAndHeadMethods, DoorListCsv.Download)
             .WithOperation(ActivityOperations.GetDoorList).ProducesFile(CsvFile.MediaType);
-        group.MapMethods("/{id}/registrations/organisations", Endpoints.ReadMethods, CountByOrganisation).WithOperation(ActivityOperations.CountRegistrations);
+        group.MapMethods("/{id}/registrations/organisations", EndpointMetadataExtensions.GetAndHeadMethods, CountByOrganisation).WithOperation(ActivityOperations.CountRegistrations);
         group.MapPatch("/{id}/registrations/{registration}", CorrectRegistrantDetails).WithOperation(ActivityOperations.CorrectRegistration);
         group.MapDelete("/{id}/registrations/{registration}", Erase).WithOperation(ActivityOperations.EraseRegistration);
         group.MapPost("/{id}/registrations/{registration}/private-link", ReplacePrivateLink).WithOperation(ActivityOperations.ReplacePrivateLink);
-        group.MapMethods("/{id}/registrations/own", Endpoints.ReadMethods, ListOwn).WithOperation(ActivityOperations.ListOwnRegistrations);
-        group.MapMethods("/{id}/registrations/{registration}", Endpoints.ReadMethods, Get).WithOperation(ActivityOperations.GetRegistration);
-        group.MapMethods("/{id}/registrations/{registration}/notices", Endpoints.ReadMethods, ListNotices).WithOperation(ActivityOperations.ListRegistrationNotices);
+        group.MapMethods("/{id}/registrations/own", EndpointMetadataExtensions.GetAndHeadMethods, ListOwn).WithOperation(ActivityOperations.ListOwnRegistrations);
+        group.MapMethods("/{id}/registrations/{registration}", EndpointMetadataExtensions.GetAndHeadMethods, Get).WithOperation(ActivityOperations.GetRegistration);
+        group.MapMethods("/{id}/registrations/{registration}/notices", EndpointMetadataExtensions.GetAndHeadMethods, ListParticipantNotifications).WithOperation(ActivityOperations.ListRegistrationNotices);
         group.MapPost("/{id}/registrations/{registration}/cancel", Cancel).WithOperation(ActivityOperations.CancelRegistration);
         group.MapPost("/{id}/registrations/{registration}/accept", AcceptOffer).WithOperation(ActivityOperations.AcceptOffer);
         group.MapPost("/{id}/registrations/{registration}/choose", ChooseMode).WithOperation(ActivityOperations.ChooseMode);
         group.MapPost("/{id}/registrations/{registration}/attend", RecordAttendance).WithOperation(ActivityOperations.AttendActivity);
         group.MapDelete("/{id}/registrations/{registration}/attend", TakeBackAttendance).WithOperation(ActivityOperations.TakeBackAttendance);
-        group.MapMethods("/{id}/waitlist/journal", Endpoints.ReadMethods, ListWaitlistJournal).WithOperation(ActivityOperations.ListWaitlistJournal);
+        group.MapMethods("/{id}/waitlist/journal", EndpointMetadataExtensions.GetAndHeadMethods, ListRegistrationStateChanges).WithOperation(ActivityOperations.ListWaitlistJournal);
     }
 
     private static async Task<ApiResult<RegistrationResponse>> Register(
@@ -81,7 +81,7 @@ internal static class RegistrationEndpoints
     /// Registers the rows in order, because seats are given in the order of arrival. Each row is a command of its own,
     /// so a repeated request changes nothing for those already registered.
     /// </summary>
-    private static async Task<ApiResult<RegistrationListResponse>> RegisterAll(
+    private static async Task<ApiResult<RegistrationListResponse>> RegisterEachRowInOrder(
         ActivityId id,
         Write<RegistrationListRequest> write,
         IGrainFactory grains,
@@ -147,7 +147,7 @@ internal static class RegistrationEndpoints
         }
 
         var details = write.Body.ToDetails();
-        if (DamagedSpreadsheetCells.CheckDetails(details) is { } problem)
+        if (DamagedSpreadsheetCells.CheckForSpreadsheetDamage(details) is { } problem)
         {
             return problem;
         }
@@ -231,7 +231,7 @@ internal static class RegistrationEndpoints
         return outcome.ToResult(RegistrationResponse.From);
     }
 
-    private static async Task<ApiResult<ListResponse<RegistrationNoticeResponse>>> ListNotices(
+    private static async Task<ApiResult<ListResponse<RegistrationNoticeResponse>>> ListParticipantNotifications(
         ActivityId id,
         RegistrationId registration,
         Page page,
@@ -326,7 +326,7 @@ internal static class RegistrationEndpoints
         return outcome.ToResult(RegistrationResponse.From);
     }
 
-    private static async Task<ApiResult<ListResponse<SeatEntryResponse>>> ListWaitlistJournal(
+    private static async Task<ApiResult<ListResponse<SeatEntryResponse>>> ListRegistrationStateChanges(
         ActivityId id,
         Page page,
         Caller caller,

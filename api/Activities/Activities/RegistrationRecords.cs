@@ -25,7 +25,7 @@ internal sealed record RegistrationRequest
             "Send `person` for somebody who is registered here, or `name` for anybody else, but not both."
         );
 
-    public static Problem NameRequired => Explanations.ProblemFor("registration.no_name");
+    public static Problem NameRequired => Explanations.ProblemForCode("registration.no_name");
 
     /// <summary>How the person attends. Required only if the activity is <c>hybrid</c>.</summary>
     public AttendanceMode? Mode { get; init; }
@@ -61,7 +61,7 @@ internal sealed record RegistrationRequest
     public string? Email
     {
         get;
-        init => field = CleanEmail(value);
+        init => field = CleanEmailIfValid(value);
     }
 
     /// <summary>The participant's telephone number. Empty for none.</summary>
@@ -108,7 +108,7 @@ internal sealed record RegistrationRequest
     /// <summary>
     /// An address without what came along when it was pasted. One that would be refused then stays as it was sent.
     /// </summary>
-    public static string? CleanEmail(string? email)
+    public static string? CleanEmailIfValid(string? email)
     {
         var cleaned = email is null ? null : EmailAddress.Clean(email);
         return PersonRequest.IsInvalidEmail(cleaned) ? email : cleaned;
@@ -134,7 +134,7 @@ internal sealed record RegistrationRequest
             return PersonRequest.InvalidEmail;
         }
 
-        return DamagedSpreadsheetCells.CheckDetails(ToRegistration().Details!);
+        return DamagedSpreadsheetCells.CheckForSpreadsheetDamage(ToRegistration().Details!);
     }
 
     /// <summary>One registration of a list, or its error. The list itself is not validated beyond its length.</summary>
@@ -225,7 +225,7 @@ internal sealed record RegistrationPatch : IMergePatch
     public string? Email
     {
         get;
-        init => field = RegistrationRequest.CleanEmail(value);
+        init => field = RegistrationRequest.CleanEmailIfValid(value);
     }
 
     [StringLength(RegistrantDetailsLimits.Phone)]
@@ -375,10 +375,10 @@ internal sealed record RegistrationResponse(
             ActivityState: registration.ActivityState
         )
         {
-            Tag = EntityTag.Of(registration.Version, TagVariantOf(registration)),
+            Tag = EntityTag.Of(registration.Version, EntityTagVariantOf(registration)),
         };
 
-    private static string? TagVariantOf(RegistrationView registration) =>
+    private static string? EntityTagVariantOf(RegistrationView registration) =>
         registration switch
         {
             { Details: { } details } => $"full.{DigestOfPersonalDetails(details, registration.Repeats)}",

@@ -34,7 +34,7 @@ internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page)
         return new(
             new AgendaFilter(
                 query.ReadAgendaSelection(http, MostDays),
-                query.ReadPage(usual: UsualItems, largest: MostItems)
+                query.ReadPaginationParameters(usual: UsualItems, largest: MostItems)
             )
         );
     }
@@ -42,7 +42,7 @@ internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page)
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.DocumentAgendaParameters(from: "Default: today.", to: "At most a year later. Default: a week.");
-        builder.TakesPagination(UsualItems, MostItems);
+        builder.DocumentPaginationParameters(UsualItems, MostItems);
     }
 }
 
@@ -70,7 +70,7 @@ internal sealed class AgendaEndpoints : IEndpoints
         routes
             .V1.MapGroup("/agenda")
             .InChapter(Chapter)
-            .MapMethods("", Endpoints.ReadMethods, List)
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
             .WithOperation(AgendaOperations.ListAgenda);
 
     private static async Task<ApiResult<AgendaResponse>> List(
@@ -84,7 +84,7 @@ internal sealed class AgendaEndpoints : IEndpoints
         var agendaSelection = filter.Selection!;
         var site = await contexts.LoadSiteContext(agendaSelection.Selection, http);
         if (
-            SelectionContexts.CheckNamedItemsExist(agendaSelection.Selection, site, ProblemForUnknownParameter) is
+            SelectionContexts.CheckNamedItemsExist(agendaSelection.Selection, site, ProblemForUnknownCentreOrPlace) is
             { } problem
         )
         {
@@ -97,10 +97,10 @@ internal sealed class AgendaEndpoints : IEndpoints
             filter.Page.Limit,
             cancellation
         );
-        return AgendaResponse.Of(agenda, filter.Page.NextPageUrlOf(agenda), site);
+        return AgendaResponse.Of(agenda, filter.Page.NextAgendaPageUrl(agenda), site);
     }
 
-    private static Problem? ProblemForUnknownParameter(string parameter) =>
+    private static Problem? ProblemForUnknownCentreOrPlace(string parameter) =>
         parameter switch
         {
             "centre" => noSuchCentre,

@@ -71,7 +71,7 @@ internal static class AgendaQueryParameters
             page.Problem
             ?? (page.After is not null && page.OccurrenceCursor is null ? GatewayProblems.CursorInvalid : null);
 
-        public string? NextPageUrlOf(AgendaPage agenda) =>
+        public string? NextAgendaPageUrl(AgendaPage agenda) =>
             agenda.Next is { } next ? page.NextPageUrl(next.Write()) : null;
     }
 }

@@ -9,7 +9,7 @@ namespace NetworkBackend.Api.Agendas;
 internal sealed record DayWarning(DateOnly Date, OccurrenceState State, OccurrenceCause? Cause)
 {
     /// <summary>Null if all days are on.</summary>
-    public static IReadOnlyList<DayWarning>? From(IEnumerable<Occurrence> days)
+    public static IReadOnlyList<DayWarning>? ListFromUncertainOrCancelledDays(IEnumerable<Occurrence> days)
     {
         var warnings = days.Where(it => it.State != OccurrenceState.On)
             .Select(it => new DayWarning(it.Day, it.State, it.Cause))

@@ -10,7 +10,7 @@ namespace NetworkBackend.Api.Agendas;
 internal sealed class DependentItemsFilter(IServiceProvider services) : IOutgoingGrainCallFilter
 {
     public Task Invoke(IOutgoingGrainCallContext context) =>
-        IsExternalCommandWithDependents(context) ? InvokeAndWait(context) : context.Invoke();
+        IsExternalCommandWithDependents(context) ? InvokeAndAwaitDependentItems(context) : context.Invoke();
 
     /// <summary>In a process with a silo, the calls between grains come here too.</summary>
     private static bool IsExternalCommandWithDependents(IOutgoingGrainCallContext context) =>
@@ -19,7 +19,7 @@ internal sealed class DependentItemsFilter(IServiceProvider services) : IOutgoin
         && context.Request.GetArgumentCount() > 0
         && context.Request.GetArgument(0) is Command;
 
-    private async Task InvokeAndWait(IOutgoingGrainCallContext context)
+    private async Task InvokeAndAwaitDependentItems(IOutgoingGrainCallContext context)
     {
         await context.Invoke();
         await DependentItems.CatchUp(services.GetRequiredService<IGrainFactory>());

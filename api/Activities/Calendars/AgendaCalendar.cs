@@ -21,7 +21,7 @@ internal sealed record AgendaCalendarFilter(Selection Selection, Problem? Proble
     public static ValueTask<AgendaCalendarFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new AgendaCalendarFilter(query.ReadSelection(SelectionRules.Dates), query.ProblemWithAllErrors));
+        return new(new AgendaCalendarFilter(query.ReadSelection(SelectionRules.Dates), query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
@@ -54,7 +54,7 @@ internal static class AgendaCalendar
     )
     {
         var at = await contexts.LoadSiteContext(filter.Selection, http);
-        if (SelectionContexts.CheckFeedSelection(filter.Selection, at) is { } problem)
+        if (SelectionContexts.CheckFeedPeriodAndNames(filter.Selection, at) is { } problem)
         {
             return problem;
         }
@@ -65,7 +65,7 @@ internal static class AgendaCalendar
             grains,
             http.RequestAborted
         );
-        var title = at.TitleOf(at.Words.WhatHappensNext, filter.Selection);
+        var title = at.TitleOf(at.Words.AgendaFeedTitle, filter.Selection);
         CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh)
         {
             Restored = await RestoreTime.GetForRequest(http),
@@ -75,7 +75,7 @@ internal static class AgendaCalendar
             return tooLarge;
         }
 
-        var calendar = CalendarFile.Write(head, found.Select(it => EntryOf(it, at)));
+        var calendar = CalendarFile.Write(head, found.Select(it => CalendarEntryOf(it, at)));
         return PreparedResponse.Of(calendar, CalendarEndpoints.MediaType);
     }
 
@@ -115,7 +115,7 @@ internal static class AgendaCalendar
     }
 
     /// <summary>Many calendars show no URL, so the description has it too.</summary>
-    private static CalendarEntry EntryOf(Occurrence occurrence, SiteContext at)
+    private static CalendarEntry CalendarEntryOf(Occurrence occurrence, SiteContext at)
     {
         var day = DayEntry.Of(occurrence, at);
         var place = occurrence.Place;

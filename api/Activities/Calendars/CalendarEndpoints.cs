@@ -30,16 +30,16 @@ internal sealed class CalendarEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").InChapter(Chapter);
-        group.MapMethods("/all.ics", Endpoints.ReadMethods, GetFullCalendar)
+        group.MapMethods("/all.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetFullCalendar)
             .WithOperation(CalendarOperations.GetCalendar).ProducesFile(MediaType).WithResponseCache();
-        group.MapMethods("/agenda.ics", Endpoints.ReadMethods, AgendaCalendar.Get).WithOperation(SelectionOperations.GetAgendaCalendar).ProducesFile(MediaType);
-        group.MapMethods("/centres/{id}.ics", Endpoints.ReadMethods, GetCentreCalendar)
+        group.MapMethods("/agenda.ics", EndpointMetadataExtensions.GetAndHeadMethods, AgendaCalendar.Get).WithOperation(SelectionOperations.GetAgendaCalendar).ProducesFile(MediaType);
+        group.MapMethods("/centres/{id}.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetCentreCalendar)
             .WithOperation(CalendarOperations.GetCalendarOfCentre).ProducesFile(MediaType).WithResponseCache();
-        group.MapMethods("/networks/{id}.ics", Endpoints.ReadMethods, GetNetworkCalendar)
+        group.MapMethods("/networks/{id}.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetNetworkCalendar)
             .WithOperation(CalendarOperations.GetCalendarOfNetwork).ProducesFile(MediaType).WithResponseCache();
-        group.MapMethods("/activities/{id}.ics", Endpoints.ReadMethods, GetActivityCalendar)
+        group.MapMethods("/activities/{id}.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetActivityCalendar)
             .WithOperation(CalendarOperations.GetCalendarOfActivity).ProducesFile(MediaType);
-        group.MapMethods("/appointments/{id}.ics", Endpoints.ReadMethods, GetDiscreetAppointment)
+        group.MapMethods("/appointments/{id}.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetDiscreetAppointment)
             .WithOperation(CalendarOperations.GetAppointment).ProducesFile(MediaType);
     }
 
@@ -53,7 +53,7 @@ internal sealed class CalendarEndpoints : IEndpoints
             language,
             language.Words.Activities,
             "all",
-            await ReadOccurrences(grains, SelectionSinceLastYear(clock), cancellation),
+            await ReadOccurrences(grains, ActivitiesSinceAYearAgo(clock), cancellation),
             clock
         );
 
@@ -74,7 +74,7 @@ internal sealed class CalendarEndpoints : IEndpoints
         var title = $"{language.Words.Activities}: {centre.Value.Profile.Name}";
         var occurrences = await ReadOccurrences(
             grains,
-            SelectionSinceLastYear(clock) with
+            ActivitiesSinceAYearAgo(clock) with
             {
                 Centres = [id],
             },
@@ -98,7 +98,7 @@ internal sealed class CalendarEndpoints : IEndpoints
         }
 
         var title = $"{language.Words.Activities}: {network.Value.Profile.Name}";
-        var selection = SelectionSinceLastYear(clock) with { Selection = new() { Networks = [id] } };
+        var selection = ActivitiesSinceAYearAgo(clock) with { Selection = new() { Networks = [id] } };
         var occurrences = await ReadOccurrences(grains, selection, cancellation);
         return BuildCalendarFile(language, title, id.Value, occurrences, clock);
     }
@@ -146,7 +146,7 @@ internal sealed class CalendarEndpoints : IEndpoints
         );
     }
 
-    private static AgendaSelection SelectionSinceLastYear(TimeProvider clock) =>
+    private static AgendaSelection ActivitiesSinceAYearAgo(TimeProvider clock) =>
         new(DateOnly.FromDateTime((clock.GetUtcNow() - back).UtcDateTime), AgendaSelection.Latest)
         {
             Part = AgendaPart.Activities,
@@ -191,7 +191,9 @@ internal sealed class CalendarEndpoints : IEndpoints
     {
         var content = CalendarFile.Write(
             new CalendarHead(name, language.Source, language.Words.Language, Refresh) { Restored = language.Restored },
-            days.Where(it => it.Precision != TimePrecision.Rough && !IsLongCancelled(it.Activity!, clock))
+            days.Where(it =>
+                    it.Precision != TimePrecision.Rough && !WasCancelledOrPostponedLongAgo(it.Activity!, clock)
+                )
                 .Select(it => EntryForDay(it, (entry ?? EntryForActivity)(it.Activity!, language.Site), language.Words))
         );
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
@@ -220,7 +222,7 @@ internal sealed class CalendarEndpoints : IEndpoints
         return entry.WithState(day.State, words);
     }
 
-    private static bool IsLongCancelled(ActivityView activity, TimeProvider clock) =>
+    private static bool WasCancelledOrPostponedLongAgo(ActivityView activity, TimeProvider clock) =>
         activity.State is ActivityState.Cancelled or ActivityState.Postponed
         && activity.Changed < clock.GetUtcNow() - keptWhenCancelled;
 
@@ -237,7 +239,7 @@ internal sealed class CalendarEndpoints : IEndpoints
             Modified: activity.Changed,
             Title: activity.Profile.Title,
             Language: activity.Profile.Language,
-            Description: site is null ? activity.Profile.Summary : SummaryWithOwnPage(activity),
+            Description: site is null ? activity.Profile.Summary : SummaryWithOrganisersUrl(activity),
             Place: null,
             Url: site is null ? null : $"{site}{Activities.ActivityPageEndpoints.PagePathOf(activity.Id)}",
             Kind: activity.Profile.Kind.ToString().ToUpperInvariant(),
@@ -246,7 +248,7 @@ internal sealed class CalendarEndpoints : IEndpoints
                 : null
         );
 
-    private static string? SummaryWithOwnPage(ActivityView activity)
+    private static string? SummaryWithOrganisersUrl(ActivityView activity)
     {
         var summary = activity.Profile.Summary;
         if (OrganisersPageUrl(activity) is not { } page)

@@ -70,7 +70,7 @@ internal sealed record CalendarEntry(
     /// <summary>
     /// A restore counts as a change of every entry, because calendars may have a later version that is lost.
     /// </summary>
-    public CalendarEntry WithRestoreAsChange(DateTimeOffset restored)
+    public CalendarEntry WithSequenceRaisedByRestore(DateTimeOffset restored)
     {
         // A sequence is a count of changes, the time of the last one, or their sum.
         var time = SequenceNumberAt(Modified);

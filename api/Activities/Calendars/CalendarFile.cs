@@ -20,7 +20,7 @@ internal static class CalendarFile
         foreach (var entry in entries)
         {
             Add(
-                head.Restored is { } restored ? entry.WithRestoreAsChange(restored) : entry,
+                head.Restored is { } restored ? entry.WithSequenceRaisedByRestore(restored) : entry,
                 lines,
                 SiteWords.ForLanguage(head.Language)
             );
@@ -53,7 +53,7 @@ internal static class CalendarFile
         lines.Add("CREATED", OsloTimes.FormatUtc(entry.Created));
         lines.Add("LAST-MODIFIED", OsloTimes.FormatUtc(entry.Modified));
         lines.Add("SEQUENCE", entry.Sequence.ToString(CultureInfo.InvariantCulture));
-        lines.Add("STATUS", StatusOf(entry.Status));
+        lines.Add("STATUS", IcalendarStatusOf(entry.Status));
         AddStartAndEnd(entry, lines);
         lines.AddText("SUMMARY", TitleWithStatus(entry, words), entry.Language);
         lines.AddTextIfAny("DESCRIPTION", entry.Description, entry.Language);
@@ -105,7 +105,7 @@ internal static class CalendarFile
     /// keep showing it as confirmed. With a new date, the same UID with a higher SEQUENCE is treated as a move by all
     /// clients.
     /// </summary>
-    private static string StatusOf(CalendarStatus status) =>
+    private static string IcalendarStatusOf(CalendarStatus status) =>
         status switch
         {
             CalendarStatus.Tentative => "TENTATIVE",

@@ -27,14 +27,14 @@ internal sealed record CalendarLanguage(SiteWords Words, string Site, string Sou
         var language = query.ReadOneOf("lang", languages);
         var site = $"{http.Request.Scheme}://{http.Request.Host}";
         var source = $"{site}{http.Request.Path}{(language is null ? "" : $"?lang={language}")}";
-        return new(SiteWords.ForLanguage(language ?? "nb"), site, source, query.ProblemWithAllErrors)
+        return new(SiteWords.ForLanguage(language ?? "nb"), site, source, query.CombinedErrorsProblem)
         {
             Restored = await RestoreTime.GetForRequest(http),
         };
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesOneOf(
+        builder.DocumentChoiceQueryParameter(
             "lang",
             "The language of the calendar's own words, such as its name. Default: nb.",
             languages

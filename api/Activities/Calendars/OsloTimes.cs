@@ -84,10 +84,10 @@ internal static class OsloTimes
     /// <summary>The offset according to the definition in the file.</summary>
     private static TimeSpan OffsetByTimeZoneDefinition(DateTime utc) =>
         TimeSpan.FromHours(
-            DaylightSavingTransition(utc.Year, 3) <= utc && utc < DaylightSavingTransition(utc.Year, 10) ? 2 : 1
+            LastSundayClockChangeUtc(utc.Year, 3) <= utc && utc < LastSundayClockChangeUtc(utc.Year, 10) ? 2 : 1
         );
 
-    private static DateTime DaylightSavingTransition(int year, int month)
+    private static DateTime LastSundayClockChangeUtc(int year, int month)
     {
         DateTime last = new(year, month, 31, 1, 0, 0, DateTimeKind.Utc);
         return last.AddDays(-(int)last.DayOfWeek);

@@ -35,7 +35,7 @@ internal sealed record ComparisonListFilter(ComparisonFilter Filter, Page Page, 
             query.ReadSelection(rules),
             query.ReadText("series", 64)
         );
-        var page = query.ReadPage();
+        var page = query.ReadPaginationParameters();
         return new(
             new ComparisonListFilter(
                 filter,
@@ -51,9 +51,9 @@ internal sealed record ComparisonListFilter(ComparisonFilter Filter, Page Page, 
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesOneOf("question", "The standard question. Default: overall.", scales);
+        builder.DocumentChoiceQueryParameter("question", "The standard question. Default: overall.", scales);
         builder.DocumentSelectionAndEnableCache(rules, "start");
-        builder.TakesQueryParameter("series", "Only activities of this series.", most: 64);
-        builder.TakesPagination();
+        builder.DocumentOptionalQueryParameter("series", "Only activities of this series.", most: 64);
+        builder.DocumentPaginationParameters();
     }
 }

@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Evaluations;
 
 internal static class EvaluationOperations
 {
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "a centre that arranges the activity");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "a centre that arranges the activity");
 
     public static Operation GetEvaluation { get; } = Operation.CreateRead("getEvaluation", "Returns the questions of an activity's evaluation.");
     public static Operation PutEvaluation { get; } = Operation.CreateConditionalPut(

@@ -22,13 +22,13 @@ internal sealed record AttendanceParameters(AttendanceFilter Filter, Problem? Pr
     {
         var query = new QueryReader(http);
         AttendanceFilter filter = new(query.ReadSelection(rules), query.ReadInteger("year"));
-        return new(new AttendanceParameters(filter, query.ProblemWithAllErrors));
+        return new(new AttendanceParameters(filter, query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.DocumentSelectionAndEnableCache(rules, "start");
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "year",
             "Only activities that began in this year, in the time zone Europe/Oslo.",
             typeof(int)

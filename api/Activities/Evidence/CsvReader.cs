@@ -15,11 +15,11 @@ internal sealed record CsvReader(bool IsExcel, Problem? Problem) : IBoundParamet
     public static ValueTask<CsvReader?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new CsvReader(query.ReadOneOf("for", programs) is not null, query.ProblemWithAllErrors));
+        return new(new CsvReader(query.ReadOneOf("for", programs) is not null, query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesOneOf(
+        builder.DocumentChoiceQueryParameter(
             "for",
             "excel returns a file for Excel with Norwegian settings: semicolons, a byte order mark and Norwegian headings.",
             programs

@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Evidence;
 
 internal static class EvidenceApiRules
 {
-    public static ApiRule HeadCounts =>
+    public static ApiRule HowAttendanceIsCounted =>
         new(
             [EvidenceOperations.GetAttendance],
             """

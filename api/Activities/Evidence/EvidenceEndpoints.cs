@@ -48,8 +48,8 @@ internal sealed class EvidenceEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/evidence").InChapter(Chapter);
-        group.MapMethods("/attendance", Endpoints.ReadMethods, GetAttendance).WithOperation(EvidenceOperations.GetAttendance);
-        group.MapMethods("/attendance.csv", Endpoints.ReadMethods, GetAttendanceCsv)
+        group.MapMethods("/attendance", EndpointMetadataExtensions.GetAndHeadMethods, GetAttendance).WithOperation(EvidenceOperations.GetAttendance);
+        group.MapMethods("/attendance.csv", EndpointMetadataExtensions.GetAndHeadMethods, GetAttendanceCsv)
             .WithOperation(EvidenceOperations.GetAttendanceFile).ProducesFile(CsvFile.MediaType);
     }
 
@@ -60,7 +60,9 @@ internal sealed class EvidenceEndpoints : IEndpoints
     )
     {
         var counts = AttendanceResponse.From(await grains.ActivityQueries.Attendance(parameters.Filter, cancellation));
-        return await CheckCentreExists(counts, parameters, grains, cancellation) is { } problem ? problem : counts;
+        return await CheckFilteredCentresExist(counts, parameters, grains, cancellation) is { } problem
+            ? problem
+            : counts;
     }
 
     private static async Task<FileResult> GetAttendanceCsv(
@@ -71,7 +73,7 @@ internal sealed class EvidenceEndpoints : IEndpoints
     )
     {
         var counts = AttendanceResponse.From(await grains.ActivityQueries.Attendance(parameters.Filter, cancellation));
-        if (await CheckCentreExists(counts, parameters, grains, cancellation) is { } problem)
+        if (await CheckFilteredCentresExist(counts, parameters, grains, cancellation) is { } problem)
         {
             return problem;
         }
@@ -81,7 +83,7 @@ internal sealed class EvidenceEndpoints : IEndpoints
                 headings,
                 counts.Items.Select(it => ToCsvRow(it, SiteWords.Bokmal.DisplayName(it.Kind)))
             )
-            : CsvFile.ToBytes(columns, counts.Items.Select(it => ToCsvRow(it, EnumNames.Of(it.Kind))));
+            : CsvFile.ToBytes(columns, counts.Items.Select(it => ToCsvRow(it, EnumNames.ApiNameOf(it.Kind))));
         return new(
             content,
             CsvFile.MediaType,
@@ -97,7 +99,7 @@ internal sealed class EvidenceEndpoints : IEndpoints
     /// Refuses member organisations, which do not organise activities. An empty result would look as if nobody had
     /// attended.
     /// </summary>
-    private static async Task<Problem?> CheckCentreExists(
+    private static async Task<Problem?> CheckFilteredCentresExist(
         AttendanceResponse counts,
         AttendanceParameters parameters,
         IGrainFactory grains,

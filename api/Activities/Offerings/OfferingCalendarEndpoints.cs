@@ -24,9 +24,9 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").InChapter(CalendarEndpoints.Chapter);
-        group.MapMethods("/offerings/{id}.ics", Endpoints.ReadMethods, GetOfferingCalendar)
+        group.MapMethods("/offerings/{id}.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetOfferingCalendar)
             .WithOperation(OfferingOperations.GetCalendarOfOffering).ProducesFile(MediaType);
-        group.MapMethods("/centres/{id}/offerings.ics", Endpoints.ReadMethods, GetCentreCalendar).WithOperation(OfferingOperations.GetCalendarOfOfferings)
+        group.MapMethods("/centres/{id}/offerings.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetCentreCalendar).WithOperation(OfferingOperations.GetCalendarOfOfferings)
             .ProducesFile(MediaType).WithResponseCache();
     }
 
@@ -72,7 +72,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         {
             Restored = language.Restored,
         };
-        var content = CalendarFile.Write(head, offerings.SelectMany(it => EntriesOf(it, words)));
+        var content = CalendarFile.Write(head, offerings.SelectMany(it => CalendarEntriesOf(it, words)));
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
     }
 
@@ -80,7 +80,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     /// One entry for each time that returns, and one for each date that differs. Without its reason, which can name the
     /// group.
     /// </summary>
-    internal static IEnumerable<CalendarEntry> EntriesOf(OfferingCalendar calendar, SiteWords words)
+    internal static IEnumerable<CalendarEntry> CalendarEntriesOf(OfferingCalendar calendar, SiteWords words)
     {
         foreach (var series in calendar.Series)
         {

@@ -35,7 +35,7 @@ internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page
         return new(
             new OfferingDatesFilter(
                 days is null ? null : days with { Part = AgendaPart.Offerings },
-                query.ReadPage(usual: MostDates, largest: MostDates)
+                query.ReadPaginationParameters(usual: MostDates, largest: MostDates)
             )
         );
     }
@@ -43,7 +43,7 @@ internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.DocumentAgendaParameters(from: "Default: today.", to: "At most two months later. Default: a week.");
-        builder.TakesPagination(MostDates, MostDates);
+        builder.DocumentPaginationParameters(MostDates, MostDates);
     }
 }
 

@@ -28,12 +28,16 @@ internal sealed class OfferingEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/offerings").InChapter(Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(OfferingOperations.ListOfferings);
+        group
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .WithOperation(OfferingOperations.ListOfferings);
         group.MapPost("", Create).WithOperation(OfferingOperations.CreateOffering);
         group
-            .MapMethods("/dates", Endpoints.ReadMethods, ListDates)
+            .MapMethods("/dates", EndpointMetadataExtensions.GetAndHeadMethods, ListDates)
             .WithOperation(OfferingOperations.ListOfferingDates);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(OfferingOperations.GetOffering);
+        group
+            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(OfferingOperations.GetOffering);
         group.MapPut("/{id}", Replace).WithOperation(OfferingOperations.ChangeOffering);
         group.MapPatch("/{id}", Patch).WithOperation(OfferingOperations.PatchOffering);
         group.MapPost("/{id}/publish", Publish).WithOperation(OfferingOperations.PublishOffering);
@@ -42,7 +46,9 @@ internal sealed class OfferingEndpoints : IEndpoints
         group.MapPost("/{id}/redactions", Redact).WithOperation(OfferingOperations.RedactOffering);
         group.MapPost("/{id}/check", ConfirmStillCorrect).WithOperation(OfferingOperations.CheckOffering);
         group.MapPost("/{id}/hosts/{centre}", AnswerAsHost).WithOperation(OfferingOperations.AnswerAsHost);
-        group.MapPut("/{id}/dates/{date}", PutDate).WithOperation(OfferingOperations.PutOfferingDate);
+        group
+            .MapPut("/{id}/dates/{date}", ChangeDateOrRecordAttendance)
+            .WithOperation(OfferingOperations.PutOfferingDate);
         group
             .MapDelete("/{id}/dates/{date}", RestoreDateToUsualSchedule)
             .WithOperation(OfferingOperations.DeleteOfferingDate);
@@ -62,7 +68,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         }
 
         var found = await grains.OfferingQueries.Select(
-            caller.ScopedToOfferings(),
+            caller.PublicIfLackingOfferingScope(),
             filter.Selection,
             filter.Page.After,
             filter.Page.Fetch,
@@ -98,7 +104,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             filter.Page.Limit,
             http.RequestAborted
         );
-        return OfferingDatesResponse.Of(agenda, filter.Page.NextPageUrlOf(agenda), selection.Language);
+        return OfferingDatesResponse.Of(agenda, filter.Page.NextAgendaPageUrl(agenda), selection.Language);
     }
 
     private static async Task<ApiResult<OfferingResponse>> Create(
@@ -118,7 +124,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             body = body with { ShownIn = [.. body.Networks.Intersect(permitted)] };
         }
 
-        var created = await ValidateAndWrite(body, () =>
+        var created = await ValidateDatesAndSave(body, () =>
             refuseDuplicate.IsOn
                 ? grains
                     .OfferingImport(body.Owner)
@@ -133,7 +139,10 @@ internal sealed class OfferingEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Offering(id).Get(caller.ScopedToOfferings(), cancellation)).ToResult(OfferingResponse.Of);
+    ) =>
+        (await grains.Offering(id).Get(caller.PublicIfLackingOfferingScope(), cancellation)).ToResult(
+            OfferingResponse.Of
+        );
 
     private static async Task<ApiResult<OfferingResponse>> Replace(
         OfferingId id,
@@ -159,7 +168,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             return GatewayProblems.Shape.WithErrors([new(field, [error])]);
         }
 
-        return await ValidateAndWrite(body, () =>
+        return await ValidateDatesAndSave(body, () =>
             body.Exceptions is null
                 ? offering.ChangeSeries(command, body.ToFacts(), cancellation)
                 : offering.Change(command, body.ToFacts(), cancellation)
@@ -179,7 +188,9 @@ internal sealed class OfferingEndpoints : IEndpoints
             (Command command, OfferingChange current) =>
             {
                 var body = write.Body.ApplyTo(current) with { Checked = write.Body.Checked };
-                return ValidateAndWrite(body, () => grains.Offering(id).Correct(command, body.ToFacts(), cancellation));
+                return ValidateDatesAndSave(body, () =>
+                    grains.Offering(id).Correct(command, body.ToFacts(), cancellation)
+                );
             }
         );
 
@@ -234,7 +245,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         return answer.ToResult(agrees => new HostAnswerResponse(agrees));
     }
 
-    private static async Task<ApiResult<OfferingResponse>> PutDate(
+    private static async Task<ApiResult<OfferingResponse>> ChangeDateOrRecordAttendance(
         OfferingId id,
         string date,
         Write<OfferingDateChange> write,
@@ -284,19 +295,19 @@ internal sealed class OfferingEndpoints : IEndpoints
     ) => (await grains.Offering(id).Move(write.Command, to, cancellation)).ToResult(OfferingResponse.Of);
 
     /// <summary>Writes an offering. A problem with its times names the field.</summary>
-    private static async Task<ApiResult<OfferingResponse>> ValidateAndWrite(
+    private static async Task<ApiResult<OfferingResponse>> ValidateDatesAndSave(
         OfferingFields body,
         Func<Task<Outcome<OfferingView>>> write
     )
     {
-        if (WeeklyErrors.CheckDaysExist(body.FieldsWithDays()) is { } problem)
+        if (WeeklyErrors.CheckDaysExist(body.DateValuesByJsonPath()) is { } problem)
         {
             return problem;
         }
 
         var outcome = await write();
         var answer = outcome.ToResult(OfferingResponse.Of);
-        return answer with { Problem = answer.Problem.WithRefusedField(outcome.Refusal) };
+        return answer with { Problem = answer.Problem.WithFieldNamedByRefusal(outcome.Refusal) };
     }
 
     private static readonly Problem countAlone = new(

@@ -33,7 +33,7 @@ internal sealed record OfferingListFilter(Selection Selection, Page Page)
     public static ValueTask<OfferingListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new OfferingListFilter(query.ReadSelection(rules), query.ReadPage()));
+        return new(new OfferingListFilter(query.ReadSelection(rules), query.ReadPaginationParameters()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -44,7 +44,7 @@ internal sealed record OfferingListFilter(Selection Selection, Page Page)
             ("centre", "Staff also see their own centre's drafts."),
             ("lang", "That text comes first.")
         );
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 
     /// <summary>An offering with the requested text first.</summary>

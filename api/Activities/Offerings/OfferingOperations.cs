@@ -7,15 +7,15 @@ internal static class OfferingOperations
 {
     private const string Scope = "offerings.write";
 
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the centre");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "the centre");
 
     public static Operation ListOfferings { get; } = Operation.CreateRead("listOfferings", "Lists groups, drop-ins and courses of the centres.");
     public static Operation ListOfferingDates { get; } = Operation.CreateRead(
         "listOfferingDates", "Lists what is on from one day to another, also near a place.") with { Cost = RequestCosts.Page, MayBeMissing = true };
     public static Operation CreateOffering { get; } = Operation.CreateWrite("createOffering", "Creates an offering.", Scope, 201).WithAccess(editors);
     public static Operation GetOffering { get; } = Operation.CreateRead("getOffering", "Returns an offering.");
-    public static Operation ChangeOffering { get; } = Operation.ConditionalWrite("changeOffering", "Replaces what is said about an offering.", Scope).WithAccess(editors);
-    public static Operation PatchOffering { get; } = Operation.ConditionalWrite(
+    public static Operation ChangeOffering { get; } = Operation.CreateConditionalWrite("changeOffering", "Replaces what is said about an offering.", Scope).WithAccess(editors);
+    public static Operation PatchOffering { get; } = Operation.CreateConditionalWrite(
         "patchOffering", "Changes single fields of an offering; only texts after it has ended.", Scope).WithAccess(editors);
     public static Operation PublishOffering { get; } = Operation.CreateWrite("publishOffering", "Publishes an offering, also after a break.", Scope).WithAccess(editors);
     public static Operation PauseOffering { get; } = Operation.CreateWrite("pauseOffering", "Lets an offering take a break.", Scope).WithAccess(editors);
@@ -25,7 +25,7 @@ internal static class OfferingOperations
     public static Operation CheckOffering { get; } = Operation.CreateWrite("checkOffering", "Confirms that an offering is still right.", Scope).WithAccess(editors);
     public static Operation AnswerAsHost { get; } = Operation.CreateWrite(
         "answerAsHost", "Says whether another centre's offering may be in a centre's house.", Scope)
-        .WithAccess(Access.RoleInOrganisation(Role.Editor, "the centre whose house it names"));
+        .WithAccess(Access.RoleInOrganisationOrOperator(Role.Editor, "the centre whose house it names"));
     public static Operation PutOfferingDate { get; } = Operation.CreateWrite(
         "putOfferingDate", "Cancels an offering on one day, or gives that day other times.", Scope).WithAccess(editors);
     public static Operation GetCalendarOfOffering { get; } = Operation.CreateRead("getCalendarOfOffering", "Returns an offering for a participant's own calendar.");
@@ -35,5 +35,5 @@ internal static class OfferingOperations
         .WithAccess(editors);
 
     /// <summary>A key without a scope for offerings sees what the public sees.</summary>
-    public static Caller ScopedToOfferings(this Caller caller) => CreateOffering.IsWithinScopesOf(caller) ? caller : Caller.Public;
+    public static Caller PublicIfLackingOfferingScope(this Caller caller) => CreateOffering.IsWithinScopesOf(caller) ? caller : Caller.Public;
 }

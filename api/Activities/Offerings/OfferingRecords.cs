@@ -91,8 +91,8 @@ internal abstract partial record OfferingFields : WeeklyRequest
     [Day]
     public string? Checked { get; init; }
 
-    public override IEnumerable<(string Field, string? Day)> FieldsWithDays() =>
-        base.FieldsWithDays().Append(("$.checked", Checked));
+    public override IEnumerable<(string Field, string? Day)> DateValuesByJsonPath() =>
+        base.DateValuesByJsonPath().Append(("$.checked", Checked));
 
     public OfferingFacts ToFacts() =>
         AddTextsTo(
@@ -311,8 +311,8 @@ internal sealed partial record OfferingResponse(
             facts.Languages,
             facts.Price,
             [.. week.Times.Select(WeeklyTimeRecord.From)],
-            DayAttribute.WriteOrNull(week.From),
-            DayAttribute.WriteOrNull(week.Until),
+            DayAttribute.FormatDayOrNull(week.From),
+            DayAttribute.FormatDayOrNull(week.Until),
             week.OnHolidays ? OnHolidays.Open : OnHolidays.Closed,
             [.. week.Exceptions.Select(WeeklyExceptionRecord.From)],
             facts.Access,
@@ -323,7 +323,7 @@ internal sealed partial record OfferingResponse(
             facts.FirstTime,
             facts.MembersOf is null ? Audience.Public : Audience.Members,
             facts.MembersOf ?? [],
-            DayAttribute.WriteOrNull(facts.Checked),
+            DayAttribute.FormatDayOrNull(facts.Checked),
             view.Changed,
             [.. view.Years.Select(year => new OfferingYearRecord(year.Year, year.People, year.Days))],
             [.. view.Counts.Select(count => new OfferingCountRecord(DayAttribute.FormatDay(count.Day), count.People))]

@@ -14,11 +14,11 @@ internal sealed record RefuseDuplicate(bool IsOn, Problem? Problem)
     {
         var query = new QueryReader(http);
         var isOn = query.ReadEnum<BooleanParameter>("refuseDuplicate") == BooleanParameter.True;
-        return new(new RefuseDuplicate(isOn, query.ProblemWithAllErrors));
+        return new(new RefuseDuplicate(isOn, query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "refuseDuplicate",
             "true refuses the request if the centre has an offering with this title, town and schedule.",
             typeof(BooleanParameter)

@@ -9,13 +9,13 @@ internal static class ActivityReportEndpoints
     // csharpier-ignore
     public static void MapReports(this RouteGroupBuilder group)
     {
-        group.MapMethods("/{id}/report.md", Endpoints.ReadMethods, new Report(ActivityFileFormat.Markdown).Download)
+        group.MapMethods("/{id}/report.md", EndpointMetadataExtensions.GetAndHeadMethods, new Report(ActivityFileFormat.Markdown).Download)
             .WithOperation(ProceedingsOperations.ReportMarkdown)
             .ProducesFile(DocumentMediaTypes.Markdown);
-        group.MapMethods("/{id}/report.html", Endpoints.ReadMethods, new Report(ActivityFileFormat.Html).Download)
+        group.MapMethods("/{id}/report.html", EndpointMetadataExtensions.GetAndHeadMethods, new Report(ActivityFileFormat.Html).Download)
             .WithOperation(ProceedingsOperations.ReportHtml)
             .ProducesFile(DocumentMediaTypes.Html);
-        group.MapMethods("/{id}/report.docx", Endpoints.ReadMethods, new Report(ActivityFileFormat.Docx).Download)
+        group.MapMethods("/{id}/report.docx", EndpointMetadataExtensions.GetAndHeadMethods, new Report(ActivityFileFormat.Docx).Download)
             .WithOperation(ProceedingsOperations.ReportDocx)
             .ProducesFile(DocumentMediaTypes.Docx);
     }
@@ -28,6 +28,8 @@ internal static class ActivityReportEndpoints
             IGrainFactory grains,
             CancellationToken cancellation
         ) =>
-            (await grains.Proceedings(id).Report(caller.ScopedToActivities(), Format, cancellation)).ToResult(id.Value);
+            (
+                await grains.Proceedings(id).Report(caller.PublicIfLackingActivityScope(), Format, cancellation)
+            ).ToFileResult(id.Value);
     }
 }

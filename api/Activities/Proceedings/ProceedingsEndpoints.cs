@@ -24,21 +24,21 @@ internal sealed class ProceedingsEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/activities").InChapter(Chapter);
-        group.MapMethods("/{id}/groupwork", Endpoints.ReadMethods, GetGroupWork).WithOperation(ProceedingsOperations.ListGroupWork);
-        group.MapMethods(Question, Endpoints.ReadMethods, GetQuestion).WithOperation(ProceedingsOperations.GetQuestion);
+        group.MapMethods("/{id}/groupwork", EndpointMetadataExtensions.GetAndHeadMethods, GetGroupWork).WithOperation(ProceedingsOperations.ListGroupWork);
+        group.MapMethods(Question, EndpointMetadataExtensions.GetAndHeadMethods, GetQuestion).WithOperation(ProceedingsOperations.GetQuestion);
         group.MapPut(Question, PutQuestion).WithOperation(ProceedingsOperations.PutQuestion);
-        group.MapMethods($"{Question}/versions", Endpoints.ReadMethods, ListQuestionVersions).WithOperation(ProceedingsOperations.ListQuestionVersions);
-        group.MapMethods(Question + OfVersion, Endpoints.ReadMethods, GetQuestionVersion).WithOperation(ProceedingsOperations.GetQuestionVersion);
+        group.MapMethods($"{Question}/versions", EndpointMetadataExtensions.GetAndHeadMethods, ListQuestionVersions).WithOperation(ProceedingsOperations.ListQuestionVersions);
+        group.MapMethods(Question + OfVersion, EndpointMetadataExtensions.GetAndHeadMethods, GetQuestionVersion).WithOperation(ProceedingsOperations.GetQuestionVersion);
         group.MapPost($"{Question}/redactions", RedactQuestion).WithOperation(ProceedingsOperations.RedactQuestion);
-        group.MapMethods(Table, Endpoints.ReadMethods, GetTable).WithOperation(ProceedingsOperations.GetTable);
+        group.MapMethods(Table, EndpointMetadataExtensions.GetAndHeadMethods, GetTable).WithOperation(ProceedingsOperations.GetTable);
         group.MapPut(Table, PutTable).WithOperation(ProceedingsOperations.PutTable);
-        group.MapMethods($"{Table}/versions", Endpoints.ReadMethods, ListTableVersions).WithOperation(ProceedingsOperations.ListTableVersions);
-        group.MapMethods(Table + OfVersion, Endpoints.ReadMethods, GetTableVersion).WithOperation(ProceedingsOperations.GetTableVersion);
+        group.MapMethods($"{Table}/versions", EndpointMetadataExtensions.GetAndHeadMethods, ListTableVersions).WithOperation(ProceedingsOperations.ListTableVersions);
+        group.MapMethods(Table + OfVersion, EndpointMetadataExtensions.GetAndHeadMethods, GetTableVersion).WithOperation(ProceedingsOperations.GetTableVersion);
         group.MapPost($"{Table}/redactions", RedactTable).WithOperation(ProceedingsOperations.RedactTable);
-        group.MapMethods("/{id}/minutes", Endpoints.ReadMethods, GetMinutes).WithOperation(ProceedingsOperations.GetMinutes);
+        group.MapMethods("/{id}/minutes", EndpointMetadataExtensions.GetAndHeadMethods, GetMinutes).WithOperation(ProceedingsOperations.GetMinutes);
         group.MapPut("/{id}/minutes", PutMinutes).WithOperation(ProceedingsOperations.PutMinutes);
-        group.MapMethods("/{id}/minutes/versions", Endpoints.ReadMethods, ListMinutesVersions).WithOperation(ProceedingsOperations.ListMinutesVersions);
-        group.MapMethods("/{id}/minutes" + OfVersion, Endpoints.ReadMethods, GetMinutesVersion).WithOperation(ProceedingsOperations.GetMinutesVersion);
+        group.MapMethods("/{id}/minutes/versions", EndpointMetadataExtensions.GetAndHeadMethods, ListMinutesVersions).WithOperation(ProceedingsOperations.ListMinutesVersions);
+        group.MapMethods("/{id}/minutes" + OfVersion, EndpointMetadataExtensions.GetAndHeadMethods, GetMinutesVersion).WithOperation(ProceedingsOperations.GetMinutesVersion);
         group.MapPost("/{id}/minutes/redactions", RedactMinutes).WithOperation(ProceedingsOperations.RedactMinutes);
         group.MapPost("/{id}/minutes/agree", AgreeToMinutes).WithOperation(ProceedingsOperations.AgreeToMinutes);
         group.MapReports();
@@ -50,7 +50,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Proceedings(id).GroupWork(caller.ScopedToActivities(), cancellation)).ToResult(
+        (await grains.Proceedings(id).GroupWork(caller.PublicIfLackingActivityScope(), cancellation)).ToResult(
             GroupWorkResponse.From
         );
 
@@ -63,7 +63,9 @@ internal sealed class ProceedingsEndpoints : IEndpoints
     )
     {
         var part = PartId.OfQuestion(question);
-        var outcome = await grains.Proceedings(id).Get(caller.ScopedToActivities(), part, version: null, cancellation);
+        var outcome = await grains
+            .Proceedings(id)
+            .Get(caller.PublicIfLackingActivityScope(), part, version: null, cancellation);
         return outcome.ToResult(QuestionResponse.From);
     }
 
@@ -117,7 +119,9 @@ internal sealed class ProceedingsEndpoints : IEndpoints
     )
     {
         var part = PartId.OfTable(question, table);
-        var outcome = await grains.Proceedings(id).Get(caller.ScopedToActivities(), part, version: null, cancellation);
+        var outcome = await grains
+            .Proceedings(id)
+            .Get(caller.PublicIfLackingActivityScope(), part, version: null, cancellation);
         return outcome.ToResult(TableResponse.From);
     }
 
@@ -179,7 +183,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Proceedings(id).Minutes(caller.ScopedToActivities(), cancellation)).ToResult(
+        (await grains.Proceedings(id).Minutes(caller.PublicIfLackingActivityScope(), cancellation)).ToResult(
             MinutesResponse.From
         );
 
@@ -238,7 +242,9 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Proceedings(id).Get(caller.ScopedToActivities(), part, version, cancellation);
+        var outcome = await grains
+            .Proceedings(id)
+            .Get(caller.PublicIfLackingActivityScope(), part, version, cancellation);
         return outcome.ToResult(PartResponse.From);
     }
 
@@ -258,7 +264,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
 
         var outcome = await grains
             .Proceedings(id)
-            .Versions(caller.ScopedToActivities(), part, after, page.Fetch, cancellation);
+            .Versions(caller.PublicIfLackingActivityScope(), part, after, page.Fetch, cancellation);
         return outcome.Succeeded
             ? page.ToListResponse(
                 outcome.Value,

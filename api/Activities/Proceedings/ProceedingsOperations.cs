@@ -6,7 +6,7 @@ namespace NetworkBackend.Api.Proceedings;
 /// <summary>The operations of group work, minutes and reports.</summary>
 internal static class ProceedingsOperations
 {
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "a centre that arranges the activity");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "a centre that arranges the activity");
 
     public static Operation ListGroupWork { get; } = Operation.CreateRead(
         "listGroupWork", "Lists the questions of an activity's group work, and the tables that answered them.");

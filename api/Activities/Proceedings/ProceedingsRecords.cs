@@ -45,7 +45,7 @@ internal sealed record MinutesRequest
     public required string Title
     {
         get;
-        init => field = TextCleaner.CleanTitle(value);
+        init => field = TextCleaner.ReplacePastedControlCharacters(value);
     }
 
     /// <summary>The text, in Markdown. Up to 200,000 bytes as UTF-8.</summary>

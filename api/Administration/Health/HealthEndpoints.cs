@@ -17,30 +17,30 @@ internal static class HealthEndpoints
     /// <param name="connects">True if the grains run in other processes.</param>
     public static void MapHealth(this IEndpointRouteBuilder routes, bool connects)
     {
-        var group = routes.MapGroup("/health").WithMetadata(new ExemptFromLimits()).InChapter(Chapter);
-        DescribeEndpoint(
-            group.MapMethods("/live", Endpoints.ReadMethods, () => ToStatusResult("live")),
+        var group = routes.MapGroup("/health").WithMetadata(new ExemptFromLimitsMarker()).InChapter(Chapter);
+        AddOpenApiMetadata(
+            group.MapMethods("/live", EndpointMetadataExtensions.GetAndHeadMethods, () => ToHealthJsonResult("live")),
             "getLive",
             "Checks that the process is running."
         );
 
         var ready = connects
-            ? group.MapMethods("/ready", Endpoints.ReadMethods, GetGatewayReadiness)
-            : group.MapMethods("/ready", Endpoints.ReadMethods, GetSiloReadiness);
+            ? group.MapMethods("/ready", EndpointMetadataExtensions.GetAndHeadMethods, GetGatewayReadiness)
+            : group.MapMethods("/ready", EndpointMetadataExtensions.GetAndHeadMethods, GetSiloReadiness);
         ready.Add(builder =>
-            builder.TakesOneOf(
+            builder.DocumentChoiceQueryParameter(
                 Allow,
                 "For load balancers: a process with its own silo also stays ready without the database, if it can show the doors.",
                 [Degraded]
             )
         );
-        DescribeEndpoint(
+        AddOpenApiMetadata(
             ready,
             "getReady",
             "Checks that the instance can serve requests. Returns 503 if not, or if it is shutting down."
         );
-        DescribeEndpoint(
-            group.MapMethods("/overall", Endpoints.ReadMethods, GetOverallHealth),
+        AddOpenApiMetadata(
+            group.MapMethods("/overall", EndpointMetadataExtensions.GetAndHeadMethods, GetOverallHealth),
             "getOverallHealth",
             "Returns 503 for trouble with the database, disk, clock, backups, erasures or e-mail. Cached for a minute."
         );
@@ -49,8 +49,8 @@ internal static class HealthEndpoints
     /// <summary>For uptime services. It needs no key, so it never says what is wrong.</summary>
     private static async Task<IResult> GetOverallHealth(TroubleWatch watch, CancellationToken cancellation)
     {
-        var troubles = await watch.GetTroubles().WaitAsync(cancellation);
-        return troubles.Any(it => it.IsUrgent()) ? GatewayProblems.Unavailable : ToStatusResult("healthy");
+        var troubles = await watch.GetCachedTroubles().WaitAsync(cancellation);
+        return troubles.Any(it => it.IsUrgent()) ? GatewayProblems.Unavailable : ToHealthJsonResult("healthy");
     }
 
     /// <summary>
@@ -63,7 +63,13 @@ internal static class HealthEndpoints
         DoorCopyKeeper doors,
         OutageProbe probe,
         HttpContext http
-    ) => ProbeReadiness(readiness, http, grains.Installation.Present, doors.CurrentCopy is null ? null : probe);
+    ) =>
+        ProbeReadiness(
+            readiness,
+            http,
+            grains.Installation.Present,
+            doors.CurrentOpeningHoursCopy is null ? null : probe
+        );
 
     /// <summary>
     /// With a silo, a failed check is how monitoring learns that the database is away. So only those who ask for it are
@@ -80,7 +86,7 @@ internal static class HealthEndpoints
             readiness,
             http,
             grains.Installation.Epoch,
-            doors.CurrentCopy is null || http.Request.Query[Allow] != Degraded ? null : probe
+            doors.CurrentOpeningHoursCopy is null || http.Request.Query[Allow] != Degraded ? null : probe
         );
 
     /// <summary>Ready means that a grain responds, and that the process is not about to stop.</summary>
@@ -104,22 +110,22 @@ internal static class HealthEndpoints
 
         if (probe is { IsOutage: true })
         {
-            return ToStatusResult(Degraded);
+            return ToHealthJsonResult(Degraded);
         }
 
         try
         {
-            await readiness.RunCachedProbe(ask).WaitAsync(http.RequestAborted);
-            return ToStatusResult("ready");
+            await readiness.RunOrReuseProbe(ask).WaitAsync(http.RequestAborted);
+            return ToHealthJsonResult("ready");
         }
         catch (Exception failure)
             when (ExceptionMiddleware.ProblemFor(failure).Status == StatusCodes.Status503ServiceUnavailable)
         {
-            return probe is null ? GatewayProblems.Unavailable : ToStatusResult(Degraded);
+            return probe is null ? GatewayProblems.Unavailable : ToHealthJsonResult(Degraded);
         }
     }
 
-    private static void DescribeEndpoint(RouteHandlerBuilder endpoint, string name, string summary) =>
+    private static void AddOpenApiMetadata(RouteHandlerBuilder endpoint, string name, string summary) =>
         endpoint
             .WithName(name)
             .WithSummary(summary)
@@ -127,7 +133,7 @@ internal static class HealthEndpoints
                 new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(HealthResponse), ["application/json"])
             );
 
-    private static IResult ToStatusResult(string status) =>
+    private static IResult ToHealthJsonResult(string status) =>
         Results.Json(new HealthResponse(status), contentType: "application/json");
 }
 

@@ -32,7 +32,7 @@ internal sealed class Readiness(TimeProvider clock) : ISingleton
     /// <summary>
     /// Runs one check at a time, and caches the result for half a second, so that frequent health checks cost nothing.
     /// </summary>
-    public Task RunCachedProbe(Func<CancellationToken, Task> ask)
+    public Task RunOrReuseProbe(Func<CancellationToken, Task> ask)
     {
         lock (_gate)
         {

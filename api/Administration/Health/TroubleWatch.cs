@@ -20,7 +20,7 @@ internal sealed class TroubleWatch(IGrainFactory grains, ProxyFaults proxyFaults
     private DateTimeOffset _readAt;
     private volatile Measurement<int>[] _measurements = [];
 
-    public Task<ImmutableArray<TroubleKind>> GetTroubles()
+    public Task<ImmutableArray<TroubleKind>> GetCachedTroubles()
     {
         lock (_gate)
         {
@@ -40,7 +40,7 @@ internal sealed class TroubleWatch(IGrainFactory grains, ProxyFaults proxyFaults
     {
         var gauge = _meter.CreateObservableGauge<int>(
             "network.trouble",
-            () => stopping.IsCancellationRequested ? _measurements : ObserveGauge(),
+            () => stopping.IsCancellationRequested ? _measurements : RefreshAndGetLastMeasurements(),
             "{flag}",
             "1 for each kind of trouble that the operator's page shows."
         );
@@ -48,16 +48,16 @@ internal sealed class TroubleWatch(IGrainFactory grains, ProxyFaults proxyFaults
         // The first export needs a reading too.
         if (gauge.Enabled)
         {
-            GetTroubles().Ignore();
+            GetCachedTroubles().Ignore();
         }
     }
 
     public void Dispose() => _meter.Dispose();
 
     /// <summary>A gauge cannot wait, so a new reading shows in the next export.</summary>
-    private Measurement<int>[] ObserveGauge()
+    private Measurement<int>[] RefreshAndGetLastMeasurements()
     {
-        GetTroubles().Ignore();
+        GetCachedTroubles().Ignore();
         return _measurements;
     }
 
@@ -66,7 +66,7 @@ internal sealed class TroubleWatch(IGrainFactory grains, ProxyFaults proxyFaults
         ImmutableArray<TroubleKind> troubles;
         try
         {
-            troubles = proxyFaults.AddToTroubles(await grains.StatusQueries.Troubles(CancellationToken.None));
+            troubles = proxyFaults.WithProxyTroubleIfAny(await grains.StatusQueries.Troubles(CancellationToken.None));
         }
         catch (Exception failure)
             when (ExceptionMiddleware.ProblemFor(failure).Status == StatusCodes.Status503ServiceUnavailable)

@@ -26,11 +26,11 @@ internal static class DashboardEndpoints
     public static void MapDashboard(this IEndpointRouteBuilder routes)
     {
         var group = routes
-            .MapGroup(DashboardMode.Folder)
+            .MapGroup(OrleansDashboardSetting.Folder)
             .ExcludeFromDescription()
-            .WithMetadata(new UsesDeskSession(), new BrowserEndpoint());
-        var page = LoadIndexHtml();
-        group.MapGet($"/{DashboardMode.Page}", http => ShowPage(http, page));
+            .WithMetadata(new DeskSessionEndpointMarker(), new BrowserEndpoint());
+        var page = LoadIndexWithShorterMenu();
+        group.MapGet($"/{OrleansDashboardSetting.Page}", http => ShowDashboardIfOperator(http, page));
         var handlers = DashboardRoutes.HandlersByPattern(routes.ServiceProvider);
         foreach (var pattern in DashboardRoutes.AllowedRoutes)
         {
@@ -40,10 +40,10 @@ internal static class DashboardEndpoints
         }
     }
 
-    private static async Task ShowPage(HttpContext http, string page)
+    private static async Task ShowDashboardIfOperator(HttpContext http, string page)
     {
         SecurityHeaders.WriteForDesk(http, isPrivateLink: false);
-        if (!IsOperator(http))
+        if (!IsUnscopedOperator(http))
         {
             RedirectSeeOther(http, $"{DeskLinks.SignIn}?til={DeskLinks.Operation}");
             return;
@@ -67,7 +67,7 @@ internal static class DashboardEndpoints
     private static Task ForwardIfOperator(HttpContext http, RequestDelegate handler, bool isOfOneSilo)
     {
         SecurityHeaders.WriteForDesk(http, isPrivateLink: false);
-        if (!IsOperator(http))
+        if (!IsUnscopedOperator(http))
         {
             return GatewayProblems.AuthRequired.ExecuteAsync(http);
         }
@@ -81,7 +81,7 @@ internal static class DashboardEndpoints
     }
 
     /// <summary>As at the desk, a key that is limited to scopes is no session.</summary>
-    private static bool IsOperator(HttpContext http) =>
+    private static bool IsUnscopedOperator(HttpContext http) =>
         http.Caller() is { IsOperator: true, Scopes.IsDefaultOrEmpty: true };
 
     /// <summary>The package throws at anything else.</summary>
@@ -98,7 +98,7 @@ internal static class DashboardEndpoints
         http.Response.Headers.Location = address;
     }
 
-    private static string LoadIndexHtml()
+    private static string LoadIndexWithShorterMenu()
     {
         using StreamReader reader = new(
             typeof(DashboardOptions).Assembly.GetManifestResourceStream("Orleans.Dashboard.wwwroot.index.html")!

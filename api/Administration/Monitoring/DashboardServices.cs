@@ -29,9 +29,9 @@ namespace NetworkBackend.Api.Monitoring;
 internal static class DashboardServices
 {
     /// <summary>Call it after the silo or the client has been added.</summary>
-    public static void AddOrleansDashboard(this IServiceCollection services, bool isOn)
+    public static void AddOrRemoveOrleansDashboard(this IServiceCollection services, bool isOn)
     {
-        services.AddSingleton(new DashboardMode(isOn));
+        services.AddSingleton(new OrleansDashboardSetting(isOn));
         if (!isOn)
         {
             // Orleans finds the grains and serialisers of every assembly that the program refers to.

@@ -11,7 +11,7 @@ internal sealed class StatusEndpoints : IEndpoints
         routes
             .V1.MapGroup("/status")
             .InChapter(Chapter)
-            .MapMethods("", Endpoints.ReadMethods, Get)
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, Get)
             .WithOperation(StatusOperations.GetStatus);
 
     private static async Task<ApiResult<StatusResponse>> Get(

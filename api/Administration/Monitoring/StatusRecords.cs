@@ -153,7 +153,9 @@ internal sealed record StatusResponse(
             Clock: status.Clock is { } clock ? new(clock.IsDoubted, clock.LastTrusted) : null,
             Troubles:
             [
-                .. proxyFaults.AddToTroubles(status.Troubles).Select(it => new TroubleResponse(it, it.IsUrgent())),
+                .. proxyFaults
+                    .WithProxyTroubleIfAny(status.Troubles)
+                    .Select(it => new TroubleResponse(it, it.IsUrgent())),
             ]
         );
     }

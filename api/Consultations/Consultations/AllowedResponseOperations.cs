@@ -8,7 +8,7 @@ namespace NetworkBackend.Api.Consultations;
 internal static class AllowedResponseOperations
 {
     /// <summary>The grain knows state and role. Scopes are the gateway's.</summary>
-    public static ImmutableArray<string> NamesFor(ResponseView response, Caller caller) =>
+    public static ImmutableArray<string> OperationNamesFor(ResponseView response, Caller caller) =>
         [.. response.Actions.SelectMany(OperationsFor).Where(it => it.IsWithinScopesOf(caller)).Select(it => it.Name).Distinct()];
 
     public static IEnumerable<Operation> OperationsFor(ResponseAction action) => action switch

@@ -271,7 +271,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule ConfirmingFindings =>
+    public static ApiRule ConfirmingPersonalDataFindings =>
         new(
             [ConsultationOperations.ConfirmFinding],
             """
@@ -282,7 +282,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule RequiredReview =>
+    public static ApiRule RequiringPersonalDataReview =>
         new(
             [ConsultationOperations.FreezeResponse, ConsultationOperations.BeginSigning],
             """

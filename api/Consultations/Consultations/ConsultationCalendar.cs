@@ -26,7 +26,7 @@ internal sealed record ConsultationCalendarFilter(Selection Selection, Problem? 
         return new(
             new ConsultationCalendarFilter(
                 query.ReadSelection(SelectionRules.Consultations),
-                query.ProblemWithAllErrors
+                query.CombinedErrorsProblem
             )
         );
     }
@@ -42,7 +42,7 @@ internal sealed class ConsultationCalendar : IEndpoints
         routes
             .Files.MapGroup("/calendars")
             .InChapter(CalendarEndpoints.Chapter)
-            .MapMethods("/consultations.ics", Endpoints.ReadMethods, Get)
+            .MapMethods("/consultations.ics", EndpointMetadataExtensions.GetAndHeadMethods, Get)
             .WithOperation(SelectionOperations.GetConsultationCalendar)
             .ProducesFile(CalendarEndpoints.MediaType);
 
@@ -54,7 +54,7 @@ internal sealed class ConsultationCalendar : IEndpoints
     )
     {
         var at = await contexts.LoadSiteContext(filter.Selection, http);
-        if (SelectionContexts.CheckFeedSelection(filter.Selection, at) is { } problem)
+        if (SelectionContexts.CheckFeedPeriodAndNames(filter.Selection, at) is { } problem)
         {
             return problem;
         }
@@ -71,12 +71,12 @@ internal sealed class ConsultationCalendar : IEndpoints
             Restored = await RestoreTime.GetForRequest(http),
         };
         return PreparedResponse.Of(
-            CalendarFile.Write(head, open.SelectMany(it => EntriesOf(it, at))),
+            CalendarFile.Write(head, open.SelectMany(it => CalendarEntriesOf(it, at))),
             CalendarEndpoints.MediaType
         );
     }
 
-    private static IEnumerable<CalendarEntry> EntriesOf(CurrentConsultation open, SiteContext at)
+    private static IEnumerable<CalendarEntry> CalendarEntriesOf(CurrentConsultation open, SiteContext at)
     {
         var consultation = open.Consultation;
         var profile = consultation.Profile;

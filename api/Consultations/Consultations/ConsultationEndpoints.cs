@@ -20,21 +20,21 @@ internal sealed class ConsultationEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/consultations").InChapter(Chapter);
         group.MapPost("", RegisterConsultation).WithOperation(ConsultationOperations.DiscoverConsultation);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(ConsultationOperations.ListConsultations);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(ConsultationOperations.GetConsultation);
+        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List).WithOperation(ConsultationOperations.ListConsultations);
+        group.MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get).WithOperation(ConsultationOperations.GetConsultation);
         group.MapPatch("/{id}", Change).WithOperation(ConsultationOperations.ChangeConsultation);
         group.MapPost("/{id}/open", Open).WithOperation(ConsultationOperations.OpenConsultation);
         group.MapPost("/{id}/close", Close).WithOperation(ConsultationOperations.CloseConsultation);
         group.MapPost("/{id}/centres/{centre}/decline", DeclineToRespond).WithOperation(ConsultationOperations.DeclineConsultation);
         group.MapPost("/{id}/centres/{centre}/reconsider", TakeBackDecline).WithOperation(ConsultationOperations.ReconsiderConsultation);
         group.MapPost("/{id}/response", BeginResponse).WithOperation(ConsultationOperations.BeginResponse);
-        group.MapMethods("/{id}/response", Endpoints.ReadMethods, GetResponse).WithOperation(ConsultationOperations.GetResponse);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}", Endpoints.ReadMethods, GetSection).WithOperation(ConsultationOperations.GetSection);
+        group.MapMethods("/{id}/response", EndpointMetadataExtensions.GetAndHeadMethods, GetResponse).WithOperation(ConsultationOperations.GetResponse);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}", EndpointMetadataExtensions.GetAndHeadMethods, GetSection).WithOperation(ConsultationOperations.GetSection);
         group.MapPut("/{id}/response/sections/{number:int:min(1)}", WriteSection).WithOperation(ConsultationOperations.PutSection);
         group.MapDelete("/{id}/response/sections/{number:int:min(1)}", DeleteSection).WithOperation(ConsultationOperations.DeleteSection);
         group.MapPost("/{id}/response/sections/{number:int:min(1)}/move", MoveSection).WithOperation(ConsultationOperations.MoveSection);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", Endpoints.ReadMethods, ListSectionVersions).WithOperation(ConsultationOperations.ListSectionVersions);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}", Endpoints.ReadMethods, GetSectionVersion)
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", EndpointMetadataExtensions.GetAndHeadMethods, ListSectionVersions).WithOperation(ConsultationOperations.ListSectionVersions);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}", EndpointMetadataExtensions.GetAndHeadMethods, GetSectionVersion)
             .WithOperation(ConsultationOperations.GetSectionVersion);
         group.MapPost("/{id}/response/freeze", FreezeResponseText).WithOperation(ConsultationOperations.FreezeResponse);
         group.MapPost("/{id}/response/signing", BeginSigning).WithOperation(ConsultationOperations.BeginSigning);
@@ -79,7 +79,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         }
 
         var selected = await grains.ConsultationQueries.Select(
-            caller.ScopedToResponses(),
+            caller.PublicIfLackingResponseScope(),
             filter.State,
             filter.Selection,
             filter.Before,
@@ -95,7 +95,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Consultation(id).Get(caller.ScopedToResponses(), cancellation)).ToResult(
+        (await grains.Consultation(id).Get(caller.PublicIfLackingResponseScope(), cancellation)).ToResult(
             ConsultationResponse.From
         );
 

@@ -22,12 +22,17 @@ internal sealed record ConsultationFeedFilter(Selection Selection, Page Page)
     public static ValueTask<ConsultationFeedFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new ConsultationFeedFilter(query.ReadSelection(SelectionRules.Consultations), query.ReadPage()));
+        return new(
+            new ConsultationFeedFilter(
+                query.ReadSelection(SelectionRules.Consultations),
+                query.ReadPaginationParameters()
+            )
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.DocumentSelectionAndEnableCache(SelectionRules.Consultations, "deadline");
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 }

@@ -34,7 +34,7 @@ internal sealed record ConsultationListFilter(
         var selection = query.ReadSelection(rules);
         var url = query.ReadText("url", LongestUrl);
         var reference = query.ReadText("reference", LongestReference);
-        var page = query.ReadPage();
+        var page = query.ReadPaginationParameters();
         return new(
             new ConsultationListFilter(state, selection, page, ParseCursor(page.After))
             {
@@ -55,9 +55,9 @@ internal sealed record ConsultationListFilter(
     /// the list.
     /// </summary>
     public ImmutableArray<ConsultationView> FilterAndPage(ImmutableArray<ConsultationView> found) =>
-        [.. found.Where(it => Matches(it) && FollowsCursor(it)).Take(Page.Fetch)];
+        [.. found.Where(it => MatchesFilter(it) && IsAfterCursor(it)).Take(Page.Fetch)];
 
-    private bool Matches(ConsultationView consultation) =>
+    private bool MatchesFilter(ConsultationView consultation) =>
         (State is null || consultation.State == State)
         && Selection.Covers(consultation.Deadline)
         && (Selection.Centres.IsEmpty || Selection.Centres.Contains(consultation.Owner))
@@ -65,7 +65,7 @@ internal sealed record ConsultationListFilter(
         && (Selection.Networks.IsEmpty || Selection.Networks.Any(network => network == consultation.Profile.Network))
         && (Selection.Topics.IsEmpty || Selection.Topics.Any(consultation.Profile.Topics.Contains));
 
-    private bool FollowsCursor(ConsultationView consultation) =>
+    private bool IsAfterCursor(ConsultationView consultation) =>
         Before is null
         || (consultation.Deadline, consultation.Id.Value).CompareTo((Before.Deadline, Before.Id.Value)) < 0;
 
@@ -75,7 +75,7 @@ internal sealed record ConsultationListFilter(
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter("state", "Only consultations in this state.", typeof(ConsultationState));
+        builder.DocumentOptionalQueryParameter("state", "Only consultations in this state.", typeof(ConsultationState));
         builder.DocumentSelectionAndEnableCache(
             rules,
             "deadline",
@@ -85,19 +85,19 @@ internal sealed record ConsultationListFilter(
                 "A consultation is of the centre that registered it. Staff who name only their own also see those that it responds to."
             )
         );
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "url",
             "Only current consultations with this page, also by another copy of its URL. Look here before you register one.",
             typeof(string),
             most: LongestUrl
         );
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "reference",
             "Only current consultations with this reference of the issuer. With `url`, one of the two is enough.",
             typeof(string),
             most: LongestReference
         );
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 
     private static ConsultationCursor? ParseCursor(string? key) =>

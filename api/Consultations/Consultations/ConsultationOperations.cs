@@ -5,27 +5,27 @@ namespace NetworkBackend.Api.Consultations;
 
 internal static class ConsultationOperations
 {
-    private static readonly Access editorsOfOwner = Access.RoleInOrganisation(Role.Editor, "the consultation's owner");
-    private static readonly Access editorsOfOwnerOrCoordinator = Access.RoleInOrganisation(
+    private static readonly Access editorsOfOwner = Access.RoleInOrganisationOrOperator(Role.Editor, "the consultation's owner");
+    private static readonly Access editorsOfOwnerOrCoordinator = Access.RoleInOrganisationOrOperator(
         Role.Editor, "the consultation's owner; until a response is begun, also a coordinator of the national network");
-    private static readonly Access editorsOfLead = Access.RoleInOrganisation(Role.Editor, "the response's lead");
-    private static readonly Access staffOfParticipants = Access.RoleInOrganisation(Role.Reader, "a centre that takes part in the response");
-    private static readonly Access editorsOfSection = Access.RoleInOrganisation(Role.Editor, "a centre that writes the section");
-    private static readonly Access editorsOfSectionOrLead = Access.RoleInOrganisation(
+    private static readonly Access editorsOfLead = Access.RoleInOrganisationOrOperator(Role.Editor, "the response's lead");
+    private static readonly Access staffOfParticipants = Access.RoleInOrganisationOrOperator(Role.Reader, "a centre that takes part in the response");
+    private static readonly Access editorsOfSection = Access.RoleInOrganisationOrOperator(Role.Editor, "a centre that writes the section");
+    private static readonly Access editorsOfSectionOrLead = Access.RoleInOrganisationOrOperator(
         Role.Editor, "the response's lead, or a centre that writes the section");
-    private static readonly Access editorsOfText = Access.RoleInOrganisation(
+    private static readonly Access editorsOfText = Access.RoleInOrganisationOrOperator(
         Role.Editor, "the response's lead, or a centre that writes the section; for a statement, its centre");
-    private static readonly Access editorsOfParticipants = Access.RoleInOrganisation(Role.Editor, "a centre that takes part in the response");
-    private static readonly Access leadersOfSigner = Access.RoleInOrganisation(Role.Leader, "the centre that gives it");
-    private static readonly Access editorsOfCentre = Access.RoleInOrganisation(Role.Editor, "the centre");
-    private static readonly Access staffOfCentre = Access.RoleInOrganisation(Role.Reader, "the centre");
+    private static readonly Access editorsOfParticipants = Access.RoleInOrganisationOrOperator(Role.Editor, "a centre that takes part in the response");
+    private static readonly Access leadersOfSigner = Access.RoleInOrganisationOrOperator(Role.Leader, "the centre that gives it");
+    private static readonly Access editorsOfCentre = Access.RoleInOrganisationOrOperator(Role.Editor, "the centre");
+    private static readonly Access staffOfCentre = Access.RoleInOrganisationOrOperator(Role.Reader, "the centre");
 
     public static Operation DiscoverConsultation { get; } = Operation.CreateWrite(
         "discoverConsultation", "Registers a public consultation, an oral hearing or an op-ed.", "consultations.write", 201).WithAccess(editorsOfOwner);
     public static Operation ListConsultations { get; } = Operation.CreateRead(
         "listConsultations", "Lists the consultations, sorted by deadline, the latest first.") with { Cost = RequestCosts.Page };
     public static Operation GetConsultation { get; } = Operation.CreateRead("getConsultation", "Returns a consultation.");
-    public static Operation ChangeConsultation { get; } = Operation.ConditionalWrite(
+    public static Operation ChangeConsultation { get; } = Operation.CreateConditionalWrite(
         "changeConsultation", "Changes a consultation. A new deadline also moves the response's schedule.", "consultations.write")
         .WithAccess(editorsOfOwnerOrCoordinator);
     public static Operation OpenConsultation { get; } = Operation.CreateWrite(
@@ -42,7 +42,7 @@ internal static class ConsultationOperations
         "addParty", "Adds a centre or a member organisation to the parties of a joint response.", "responses.write").WithAccess(editorsOfLead);
     public static Operation LeaveResponse { get; } = Operation.CreateWrite(
         "leaveResponse", "Leaves a joint response, or takes off a party that was asked by mistake.", "verdicts.write", 204)
-        .WithAccess(Access.RoleInOrganisation(Role.Editor, "the response's lead, or the party that leaves (its leaders only)"));
+        .WithAccess(Access.RoleInOrganisationOrOperator(Role.Editor, "the response's lead, or the party that leaves (its leaders only)"));
     public static Operation HandOverResponse { get; } = Operation.CreateWrite(
         "handOverResponse", "Makes another participating centre the lead of a joint response.", "responses.write").WithAccess(editorsOfLead);
     public static Operation ChooseSpeakers { get; } = Operation.CreateWrite(
@@ -89,7 +89,7 @@ internal static class ConsultationOperations
         "acceptAmendment", "Accepts an amendment and merges it into the current text.", "responses.write").WithAccess(editorsOfSectionOrLead);
     public static Operation RenewAmendment { get; } = Operation.CreateWrite(
         "renewAmendment", "Proposes an amendment that collides again, on the new text.", "responses.write", 201)
-        .WithAccess(Access.RoleInOrganisation(Role.Editor, "the party that proposed it"));
+        .WithAccess(Access.RoleInOrganisationOrOperator(Role.Editor, "the party that proposed it"));
     public static Operation RejectAmendment { get; } = Operation.CreateWrite(
         "rejectAmendment", "Rejects an amendment, with a reason.", "responses.write").WithAccess(editorsOfSectionOrLead);
     public static Operation WriteComment { get; } = Operation.CreateWrite(
@@ -118,10 +118,10 @@ internal static class ConsultationOperations
         "submitResponse",
         "Fixes the submitted files of a joint response permanently, and publishes a joint update about it.", "responses.submit", 201).WithAccess(editorsOfLead);
     public static Operation GetSubmission { get; } = Operation.CreateRead("getSubmission", "Returns a submission and its outcome.");
-    public static Operation ChangeSubmission { get; } = Operation.ConditionalWrite(
+    public static Operation ChangeSubmission { get; } = Operation.CreateConditionalWrite(
         "changeSubmission", "Changes details of how a response was sent and received.", "responses.submit").WithAccess(editorsOfLead);
     public static Operation GetSubmittedFile { get; } = Operation.CreateRead("getSubmittedFile", "Returns a submitted file, byte for byte.") with { Cost = 100 };
-    public static Operation RecordOutcome { get; } = Operation.ConditionalWrite(
+    public static Operation RecordOutcome { get; } = Operation.CreateConditionalWrite(
         "recordOutcome", "Records the outcome of a response, point by point.", "responses.submit").WithAccess(editorsOfLead);
     public static Operation FindSubmission { get; } = Operation.CreateRead("findSubmission", "Finds the submission of a file by its SHA-256 hash.");
     public static Operation ListNotices { get; } = Operation.CreateRead(
@@ -129,5 +129,5 @@ internal static class ConsultationOperations
         with { Cost = RequestCosts.Page };
 
     /// <summary>A key without a scope for responses sees what the public sees.</summary>
-    public static Caller ScopedToResponses(this Caller caller) => GetResponse.IsWithinScopesOf(caller) ? caller : Caller.Public;
+    public static Caller PublicIfLackingResponseScope(this Caller caller) => GetResponse.IsWithinScopesOf(caller) ? caller : Caller.Public;
 }

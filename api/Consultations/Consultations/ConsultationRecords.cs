@@ -16,7 +16,7 @@ internal sealed record DocumentRecord
     public required string Title
     {
         get;
-        init => field = TextCleaner.CleanTitle(value);
+        init => field = TextCleaner.ReplacePastedControlCharacters(value);
     }
 
     /// <summary>An absolute http or https URL.</summary>
@@ -76,7 +76,7 @@ internal sealed partial record ConsultationRequest
     public required string Title
     {
         get;
-        init => field = TextCleaner.CleanTitle(value);
+        init => field = TextCleaner.ReplacePastedControlCharacters(value);
     }
 
     /// <summary>The body that issued the consultation, for example a ministry. For an op-ed, its newspaper.</summary>
@@ -160,7 +160,7 @@ internal sealed partial record ConsultationPatch : IMergePatch
     public string? Title
     {
         get;
-        init => field = value is null ? null : TextCleaner.CleanTitle(value);
+        init => field = value is null ? null : TextCleaner.ReplacePastedControlCharacters(value);
     }
 
     [StringLength(ConsultationProfileLimits.Issuer, MinimumLength = 1)]
@@ -315,10 +315,10 @@ internal sealed partial record ConsultationResponse(
             Cancelled = consultation.Profile.IsCancelled ? true : null,
             Network = consultation.Profile.Network,
             Topics = consultation.Profile.Topics,
-            Tag = EntityTag.Of(consultation.Revision, TagVariantOf(consultation)),
+            Tag = EntityTag.Of(consultation.Revision, EntityTagVariantOf(consultation)),
         }.WithTextsOf(consultation.Profile);
 
-    private static string? TagVariantOf(ConsultationView consultation)
+    private static string? EntityTagVariantOf(ConsultationView consultation)
     {
         if (consultation.Forecast is { } forecast)
         {

@@ -19,13 +19,13 @@ internal sealed record AmendmentListFilter(AmendmentState? State, Page Page)
     public static ValueTask<AmendmentListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new AmendmentListFilter(query.ReadEnum<AmendmentState>("state"), query.ReadPage()));
+        return new(new AmendmentListFilter(query.ReadEnum<AmendmentState>("state"), query.ReadPaginationParameters()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter("state", "Only amendments in this state.", typeof(AmendmentState));
-        builder.TakesPagination();
+        builder.DocumentOptionalQueryParameter("state", "Only amendments in this state.", typeof(AmendmentState));
+        builder.DocumentPaginationParameters();
     }
 }
 
@@ -39,13 +39,17 @@ internal sealed record DifferenceFilter(int? From, int? To, Problem? Problem)
         var query = new QueryReader(http);
         var from = query.ReadInteger("from");
         var to = query.ReadInteger("to");
-        return new(new DifferenceFilter(from, to, query.ProblemWithAllErrors));
+        return new(new DifferenceFilter(from, to, query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter("from", "The older version. Default: the version before `to`.", typeof(int));
-        builder.TakesQueryParameter("to", "The newer version. Default: the latest.", typeof(int));
+        builder.DocumentOptionalQueryParameter(
+            "from",
+            "The older version. Default: the version before `to`.",
+            typeof(int)
+        );
+        builder.DocumentOptionalQueryParameter("to", "The newer version. Default: the latest.", typeof(int));
     }
 }
 
@@ -54,16 +58,16 @@ internal static class DiscussionEndpoints
     // csharpier-ignore
     public static void MapDiscussion(this RouteGroupBuilder group)
     {
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/diff", Endpoints.ReadMethods, GetSectionDifference).WithOperation(ConsultationOperations.GetSectionDifference);
-        group.MapMethods("/{id}/response/verdicts/{centre}/difference", Endpoints.ReadMethods, GetDifferenceSinceVerdict).WithOperation(ConsultationOperations.GetDifferenceSinceVerdict);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/diff", EndpointMetadataExtensions.GetAndHeadMethods, GetSectionDifference).WithOperation(ConsultationOperations.GetSectionDifference);
+        group.MapMethods("/{id}/response/verdicts/{centre}/difference", EndpointMetadataExtensions.GetAndHeadMethods, GetDifferenceSinceVerdict).WithOperation(ConsultationOperations.GetDifferenceSinceVerdict);
         group.MapPost("/{id}/response/sections/{number:int:min(1)}/amendments", ProposeAmendment).WithOperation(ConsultationOperations.ProposeAmendment);
-        group.MapMethods("/{id}/response/amendments", Endpoints.ReadMethods, ListAmendments).WithOperation(ConsultationOperations.ListAmendments);
-        group.MapMethods("/{id}/response/amendments/{number:int:min(1)}", Endpoints.ReadMethods, GetAmendment).WithOperation(ConsultationOperations.GetAmendment);
+        group.MapMethods("/{id}/response/amendments", EndpointMetadataExtensions.GetAndHeadMethods, ListAmendments).WithOperation(ConsultationOperations.ListAmendments);
+        group.MapMethods("/{id}/response/amendments/{number:int:min(1)}", EndpointMetadataExtensions.GetAndHeadMethods, GetAmendment).WithOperation(ConsultationOperations.GetAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/accept", AcceptAmendment).WithOperation(ConsultationOperations.AcceptAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/renew", RenewAmendment).WithOperation(ConsultationOperations.RenewAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/reject", RejectAmendment).WithOperation(ConsultationOperations.RejectAmendment);
         group.MapPost("/{id}/response/sections/{number:int:min(1)}/comments", AddComment).WithOperation(ConsultationOperations.WriteComment);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", Endpoints.ReadMethods, ListComments).WithOperation(ConsultationOperations.ListComments);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", EndpointMetadataExtensions.GetAndHeadMethods, ListComments).WithOperation(ConsultationOperations.ListComments);
         group.MapPost("/{id}/response/comments/{number:int:min(1)}/resolve", ResolveThread).WithOperation(ConsultationOperations.ResolveThread);
     }
 

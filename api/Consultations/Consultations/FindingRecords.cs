@@ -67,18 +67,18 @@ internal sealed record FindingListFilter(bool? Confirmed, Page Page)
         return new(
             new FindingListFilter(
                 query.ReadEnum<BooleanParameter>("confirmed") is { } word ? word == BooleanParameter.True : null,
-                query.ReadPage()
+                query.ReadPaginationParameters()
             )
         );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "confirmed",
             "true for findings that a person has confirmed, false for the others.",
             typeof(BooleanParameter)
         );
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 }

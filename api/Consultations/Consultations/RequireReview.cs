@@ -12,11 +12,11 @@ internal sealed record RequireReview(bool IsOn, Problem? Problem) : IBoundParame
     {
         var query = new QueryReader(http);
         var isOn = query.ReadEnum<BooleanParameter>("requireReview") == BooleanParameter.True;
-        return new(new RequireReview(isOn, query.ProblemWithAllErrors));
+        return new(new RequireReview(isOn, query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "requireReview",
             "true refuses the request while a section has an unconfirmed finding.",
             typeof(BooleanParameter)

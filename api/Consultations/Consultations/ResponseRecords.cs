@@ -42,7 +42,7 @@ internal sealed record SectionRequest
     public required string Title
     {
         get;
-        init => field = TextCleaner.CleanTitle(value);
+        init => field = TextCleaner.ReplacePastedControlCharacters(value);
     }
 
     /// <summary>
@@ -418,12 +418,12 @@ internal sealed record JointResponseResponse(
             FixedFile = response.FixedFile,
             Characters = response.Characters,
             Speakers = response.Speakers.IsEmpty ? null : response.Speakers,
-            AllowedOperations = AllowedResponseOperations.NamesFor(response, caller),
-            Tag = TagOf(response),
+            AllowedOperations = AllowedResponseOperations.OperationNamesFor(response, caller),
+            Tag = EntityTagOf(response),
         };
 
     /// <summary>The time for comments ends without an event, and that changes the allowed operations.</summary>
-    private static EntityTag TagOf(ResponseView view)
+    private static EntityTag EntityTagOf(ResponseView view)
     {
         var commentsHaveEnded = view is { State: ResponseState.Drafting or ResponseState.Frozen, TakesComments: false };
         return EntityTag.Of(view.Version, commentsHaveEnded ? "late" : null);

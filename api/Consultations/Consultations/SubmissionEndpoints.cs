@@ -12,28 +12,28 @@ internal sealed class SubmissionEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/consultations").InChapter(ConsultationEndpoints.Chapter);
-        group.MapMethods("/{id}/response/findings", Endpoints.ReadMethods, ListFindings).WithOperation(ConsultationOperations.ListFindings);
-        group.MapPost("/{id}/response/findings/{finding}/confirm", ConfirmFinding).WithOperation(ConsultationOperations.ConfirmFinding);
-        group.MapMethods("/{id}/response/export.md", Endpoints.ReadMethods, new Export(ResponseFormat.Markdown).Download)
+        group.MapMethods("/{id}/response/findings", EndpointMetadataExtensions.GetAndHeadMethods, ListPersonalDataFindings).WithOperation(ConsultationOperations.ListFindings);
+        group.MapPost("/{id}/response/findings/{finding}/confirm", ConfirmPersonalDataFinding).WithOperation(ConsultationOperations.ConfirmFinding);
+        group.MapMethods("/{id}/response/export.md", EndpointMetadataExtensions.GetAndHeadMethods, new Export(ResponseFormat.Markdown).Download)
             .WithOperation(ConsultationOperations.ExportMarkdown)
             .ProducesFile(DocumentMediaTypes.Markdown);
-        group.MapMethods("/{id}/response/export.html", Endpoints.ReadMethods, new Export(ResponseFormat.Html).Download)
+        group.MapMethods("/{id}/response/export.html", EndpointMetadataExtensions.GetAndHeadMethods, new Export(ResponseFormat.Html).Download)
             .WithOperation(ConsultationOperations.ExportHtml)
             .ProducesFile(DocumentMediaTypes.Html);
-        group.MapMethods("/{id}/response/export.docx", Endpoints.ReadMethods, new Export(ResponseFormat.Docx).Download)
+        group.MapMethods("/{id}/response/export.docx", EndpointMetadataExtensions.GetAndHeadMethods, new Export(ResponseFormat.Docx).Download)
             .WithOperation(ConsultationOperations.ExportDocx)
             .ProducesFile(DocumentMediaTypes.Docx);
         group.MapPost("/{id}/response/submit", Submit).WithOperation(ConsultationOperations.SubmitResponse);
-        group.MapMethods("/{id}/submission", Endpoints.ReadMethods, GetSubmission).WithOperation(ConsultationOperations.GetSubmission);
+        group.MapMethods("/{id}/submission", EndpointMetadataExtensions.GetAndHeadMethods, GetSubmission).WithOperation(ConsultationOperations.GetSubmission);
         group.MapPatch("/{id}/submission", ChangeSubmission).WithOperation(ConsultationOperations.ChangeSubmission);
-        group.MapMethods("/{id}/submission/file", Endpoints.ReadMethods, GetSubmittedFile).WithOperation(ConsultationOperations.GetSubmittedFile)
+        group.MapMethods("/{id}/submission/file", EndpointMetadataExtensions.GetAndHeadMethods, GetSubmittedFile).WithOperation(ConsultationOperations.GetSubmittedFile)
             .ProducesFile(DocumentMediaTypes.Docx, DocumentMediaTypes.Html, DocumentMediaTypes.Markdown);
         group.MapPut("/{id}/submission/outcome", RecordOutcome).WithOperation(ConsultationOperations.RecordOutcome);
         routes.V1.MapGroup("/submissions").InChapter(ConsultationEndpoints.Chapter)
-            .MapMethods("/{sha256}", Endpoints.ReadMethods, FindByFileHash).WithOperation(ConsultationOperations.FindSubmission);
+            .MapMethods("/{sha256}", EndpointMetadataExtensions.GetAndHeadMethods, FindByFileHash).WithOperation(ConsultationOperations.FindSubmission);
     }
 
-    private static async Task<ApiResult<ListResponse<FindingResponse>>> ListFindings(
+    private static async Task<ApiResult<ListResponse<FindingResponse>>> ListPersonalDataFindings(
         ConsultationId id,
         FindingListFilter filter,
         Caller caller,
@@ -61,7 +61,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         );
     }
 
-    private static async Task<ApiResult<FindingResponse>> ConfirmFinding(
+    private static async Task<ApiResult<FindingResponse>> ConfirmPersonalDataFinding(
         ConsultationId id,
         FindingId finding,
         Write<Nothing> write,
@@ -104,7 +104,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Consultation(id).SubmittedFile(caller, cancellation)).ToResult(id);
+    ) => (await grains.Consultation(id).SubmittedFile(caller, cancellation)).ToFileOrProblemResult(id);
 
     private static async Task<ApiResult<SubmissionResponse>> ChangeSubmission(
         ConsultationId id,
@@ -116,7 +116,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
     )
     {
         var command = write.Command with { Expected = null };
-        var sentFile = SubmissionTag.FileHashIn(request.Headers.IfMatch.ToString());
+        var sentFile = SubmissionTag.FileHashFromIfMatch(request.Headers.IfMatch.ToString());
         var change = write.Body.ToChange(clock.GetUtcNow()) with { SentFile = sentFile };
         var outcome = await grains
             .Consultation(id)
@@ -161,6 +161,9 @@ internal sealed class SubmissionEndpoints : IEndpoints
             Caller caller,
             IGrainFactory grains,
             CancellationToken cancellation
-        ) => (await grains.Consultation(id).Export(caller.ScopedToResponses(), Format, cancellation)).ToResult(id);
+        ) =>
+            (
+                await grains.Consultation(id).Export(caller.PublicIfLackingResponseScope(), Format, cancellation)
+            ).ToFileOrProblemResult(id);
     }
 }

@@ -247,7 +247,7 @@ internal sealed record SubmissionResponse(
             LeadFinishes = submission.LeadFinishes,
             Speakers = submission.Speakers.IsEmpty ? null : submission.Speakers,
             Unsent = submission.IsUnsent,
-            Tag = SubmissionTag.Of(submission),
+            Tag = SubmissionTag.EntityTagOf(submission),
         };
 
     private static ImmutableArray<OrganisationId> SignatoriesWithVerdict(
@@ -259,7 +259,7 @@ internal sealed record SubmissionResponse(
 /// <summary>Returns a response as a file.</summary>
 internal static class ResponseFileResults
 {
-    public static FileResult ToResult(this Outcomes.Outcome<ResponseFile> outcome, ConsultationId id) =>
+    public static FileResult ToFileOrProblemResult(this Outcomes.Outcome<ResponseFile> outcome, ConsultationId id) =>
         outcome.Succeeded ? ToFileResult(outcome.Value, id) : Http.Problems.RefusalProblems.ToProblem(outcome.Refusal);
 
     private static FileResult ToFileResult(ResponseFile file, ConsultationId id)

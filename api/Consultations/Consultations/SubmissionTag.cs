@@ -9,7 +9,7 @@ namespace NetworkBackend.Api.Consultations;
 /// </summary>
 internal static partial class SubmissionTag
 {
-    public static EntityTag Of(SubmissionView submission) =>
+    public static EntityTag EntityTagOf(SubmissionView submission) =>
         submission switch
         {
             { IsFixedFile: true } => EntityTag.Of(submission.Revision, $"file-{submission.Hash}"),
@@ -18,7 +18,7 @@ internal static partial class SubmissionTag
         };
 
     /// <summary>The fixed file that an <c>If-Match</c> header names; null if it names none.</summary>
-    public static FileHash? FileHashIn(string ifMatch)
+    public static FileHash? FileHashFromIfMatch(string ifMatch)
     {
         var hash = FileHashPattern().Match(ifMatch);
         return hash.Success ? new FileHash(hash.Value) : null;

@@ -26,7 +26,9 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page)
     public static ValueTask<ResponseListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new ResponseListFilter(query.ReadSelection(SelectionRules.Responses), query.ReadPage()));
+        return new(
+            new ResponseListFilter(query.ReadSelection(SelectionRules.Responses), query.ReadPaginationParameters())
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -39,10 +41,10 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page)
             ("member", "A response is of those that signed it."),
             ("kind", "Without it, op-eds are left out.")
         );
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 
-    public async Task<ListResponse<T>> ReadPage<T>(
+    public async Task<ListResponse<T>> ReadSubmittedResponsesPage<T>(
         IGrainFactory grains,
         Func<SubmittedResponse, T> view,
         CancellationToken cancellation
@@ -110,7 +112,7 @@ internal sealed class SubmittedResponseEndpoints : IEndpoints
         routes
             .V1.MapGroup("/responses")
             .InChapter(ConsultationEndpoints.Chapter)
-            .MapMethods("", Endpoints.ReadMethods, List)
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
             .WithOperation(SelectionOperations.ListResponses);
 
     private static async Task<ApiResult<ListResponse<SubmissionSummaryResponse>>> List(
@@ -121,8 +123,12 @@ internal sealed class SubmittedResponseEndpoints : IEndpoints
     )
     {
         var at = await contexts.LoadSiteContext(filter.Selection, http);
-        return SelectionContexts.CheckFeedSelection(filter.Selection, at) is { } problem
+        return SelectionContexts.CheckFeedPeriodAndNames(filter.Selection, at) is { } problem
             ? problem
-            : await filter.ReadPage(grains, it => SubmissionSummaryResponse.Of(it, at), http.RequestAborted);
+            : await filter.ReadSubmittedResponsesPage(
+                grains,
+                it => SubmissionSummaryResponse.Of(it, at),
+                http.RequestAborted
+            );
     }
 }

@@ -24,7 +24,7 @@ internal sealed partial class FeedDistributor(
         await WaitForApplicationStart(stoppingToken);
         while (!stoppingToken.IsCancellationRequested)
         {
-            await DistributeDueTopics(stoppingToken);
+            await DistributeDueFeeds(stoppingToken);
 
             // Polls until the process stops: nothing signals that a feed with subscribers has changed, or that a
             // delivery is due again.
@@ -41,7 +41,7 @@ internal sealed partial class FeedDistributor(
     }
 
     /// <summary>Never throws, because the next pass tries again.</summary>
-    private async Task DistributeDueTopics(CancellationToken cancellation)
+    private async Task DistributeDueFeeds(CancellationToken cancellation)
     {
         await RunAndLogFailure(
             async () =>
@@ -50,7 +50,7 @@ internal sealed partial class FeedDistributor(
                 {
                     if (due.IsChanged || !_distributing.ContainsKey(due.Address))
                     {
-                        await RunAndLogFailure(() => RenderAndDistribute(due, cancellation), cancellation);
+                        await RunAndLogFailure(() => DistributeOrEndTopic(due, cancellation), cancellation);
                     }
                 }
 
@@ -78,9 +78,9 @@ internal sealed partial class FeedDistributor(
         }
     }
 
-    private async Task RenderAndDistribute(DueTopic due, CancellationToken cancellation)
+    private async Task DistributeOrEndTopic(DueTopic due, CancellationToken cancellation)
     {
-        if (await topics.Render(due.Address, cancellation) is not { } made)
+        if (await topics.RenderFeedAtUrl(due.Address, cancellation) is not { } made)
         {
             await grains.Topic(due.Address).End(due.Address, cancellation);
         }

@@ -58,7 +58,7 @@ internal sealed class HubEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         routes
-            .Files.MapPost(Path, Subscribe)
+            .Files.MapPost(Path, RequestSubscribeOrUnsubscribe)
             .WithOperation(HubOperations.AskHub)
             .InChapter(Chapter)
             .WithMetadata(
@@ -67,7 +67,11 @@ internal sealed class HubEndpoints : IEndpoints
             );
         var callbacks = routes.Callbacks.MapGroup($"{Path}/callbacks").InChapter(Chapter);
         callbacks
-            .MapMethods("/{source}/{token}", Endpoints.ReadMethods, ConfirmSubscriptionIntent)
+            .MapMethods(
+                "/{source}/{token}",
+                EndpointMetadataExtensions.GetAndHeadMethods,
+                EchoChallengeIfSubscriptionRequested
+            )
             .WithOperation(HubOperations.AnswerHub)
             .ProducesFile("text/plain; charset=utf-8")
             .WithMetadata(
@@ -91,7 +95,7 @@ internal sealed class HubEndpoints : IEndpoints
     }
 
     /// <summary>Confirms a subscription that this installation requested, by returning the challenge.</summary>
-    private static async Task<IResult> ConfirmSubscriptionIntent(
+    private static async Task<IResult> EchoChallengeIfSubscriptionRequested(
         string source,
         string token,
         HttpContext http,
@@ -173,7 +177,12 @@ internal sealed class HubEndpoints : IEndpoints
     }
 
     /// <summary>Accepts a request for a subscription. Whether the subscriber sent it is verified afterwards.</summary>
-    private static async Task<IResult> Subscribe(HubForm form, Topics topics, IGrainFactory grains, HttpContext http)
+    private static async Task<IResult> RequestSubscribeOrUnsubscribe(
+        HubForm form,
+        Topics topics,
+        IGrainFactory grains,
+        HttpContext http
+    )
     {
         // A topic with another host name than the request's is not a document of this installation.
         if (

@@ -53,7 +53,7 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
 
     public static async ValueTask<HubForm?> BindAsync(HttpContext http)
     {
-        var (bytes, problem) = await BodyReader.ReadBytes(http.Request, IsForm, NotAForm);
+        var (bytes, problem) = await BodyReader.ReadBytes(http.Request, HasFormContentType, NotAForm);
         return problem is null ? Parse(QueryHelpers.ParseQuery(Encoding.UTF8.GetString(bytes))) : FromProblem(problem);
     }
 
@@ -122,7 +122,7 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
                 Port: 80 or 443 or >= 1024
             };
 
-    private static bool IsForm(HttpRequest request) =>
+    private static bool HasFormContentType(HttpRequest request) =>
         Microsoft.Net.Http.Headers.MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
         && type.MediaType.Equals(MediaType, StringComparison.OrdinalIgnoreCase);
 }

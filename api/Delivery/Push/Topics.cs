@@ -48,7 +48,7 @@ internal sealed class Topics(FeedFiles files, SelectionContexts contexts) : ISin
     }
 
     /// <summary>Renders the current document; null if the feed no longer exists.</summary>
-    public async Task<Representation?> Render(string address, CancellationToken cancellation)
+    public async Task<Representation?> RenderFeedAtUrl(string address, CancellationToken cancellation)
     {
         if (ParseTopicUrl(address) is not { } topic)
         {
@@ -85,7 +85,10 @@ internal sealed class Topics(FeedFiles files, SelectionContexts contexts) : ISin
         QueryReader query = new(uri.AbsolutePath, new QueryCollection(QueryHelpers.ParseQuery(uri.Query)));
         var selection = query.ReadSelection(selected.List.Rules);
         var site = $"{uri.Scheme}://{new HostString(uri.Authority)}";
-        FeedRequest request = new(selected.List, selection, query.ReadPage(), format, site) { IsForSubscribers = true };
+        FeedRequest request = new(selected.List, selection, query.ReadPaginationParameters(), format, site)
+        {
+            IsForSubscribers = true,
+        };
 
         // Deliveries name the topic in a header, which takes neither spaces nor letters such as å.
         var escaped = address.All(it => it is > ' ' and <= '~' and not ('<' or '>')) ? address : uri.AbsoluteUri;

@@ -6,7 +6,7 @@ namespace NetworkBackend.Api.Waiting;
 /// <summary>The operations of open tasks.</summary>
 internal static class WaitingOperations
 {
-    private static readonly Access staff = Access.RoleInOrganisation(Role.Reader, "the centre");
+    private static readonly Access staff = Access.RoleInOrganisationOrOperator(Role.Reader, "the centre");
 
     public static Operation ListWaiting { get; } = Operation.CreateRead(
         "listWaiting", "Lists a centre's open tasks, sorted by deadline, the soonest first. Only for its staff.", "notices.read").WithAccess(staff)

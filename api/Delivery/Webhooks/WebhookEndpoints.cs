@@ -19,15 +19,19 @@ internal sealed class WebhookEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/webhooks").InChapter(Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(WebhookOperations.ListWebhooks);
+        group
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .WithOperation(WebhookOperations.ListWebhooks);
         group.MapPost("", Register).WithOperation(WebhookOperations.RegisterWebhook);
-        group.MapMethods("/{webhook}", Endpoints.ReadMethods, Get).WithOperation(WebhookOperations.GetWebhook);
+        group
+            .MapMethods("/{webhook}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(WebhookOperations.GetWebhook);
         group.MapPatch("/{webhook}", Change).WithOperation(WebhookOperations.ChangeWebhook);
         group.MapDelete("/{webhook}", Remove).WithOperation(WebhookOperations.RemoveWebhook);
         group.MapPost("/{webhook}/rotate", RotateSecret).WithOperation(WebhookOperations.RotateWebhookSecret);
         group.MapPost("/{webhook}/test", SendTestDelivery).WithOperation(WebhookOperations.TestWebhook);
         group
-            .MapMethods("/{webhook}/deliveries", Endpoints.ReadMethods, ListDeliveries)
+            .MapMethods("/{webhook}/deliveries", EndpointMetadataExtensions.GetAndHeadMethods, ListDeliveries)
             .WithOperation(WebhookOperations.ListDeliveries);
         group
             .MapPost("/{webhook}/deliveries/{delivery}/replay", ReplayDelivery)
@@ -62,7 +66,7 @@ internal sealed class WebhookEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (await CheckSelectionNames(write.Body.Selection, contexts, grains, request.HttpContext) is { } problem)
+        if (await CheckSelectedItemsExist(write.Body.Selection, contexts, grains, request.HttpContext) is { } problem)
         {
             return problem;
         }
@@ -75,7 +79,7 @@ internal sealed class WebhookEndpoints : IEndpoints
             $"{request.Scheme}://{request.Host}/v1/changes",
             write.Body.Selection
         );
-        return ToResultWithSecret(await grains.Webhook(id).Register(write.Command, draft, cancellation)) with
+        return ToResultUnlessSecretGone(await grains.Webhook(id).Register(write.Command, draft, cancellation)) with
         {
             Location = $"/v1/webhooks/{id}",
         };
@@ -96,7 +100,7 @@ internal sealed class WebhookEndpoints : IEndpoints
         HttpContext http
     )
     {
-        if (await CheckSelectionNames(write.Body.Selection, contexts, grains, http) is { } problem)
+        if (await CheckSelectedItemsExist(write.Body.Selection, contexts, grains, http) is { } problem)
         {
             return problem;
         }
@@ -118,7 +122,7 @@ internal sealed class WebhookEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        ToResultWithSecret(
+        ToResultUnlessSecretGone(
             await grains
                 .Webhook(webhook)
                 .Rotate(
@@ -186,7 +190,7 @@ internal sealed class WebhookEndpoints : IEndpoints
     /// <summary>
     /// Refuses a selection that its feed would refuse for a misspelt name. The webhook would otherwise stay silent.
     /// </summary>
-    private static async Task<Problem?> CheckSelectionNames(
+    private static async Task<Problem?> CheckSelectedItemsExist(
         string? address,
         SelectionContexts contexts,
         IGrainFactory grains,
@@ -198,7 +202,7 @@ internal sealed class WebhookEndpoints : IEndpoints
             return null;
         }
 
-        var invalid = Explanations.ProblemFor("webhook.selection_invalid");
+        var invalid = Explanations.ProblemForCode("webhook.selection_invalid");
         if (list.Feed is { } feed && !await grains.FeedQueries.MayRead(Caller.Public, feed, http.RequestAborted))
         {
             return invalid with { Detail = $"There is no feed `{feed}`. `/feeds.opml` lists all." };
@@ -211,7 +215,7 @@ internal sealed class WebhookEndpoints : IEndpoints
     /// <summary>
     /// A repeated request whose secret is no longer valid returns a problem, instead of a secret that cannot be used.
     /// </summary>
-    private static ApiResult<WebhookResponse> ToResultWithSecret(Outcome<WebhookView> outcome) =>
+    private static ApiResult<WebhookResponse> ToResultUnlessSecretGone(Outcome<WebhookView> outcome) =>
         outcome is { Replayed: true, Value.Secret: null } ? SecretGone : outcome.ToResult(WebhookResponse.From);
 
     private static Problem SecretGone { get; } =

@@ -5,8 +5,8 @@ namespace NetworkBackend.Api.Webhooks;
 
 internal static class WebhookOperations
 {
-    private static readonly Access staff = Access.RoleInOrganisation(Role.Reader, "the webhook's organisation");
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the webhook's organisation");
+    private static readonly Access staff = Access.RoleInOrganisationOrOperator(Role.Reader, "the webhook's organisation");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "the webhook's organisation");
 
     public static Operation ListWebhooks { get; } = Operation.CreateRead(
         "listWebhooks", "Lists an organisation's webhooks. Only for its staff.", "webhooks.read").WithAccess(staff) with { Cost = RequestCosts.Page };
@@ -15,7 +15,7 @@ internal static class WebhookOperations
         with { MayBeGone = true };
     public static Operation GetWebhook { get; } = Operation.CreateRead(
         "getWebhook", "Returns a webhook. Only for its organisation's staff.", "webhooks.read").WithAccess(staff);
-    public static Operation ChangeWebhook { get; } = Operation.ConditionalWrite(
+    public static Operation ChangeWebhook { get; } = Operation.CreateConditionalWrite(
         "changeWebhook", "Changes, disables or enables a webhook.", "webhooks.write").WithAccess(editors);
     public static Operation RemoveWebhook { get; } = Operation.CreateWrite(
         "removeWebhook", "Deletes a webhook and its delivery log permanently.", "webhooks.write", 204).WithAccess(editors);

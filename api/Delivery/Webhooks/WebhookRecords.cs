@@ -185,17 +185,19 @@ internal sealed record WebhookListFilter(OrganisationId? Organisation, Page Page
     public static ValueTask<WebhookListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new WebhookListFilter(query.ReadId<OrganisationId>("organisation"), query.ReadPage()));
+        return new(
+            new WebhookListFilter(query.ReadId<OrganisationId>("organisation"), query.ReadPaginationParameters())
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "organisation",
             "The organisation that owns the webhooks. Default: your own organisation, or all for operators.",
             typeof(OrganisationId)
         );
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 }
 
@@ -211,14 +213,14 @@ internal sealed record DeliveryListFilter(DeliveryState? State, Page Page, Deliv
     {
         var query = new QueryReader(http);
         var state = query.ReadEnum<DeliveryState>("state");
-        var page = query.ReadPage();
+        var page = query.ReadPaginationParameters();
         return new(new DeliveryListFilter(state, page, ParseCursor(page.After)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter("state", "Only deliveries in this state.", typeof(DeliveryState));
-        builder.TakesPagination();
+        builder.DocumentOptionalQueryParameter("state", "Only deliveries in this state.", typeof(DeliveryState));
+        builder.DocumentPaginationParameters();
     }
 
     public static string CursorKeyOf(DeliveryView delivery) =>

@@ -140,7 +140,7 @@ internal sealed class WebhookRequests : IExamples
         "One signature for each valid secret, separated by spaces. Each is `v1,` and the base64 HMAC-SHA256 of webhook-id, webhook-timestamp and the body, "
         + "joined by full stops.";
 
-    public IReadOnlyDictionary<Type, string> BodiesByType { get; } =
+    public IReadOnlyDictionary<Type, string> ExampleBodiesByType { get; } =
         new Dictionary<Type, string>
         {
             [typeof(ChangeEvent)] = """

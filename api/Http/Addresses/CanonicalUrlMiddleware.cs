@@ -17,7 +17,7 @@ internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
         var request = http.Request;
         if (!IsCanonicalPath(request.Path.Value) && !ExternalIdPath.EndsInExternalId(request.Path.Value!))
         {
-            if (PagePathWithoutSlash(request) is not { } page)
+            if (BrowserPathWithoutTrailingSlash(request) is not { } page)
             {
                 return GatewayProblems.RouteNotFound.ExecuteAsync(http);
             }
@@ -30,7 +30,7 @@ internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
     }
 
     /// <summary>The path of a page without its trailing slash; null for API clients, which get a 404.</summary>
-    private static string? PagePathWithoutSlash(HttpRequest request)
+    private static string? BrowserPathWithoutTrailingSlash(HttpRequest request)
     {
         var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
         if (!isRead || request.Path.StartsWithSegments("/v1", StringComparison.OrdinalIgnoreCase))
@@ -58,7 +58,7 @@ internal sealed record TrailingSlash(string Without);
 /// <summary>
 /// Accepts paths only in the case of their route. Ids are left to their own validation, which explains the error.
 /// </summary>
-internal sealed class PathCaseMiddleware(RequestDelegate next)
+internal sealed class PathCaseValidationMiddleware(RequestDelegate next)
 {
     public Task InvokeAsync(HttpContext http) =>
         http.GetEndpoint() is RouteEndpoint endpoint
@@ -81,7 +81,7 @@ internal sealed class PathCaseMiddleware(RequestDelegate next)
 }
 
 /// <summary>Returns 406 if the client does not accept JSON and the endpoint has nothing else.</summary>
-internal sealed class ContentNegotiationMiddleware(RequestDelegate next)
+internal sealed class RequireJsonAcceptMiddleware(RequestDelegate next)
 {
     public Task InvokeAsync(HttpContext http)
     {

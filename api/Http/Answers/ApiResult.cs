@@ -64,20 +64,24 @@ internal sealed record ApiResult<T> : IResult, IPreparableResult, IEndpointMetad
             return Problem.ExecuteAsync(http);
         }
 
-        return isRead ? SendReadResponse(http, Value!) : SendWriteResponse(http, Value!);
+        return isRead ? SendResponseToRead(http, Value!) : SendResponseToWrite(http, Value!);
     }
 
-    public PreparedResponse? Prepare() =>
+    public PreparedResponse? PrepareIfCacheable() =>
         Problem is null && Value is not (ISensitive or IHasEntityTag) ? PrepareJsonResponse(Value!, tag: null) : null;
 
-    private static async Task SendReadResponse(HttpContext http, T value)
+    private static async Task SendResponseToRead(HttpContext http, T value)
     {
         var response = PrepareJsonResponse(
             value,
-            value is IHasEntityTag tagged ? await TagWithRestoreTime(http, tagged) : null
+            value is IHasEntityTag tagged ? await EntityTagWithRestoreTime(http, tagged) : null
         );
         http.Response.Headers.Link = response.Links;
-        await (value is ISensitive ? response.Representation.Serve(http, "no-store") : response.ExecuteAsync(http));
+        await (
+            value is ISensitive
+                ? response.Representation.SendOrNotModified(http, "no-store")
+                : response.ExecuteAsync(http)
+        );
     }
 
     private static PreparedResponse PrepareJsonResponse(T value, EntityTag? tag)
@@ -89,10 +93,10 @@ internal sealed record ApiResult<T> : IResult, IPreparableResult, IEndpointMetad
         };
     }
 
-    private static ValueTask<EntityTag> TagWithRestoreTime(HttpContext http, IHasEntityTag tagged) =>
+    private static ValueTask<EntityTag> EntityTagWithRestoreTime(HttpContext http, IHasEntityTag tagged) =>
         http.RequestServices.GetRequiredService<RestoreTime>().AddToEntityTag(tagged.Tag, http.RequestAborted);
 
-    private async Task SendWriteResponse(HttpContext http, T value)
+    private async Task SendResponseToWrite(HttpContext http, T value)
     {
         var response = http.Response;
         var operation = http.GetEndpoint()?.Metadata.GetMetadata<Operation>();
@@ -101,7 +105,7 @@ internal sealed record ApiResult<T> : IResult, IPreparableResult, IEndpointMetad
         response.Headers.Location = Location;
         if (value is IHasEntityTag tagged)
         {
-            response.Headers.ETag = (await TagWithRestoreTime(http, tagged)).Value;
+            response.Headers.ETag = (await EntityTagWithRestoreTime(http, tagged)).Value;
             if (operation?.Precondition == PreconditionRule.MatchOrCreate)
             {
                 // The server may normalise a body, so the ETag belongs to the representation in this response and not

@@ -29,12 +29,12 @@ internal sealed record FileResult(byte[] Content, string MediaType, string Name,
             return Problem.ExecuteAsync(http);
         }
 
-        SecurityHeaders.WriteForDocument(http);
+        SecurityHeaders.WriteForUntrustedDocument(http);
         http.Response.Headers.ContentDisposition = FormatContentDisposition();
-        return new Representation(Content, MediaType, Tag).Serve(http, CacheControlFor(http));
+        return new Representation(Content, MediaType, Tag).SendOrNotModified(http, CacheControlFor(http));
     }
 
-    public PreparedResponse? Prepare()
+    public PreparedResponse? PrepareIfCacheable()
     {
         if (Problem is not null || IsSensitive)
         {
@@ -43,7 +43,7 @@ internal sealed record FileResult(byte[] Content, string MediaType, string Name,
 
         return new(new Representation(Content, MediaType, Tag))
         {
-            WritePolicy = SecurityHeaders.WriteForDocument,
+            WritePolicy = SecurityHeaders.WriteForUntrustedDocument,
             Disposition = FormatContentDisposition(),
         };
     }

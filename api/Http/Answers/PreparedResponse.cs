@@ -8,7 +8,7 @@ namespace NetworkBackend.Api.Http.Answers;
 internal interface IPreparableResult
 {
     /// <summary>The response; null for a problem, and for what must not be cached.</summary>
-    PreparedResponse? Prepare();
+    PreparedResponse? PrepareIfCacheable();
 }
 
 /// <summary>A successful read with all its headers. It knows no request, so it can answer many. Thread-safe.</summary>
@@ -48,11 +48,11 @@ internal sealed record PreparedResponse(Representation Representation) : IResult
         {
             WritePolicy = mediaType.StartsWith("text/html", StringComparison.Ordinal)
                 ? SecurityHeaders.WriteForSite
-                : SecurityHeaders.WriteForDocument,
+                : SecurityHeaders.WriteForUntrustedDocument,
             Expires = modified?.Expires,
         };
 
-    public PreparedResponse Prepare() => this;
+    public PreparedResponse PrepareIfCacheable() => this;
 
     public Task ExecuteAsync(HttpContext http) => Serve(http, http.HasValidCredential());
 
@@ -65,7 +65,7 @@ internal sealed record PreparedResponse(Representation Representation) : IResult
             http.Response.Headers.ContentDisposition = Disposition;
         }
 
-        return Representation.Serve(
+        return Representation.SendOrNotModified(
             http,
             (isPrivate, IsArchive) switch
             {

@@ -33,16 +33,16 @@ internal sealed class Representation(
     public ModificationDate? LastModified { get; init; }
 
     /// <summary>Sends the bytes, or 304 if the client has them.</summary>
-    public Task Serve(HttpContext http, StringValues cacheControl)
+    public Task SendOrNotModified(HttpContext http, StringValues cacheControl)
     {
         var request = http.Request.Headers;
         var response = http.Response;
         var headers = response.Headers;
-        var variant = VariantFor(ContentCodings.Negotiate(request.AcceptEncoding));
+        var variant = GetOrCreateEncodedVariant(ContentCodings.Negotiate(request.AcceptEncoding));
         headers.CacheControl = cacheControl;
         headers.Vary = Vary;
         headers.LastModified = LastModified?.Header ?? default;
-        var matched = MatchedClientTag(request, variant);
+        var matched = MatchingClientEntityTag(request, variant);
         headers.ETag = matched.Count > 0 ? matched : variant.ETagHeader; // a 304 names the client's version, which may have another coding
         if (matched.Count > 0)
         {
@@ -62,11 +62,13 @@ internal sealed class Representation(
     }
 
     /// <summary>The tag of the client's copy if that is current; otherwise empty.</summary>
-    private StringValues MatchedClientTag(IHeaderDictionary request, EncodedVariant variant)
+    private StringValues MatchingClientEntityTag(IHeaderDictionary request, EncodedVariant variant)
     {
         if (request.IfNoneMatch is { Count: > 0 } ifNoneMatch)
         {
-            return variant.HasExactTag(ifNoneMatch) ? variant.ETagHeader : tag.FindMatchIn(ifNoneMatch);
+            return variant.MatchesIfNoneMatchExactly(ifNoneMatch)
+                ? variant.ETagHeader
+                : tag.FindMatchingClientTag(ifNoneMatch);
         }
 
         return IsNotModifiedSince(request.IfModifiedSince) ? variant.ETagHeader : default;
@@ -79,7 +81,7 @@ internal sealed class Representation(
     private bool IsNotModifiedSince(StringValues ifModifiedSince) =>
         LastModified?.MatchesIfModifiedSince(ifModifiedSince) == true;
 
-    private EncodedVariant VariantFor(ContentCoding coding)
+    private EncodedVariant GetOrCreateEncodedVariant(ContentCoding coding)
     {
         if (body.Length < ContentCodings.Smallest)
         {
@@ -106,6 +108,7 @@ internal sealed class Representation(
         public StringValues ETagHeader { get; } = tag.WithContentCoding(coding).Value;
 
         /// <summary>A fast path for the usual case, in which the client repeats the <c>ETag</c> unchanged.</summary>
-        public bool HasExactTag(StringValues ifNoneMatch) => ifNoneMatch.Count == 1 && ifNoneMatch[0] == ETagHeader[0];
+        public bool MatchesIfNoneMatchExactly(StringValues ifNoneMatch) =>
+            ifNoneMatch.Count == 1 && ifNoneMatch[0] == ETagHeader[0];
     }
 }

@@ -22,14 +22,14 @@ internal static class StreamReconnects
     /// <summary>
     /// True for a temporary error of a request from <c>EventSource</c>, which accepts only event streams.
     /// </summary>
-    public static bool ShouldReconnect(HttpRequest request, int status) =>
+    public static bool ShouldAskClientToReconnect(HttpRequest request, int status) =>
         status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable
         && HttpMethods.IsGet(request.Method)
         && request.Headers.Accept is [MediaTypeNames.Text.EventStream];
 
     /// <summary>Sends an empty stream with a reconnection delay.</summary>
     /// <param name="afterSeconds">The minimum delay.</param>
-    public static Task SendRetryDelay(HttpContext http, int afterSeconds)
+    public static Task SendEmptyStreamWithRetry(HttpContext http, int afterSeconds)
     {
         var response = http.Response;
         response.StatusCode = StatusCodes.Status200OK;

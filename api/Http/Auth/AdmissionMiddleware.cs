@@ -15,13 +15,13 @@ internal sealed class AdmissionMiddleware(
 )
 {
     public Task InvokeAsync(HttpContext http) =>
-        http.GetEndpoint()?.Metadata.GetMetadata<ExemptFromLimits>() is not null
+        http.GetEndpoint()?.Metadata.GetMetadata<ExemptFromLimitsMarker>() is not null
             ? next(http)
             : AdmitOrRejectRequest(http);
 
     private async Task AdmitOrRejectRequest(HttpContext http)
     {
-        var slot = limiter.CreateSlot(http);
+        var slot = limiter.CreateUnacquiredSlot(http);
         try
         {
             var problem = CheckAnonymousRateLimit(http) ?? CheckFailedAuthenticationLimit(http);
@@ -54,11 +54,11 @@ internal sealed class AdmissionMiddleware(
         http.Request.Headers.Authorization is { Count: > 0 } presented
         && limits.IsExhausted(http, RateLimitKind.Rejection)
         && !credentials.WasValidAtLastLookup(presented)
-            ? CountFailedAuthentication(http)
+            ? ChargeFailedAuthenticationLimit(http)
             : null;
 
-    private Problem? CountFailedAuthentication(HttpContext http) =>
-        limits.TakeTokens(http, RateLimitKind.Rejection) is > 0 and var seconds
+    private Problem? ChargeFailedAuthenticationLimit(HttpContext http) =>
+        limits.TakeTokensOrGetWait(http, RateLimitKind.Rejection) is > 0 and var seconds
             ? GatewayProblems.TooManyRequests(seconds)
             : null;
 
@@ -87,7 +87,7 @@ internal sealed class AdmissionMiddleware(
         // the same IP address.
         var overLimit =
             problem!.Status == StatusCodes.Status401Unauthorized
-                ? CountFailedAuthentication(http)
+                ? ChargeFailedAuthenticationLimit(http)
                 : ChargeRateLimit(http);
         if (overLimit is not null)
         {
@@ -101,8 +101,8 @@ internal sealed class AdmissionMiddleware(
     private Problem? ChargeRateLimit(HttpContext http)
     {
         var seconds = RateLimits.IsReadOnlyRequest(http.Request)
-            ? limits.TakeTokens(http, RateLimitKind.Read, http.Caller(), RequestCosts.RateLimitTokensFor(http))
-            : limits.TakeTokens(http, RateLimitKind.Write, http.Caller());
+            ? limits.TakeTokensOrGetWait(http, RateLimitKind.Read, http.Caller(), RequestCosts.RateLimitTokensFor(http))
+            : limits.TakeTokensOrGetWait(http, RateLimitKind.Write, http.Caller());
         return seconds > 0 ? GatewayProblems.TooManyRequests(seconds) : null;
     }
 
@@ -117,4 +117,4 @@ internal sealed class AdmissionMiddleware(
 }
 
 /// <summary>Exempts an endpoint from all limits, for health checks.</summary>
-internal sealed class ExemptFromLimits;
+internal sealed class ExemptFromLimitsMarker;

@@ -14,7 +14,7 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
     private const string ActingFor = "Acting-For";
 
     private readonly ValidCredentialCache known = new();
-    private readonly TokenCallers bearers = new(grains, operations);
+    private readonly TokenCallerResolver bearers = new(grains, operations);
 
     /// <summary>Returns the caller, or the problem with the credential.</summary>
     public async ValueTask<(Caller? Caller, Problem? Problem)> Authenticate(
@@ -22,23 +22,23 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
         CancellationToken cancellation
     )
     {
-        var text = BearerTokenIn(headers.Authorization);
+        var text = ParseBearerToken(headers.Authorization);
         if (!TryReadActingFor(headers[ActingFor], out var actingFor))
         {
-            return (null, TokenCallers.NotActingForOrganisation);
+            return (null, TokenCallerResolver.NotActingForOrganisation);
         }
 
         var (caller, problem) = TokenReader.HasJwtFormat(text)
-            ? await AuthenticateToken(text, actingFor, cancellation)
+            ? await AuthenticateIssuerToken(text, actingFor, cancellation)
             : await AuthenticateApiKey(text, actingFor, cancellation);
         known.RecordValidity(text, problem is not { Status: StatusCodes.Status401Unauthorized });
         return (caller, problem);
     }
 
     /// <summary>True if the same credential was valid at its last lookup here. It may be invalid by now.</summary>
-    public bool WasValidAtLastLookup(StringValues field) => known.Contains(BearerTokenIn(field));
+    public bool WasValidAtLastLookup(StringValues field) => known.Contains(ParseBearerToken(field));
 
-    private async ValueTask<(Caller? Caller, Problem? Problem)> AuthenticateToken(
+    private async ValueTask<(Caller? Caller, Problem? Problem)> AuthenticateIssuerToken(
         string text,
         OrganisationId? actingFor,
         CancellationToken cancellation
@@ -67,7 +67,7 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
 
         if (actingFor is { } chosen && chosen != outcome.Value.Organisation)
         {
-            return (null, TokenCallers.NotActingForOrganisation);
+            return (null, TokenCallerResolver.NotActingForOrganisation);
         }
 
         return (outcome.Value, null);
@@ -80,7 +80,7 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
         return field.Count == 0 || organisation is not null;
     }
 
-    private static string BearerTokenIn(StringValues field)
+    private static string ParseBearerToken(StringValues field)
     {
         var text = field.Count == 1 ? field[0]! : "";
         return text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) && text.Length <= Longest

@@ -88,7 +88,7 @@ internal sealed record Operation(
     ) => new(name, summary, permission, status) { Access = Access.Operators };
 
     /// <summary>A write that needs the version on which it is based, as <c>If-Match</c>.</summary>
-    public static Operation ConditionalWrite(
+    public static Operation CreateConditionalWrite(
         string name,
         string summary,
         string permission,

@@ -7,9 +7,9 @@ namespace NetworkBackend.Api.Http.Bodies;
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class EachAttribute(int shortest, int longest) : Attribute
 {
-    public int MinimumLength => shortest;
+    public int MinimumItemLength => shortest;
 
-    public int MaximumLength => longest;
+    public int MaximumItemLength => longest;
 }
 
 /// <summary>

@@ -47,8 +47,8 @@ internal static class BodyReader
         var place = request.HttpContext.Features.Get<RequestSlot>();
         using var share = request
             .HttpContext.RequestServices.GetRequiredService<BodyMemoryLimiter>()
-            .CreateShare(request.HttpContext);
-        var (bytes, refused) = await ReadInTime(request.HttpContext, share, largest);
+            .CreateEmptyShare(request.HttpContext);
+        var (bytes, refused) = await ReadAllWithTimeout(request.HttpContext, share, largest);
         if (refused is not null)
         {
             return ([], refused);
@@ -72,7 +72,7 @@ internal static class BodyReader
     {
         if (request.ContentLength > largest)
         {
-            return GatewayProblems.TooLargeFor(largest);
+            return GatewayProblems.BodyTooLargeProblem(largest);
         }
 
         var coding = request.Headers.ContentEncoding;
@@ -95,13 +95,13 @@ internal static class BodyReader
             )
         );
 
-    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadInTime(
+    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadAllWithTimeout(
         HttpContext http,
         BodyMemoryShare share,
         int largest
     )
     {
-        using var timeout = share.StartTimeout();
+        using var timeout = share.CreateBodyReadTimeout();
         try
         {
             return await ReadAllWithinLimits(http, share, largest, timeout.Token);
@@ -127,7 +127,7 @@ internal static class BodyReader
         var reader = http.Request.BodyReader;
         while (true)
         {
-            var read = await BodyPipe.Read(http, timeout);
+            var read = await RequestBodyPipeReader.Read(http, timeout);
             var problem = ReserveMemory(share, read.Buffer.Length, largest);
             if (problem is not null || read.IsCompleted)
             {
@@ -145,7 +145,7 @@ internal static class BodyReader
     {
         if (received > largest)
         {
-            return GatewayProblems.TooLargeFor(largest);
+            return GatewayProblems.BodyTooLargeProblem(largest);
         }
 
         return share.TryGrowTo(received) ? null : GatewayProblems.Overloaded;
@@ -169,7 +169,7 @@ internal static class BodyReader
         catch (JsonException failure)
         {
             return failure is { LineNumber: { } line, BytePositionInLine: { } before }
-                ? GatewayProblems.MalformedAt(line + 1, before + 1)
+                ? GatewayProblems.MalformedJsonProblemAt(line + 1, before + 1)
                 : GatewayProblems.Malformed;
         }
     }
@@ -178,6 +178,6 @@ internal static class BodyReader
     {
         Utf8.ToUtf16(bytes, new char[bytes.Length], out var valid, out _, replaceInvalidSequences: false);
         var read = bytes[..valid];
-        return GatewayProblems.MalformedAt(read.Count((byte)'\n') + 1, valid - read.LastIndexOf((byte)'\n'));
+        return GatewayProblems.MalformedJsonProblemAt(read.Count((byte)'\n') + 1, valid - read.LastIndexOf((byte)'\n'));
     }
 }

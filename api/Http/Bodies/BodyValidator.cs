@@ -87,7 +87,7 @@ internal sealed class BodyValidator
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var member in value.EnumerateObject())
         {
-            if (!ValueValidator.TryGetName(member, out var name))
+            if (!ValueValidator.TryGetValidFieldName(member, out var name))
             {
                 Add(path, "has a field whose name is not valid Unicode");
                 continue;
@@ -144,13 +144,13 @@ internal sealed class BodyValidator
         var before = errors.Count;
         var type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
         ValidateValue(value, Json.Options.GetTypeInfo(type), path, type.IsAssignableTo(typeof(IMergePatch)));
-        if (errors.Count == before && before < MaxErrors && !IsStoredText(value, path))
+        if (errors.Count == before && before < MaxErrors && !IsUnchangedStoredText(value, path))
         {
-            ValidateAnnotations(value, property, path);
+            ValidateAgainstAnnotations(value, property, path);
         }
     }
 
-    private void ValidateAnnotations(JsonElement value, JsonPropertyInfo property, string path)
+    private void ValidateAgainstAnnotations(JsonElement value, JsonPropertyInfo property, string path)
     {
         foreach (var attribute in GetCachedAttributes(property))
         {
@@ -165,7 +165,11 @@ internal sealed class BodyValidator
                 foreach (var item in value.EnumerateArray())
                 {
                     if (
-                        AnnotationRules.FindLengthError(item.GetString()!, each.MinimumLength, each.MaximumLength) is
+                        AnnotationRules.FindLengthError(
+                            item.GetString()!,
+                            each.MinimumItemLength,
+                            each.MaximumItemLength
+                        ) is
                         { } wrong
                     )
                     {
@@ -178,7 +182,7 @@ internal sealed class BodyValidator
         }
     }
 
-    private bool IsStoredText(JsonElement value, string path) =>
+    private bool IsUnchangedStoredText(JsonElement value, string path) =>
         storedTexts.Count > 0
         && value.ValueKind == JsonValueKind.String
         && storedTexts.Contains((path, value.GetString()!));

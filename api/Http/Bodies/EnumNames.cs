@@ -7,11 +7,11 @@ namespace NetworkBackend.Api.Http.Bodies;
 internal static class EnumNames
 {
     /// <summary>The name of a value.</summary>
-    public static string Of<T>(T value)
+    public static string ApiNameOf<T>(T value)
         where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
     /// <summary>All names of an enum.</summary>
-    public static IReadOnlyList<string> AllOf(Type type) =>
+    public static IReadOnlyList<string> ApiNamesOf(Type type) =>
         [.. Enum.GetNames(type).Select(JsonNamingPolicy.KebabCaseLower.ConvertName).Where(IsShownInApi)];
 
     /// <summary>
@@ -33,7 +33,7 @@ internal static class EnumNames
         where T : struct, Enum
     {
         public static readonly FrozenDictionary<string, T> Values = Enum.GetValues<T>()
-            .Where(it => IsShownInApi(Of(it)))
-            .ToFrozenDictionary(Of, StringComparer.Ordinal);
+            .Where(it => IsShownInApi(ApiNameOf(it)))
+            .ToFrozenDictionary(ApiNameOf, StringComparer.Ordinal);
     }
 }

@@ -25,7 +25,7 @@ internal sealed class StreamedBody : Stream
         this.http = http;
         limiter = http.RequestServices.GetRequiredService<BodyMemoryLimiter>();
         clock = http.RequestServices.GetRequiredService<TimeProvider>();
-        share = limiter.CreateShare(http);
+        share = limiter.CreateEmptyShare(http);
         began = clock.GetTimestamp();
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
         {
@@ -34,7 +34,7 @@ internal sealed class StreamedBody : Stream
     }
 
     /// <summary>The problem that ended the body early.</summary>
-    public Problem? Problem { get; private set; }
+    public Problem? ReadProblem { get; private set; }
 
     public override bool CanRead => true;
 
@@ -51,13 +51,13 @@ internal sealed class StreamedBody : Stream
     }
 
     /// <exception cref="OperationCanceledException">
-    /// The client sends too slowly, or there is not enough memory; see <see cref="Problem"/>.
+    /// The client sends too slowly, or there is not enough memory; see <see cref="ReadProblem"/>.
     /// </exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         if (!share.TryGrowTo(buffer.Length))
         {
-            Problem = GatewayProblems.Overloaded;
+            ReadProblem = GatewayProblems.Overloaded;
             throw new OperationCanceledException();
         }
 
@@ -67,7 +67,7 @@ internal sealed class StreamedBody : Stream
         using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         try
         {
-            var arrived = (await BodyPipe.Read(http, either.Token)).Buffer;
+            var arrived = (await RequestBodyPipeReader.Read(http, either.Token)).Buffer;
             var taken = arrived.Slice(0, Math.Min(arrived.Length, buffer.Length));
             var count = (int)taken.Length;
             taken.CopyTo(buffer.Span);
@@ -79,7 +79,7 @@ internal sealed class StreamedBody : Stream
         {
             // The connection cannot be used again, because the rest of the body may still arrive.
             http.Response.Headers.Connection = "close";
-            Problem = GatewayProblems.TooSlow;
+            ReadProblem = GatewayProblems.TooSlow;
             throw;
         }
     }

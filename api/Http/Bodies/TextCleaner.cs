@@ -11,13 +11,13 @@ namespace NetworkBackend.Api.Http.Bodies;
 internal static class TextCleaner
 {
     /// <summary>A title, with the dashes and quotation marks that older programs write as control characters.</summary>
-    public static string CleanTitle(string text) => PastedControlCharacters.Replace(text);
+    public static string ReplacePastedControlCharacters(string text) => PastedControlCharacters.Replace(text);
 
     /// <summary>
     /// A name in one line with single blanks and composed letters. Joiners inside of a word stay, because some scripts
     /// need them.
     /// </summary>
-    public static string CleanName(string text)
+    public static string NormaliseName(string text)
     {
         StringBuilder name = new(text.Length);
         var isBlank = false;

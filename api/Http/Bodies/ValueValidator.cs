@@ -26,7 +26,7 @@ internal static class ValueValidator
         var wanted = type.Type;
         if (value.ValueKind == JsonValueKind.String)
         {
-            if (!TryGetText(value, out var text))
+            if (!TryGetValidUnicodeText(value, out var text))
             {
                 return NotUnicode;
             }
@@ -38,9 +38,9 @@ internal static class ValueValidator
 
             if (wanted.IsEnum)
             {
-                return EnumNames.AllOf(wanted).Contains(text, StringComparer.Ordinal)
+                return EnumNames.ApiNamesOf(wanted).Contains(text, StringComparer.Ordinal)
                     ? null
-                    : $"must be one of {string.Join(", ", EnumNames.AllOf(wanted))}";
+                    : $"must be one of {string.Join(", ", EnumNames.ApiNamesOf(wanted))}";
             }
 
             if (wanted == typeof(DateTimeOffset) && !HasUtcOffset(text))
@@ -68,7 +68,7 @@ internal static class ValueValidator
     }
 
     /// <summary>The name of a field, if it is valid text.</summary>
-    public static bool TryGetName(JsonProperty member, [NotNullWhen(true)] out string? name)
+    public static bool TryGetValidFieldName(JsonProperty member, [NotNullWhen(true)] out string? name)
     {
         try
         {
@@ -87,13 +87,13 @@ internal static class ValueValidator
         {
             JsonValueKind.Object => value
                 .EnumerateObject()
-                .All(it => TryGetName(it, out _) && IsValidUnicode(it.Value)),
+                .All(it => TryGetValidFieldName(it, out _) && IsValidUnicode(it.Value)),
             JsonValueKind.Array => value.EnumerateArray().All(IsValidUnicode),
-            JsonValueKind.String => TryGetText(value, out _),
+            JsonValueKind.String => TryGetValidUnicodeText(value, out _),
             _ => true,
         };
 
-    private static bool TryGetText(JsonElement value, [NotNullWhen(true)] out string? text)
+    private static bool TryGetValidUnicodeText(JsonElement value, [NotNullWhen(true)] out string? text)
     {
         try
         {
@@ -120,7 +120,7 @@ internal static class ValueValidator
 
         if (type.IsEnum)
         {
-            return $"must be one of {string.Join(", ", EnumNames.AllOf(type))}";
+            return $"must be one of {string.Join(", ", EnumNames.ApiNamesOf(type))}";
         }
 
         if (type.GetCustomAttribute<VocabularyAttribute>() is { } vocabulary)

@@ -86,7 +86,8 @@ internal static class SecurityHeaders
     /// <summary>
     /// Headers for a document with other people's text: inline styles only, no scripts, in a sandbox.
     /// </summary>
-    public static void WriteForDocument(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = Styles;
+    public static void WriteForUntrustedDocument(HttpContext http) =>
+        http.Response.Headers.ContentSecurityPolicy = Styles;
 
     /// <summary>
     /// True for a CORS preflight request. Reads are allowed; for writes the response lacks the permission.

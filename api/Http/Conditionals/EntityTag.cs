@@ -38,7 +38,7 @@ internal readonly record struct EntityTag(string Value)
     /// The tag in <c>If-None-Match</c> that stands for this representation in any coding (weak comparison, RFC 9110,
     /// 13.1.2); null if there is none.
     /// </summary>
-    public string? FindMatchIn(StringValues ifNoneMatch)
+    public string? FindMatchingClientTag(StringValues ifNoneMatch)
     {
         foreach (var line in ifNoneMatch)
         {
@@ -66,7 +66,7 @@ internal readonly record struct EntityTag(string Value)
     /// The version in <c>If-Match</c> (RFC 9110, 13.1.1); -1 if no version can match; null if it is not a list of tags.
     /// Versions only rise, so of several tags only the highest can be current.
     /// </summary>
-    public static long? HighestVersionIn(StringValues ifMatch) =>
+    public static long? HighestVersionInIfMatch(StringValues ifMatch) =>
         EntityTagHeaderValue.TryParseStrictList(ifMatch, out var tags)
         && tags.Count > 0
         && !tags.Contains(EntityTagHeaderValue.Any)

@@ -41,7 +41,7 @@ internal readonly record struct Precondition(long? Expected, bool MustExist, Pro
                 Problem: null
             ),
             (1, 0) when match[0]?.Trim() == "*" => new(Expected: null, MustExist: true, Problem: null),
-            (> 0, 0) when EntityTag.HighestVersionIn(match) is { } version => new(
+            (> 0, 0) when EntityTag.HighestVersionInIfMatch(match) is { } version => new(
                 version,
                 MustExist: false,
                 Problem: null

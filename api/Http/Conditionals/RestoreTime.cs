@@ -22,10 +22,10 @@ internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILoc
     private volatile Known? known;
 
     public static ValueTask<DateTimeOffset?> GetForRequest(HttpContext http) =>
-        http.RequestServices.GetRequiredService<RestoreTime>().Get(http.RequestAborted);
+        http.RequestServices.GetRequiredService<RestoreTime>().GetLastRestoreTime(http.RequestAborted);
 
     /// <summary>Null if it never was.</summary>
-    public async ValueTask<DateTimeOffset?> Get(CancellationToken cancellation)
+    public async ValueTask<DateTimeOffset?> GetLastRestoreTime(CancellationToken cancellation)
     {
         if (known is { } last && (ownSilo is not null || clock.GetElapsedTime(last.Asked) < holds))
         {
@@ -48,7 +48,9 @@ internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILoc
     /// A version's tag that differs from all before the restore. <c>If-Match</c> reads the same version from it.
     /// </summary>
     public async ValueTask<EntityTag> AddToEntityTag(EntityTag tag, CancellationToken cancellation) =>
-        await Get(cancellation) is { } restored ? new($"{tag.Value[..^1]}-r{restored.ToUnixTimeSeconds()}\"") : tag;
+        await GetLastRestoreTime(cancellation) is { } restored
+            ? new($"{tag.Value[..^1]}-r{restored.ToUnixTimeSeconds()}\"")
+            : tag;
 
     private sealed record Known(DateTimeOffset? Time, long Asked);
 }

@@ -75,14 +75,14 @@ internal static class ApiDocumentTransformer
 
         ResponseDocumentation.AddHeaderAndErrorComponents(document, context.ApplicationServices);
         InlineFileSchemas(document);
-        DescribeJsonFeeds(document);
-        DescribeRoundTrips(document);
+        SetJsonFeedSchemas(document);
+        AddRoundTripNoteToWrites(document);
     }
 
     /// <summary>
     /// The schemas of requests have only what can be written, so that generated clients offer nothing else.
     /// </summary>
-    private static void DescribeRoundTrips(OpenApiDocument document)
+    private static void AddRoundTripNoteToWrites(OpenApiDocument document)
     {
         foreach (
             var write in from path in document.Paths.Values
@@ -99,7 +99,7 @@ internal static class ApiDocumentTransformer
     /// <summary>
     /// A JSON Feed is no string. It gets no type, so that generated clients still return every format as a stream.
     /// </summary>
-    private static void DescribeJsonFeeds(OpenApiDocument document)
+    private static void SetJsonFeedSchemas(OpenApiDocument document)
     {
         var feeds =
             from path in document.Paths.Values

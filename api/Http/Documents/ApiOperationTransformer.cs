@@ -67,7 +67,7 @@ internal static class ApiOperationTransformer
             .OfType<QueryParameter>()
             .Select(CreateQueryParameter)
             .Concat(metadata.OfType<FieldParameter>().Select(it => CreateHeaderParameter(it.Name, it.Description)))
-            .Concat(HeadersForMethod(method, described))
+            .Concat(HeaderParametersForMethod(method, described))
             .Append(ActingForHeader);
         foreach (var parameter in parameters)
         {
@@ -207,7 +207,7 @@ internal static class ApiOperationTransformer
         return parameter.Type == typeof(DateOnly) ? JsonValue.Create("2027-01-11") : null;
     }
 
-    private static IEnumerable<OpenApiParameter> HeadersForMethod(string method, Operation described)
+    private static IEnumerable<OpenApiParameter> HeaderParametersForMethod(string method, Operation described)
     {
         if (HttpMethods.IsGet(method))
         {
@@ -317,7 +317,7 @@ internal static class ApiOperationTransformer
         type switch
         {
             _ when type == typeof(BooleanParameter) => new() { Type = JsonSchemaType.Boolean },
-            { IsEnum: true } => CreateSchema(EnumNames.AllOf(type)),
+            { IsEnum: true } => CreateSchema(EnumNames.ApiNamesOf(type)),
             _ when type == typeof(int) => new()
             {
                 Type = JsonSchemaType.Integer,

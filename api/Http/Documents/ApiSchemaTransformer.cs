@@ -44,7 +44,7 @@ internal static class ApiSchemaTransformer
         if (ElementTypeOf(type) is not { } element)
         {
             SetJsonType(schema, type, type != context.JsonTypeInfo.Type);
-            RelaxAndAnnotateObject(
+            RelaxResponseSchemaAndAnnotate(
                 schema,
                 context.JsonTypeInfo,
                 context.ApplicationServices.GetRequiredService<Examples>()
@@ -129,7 +129,7 @@ internal static class ApiSchemaTransformer
     /// <summary>
     /// Records with a constructor are responses: they may gain fields, and null fields may be omitted.
     /// </summary>
-    private static void RelaxAndAnnotateObject(OpenApiSchema schema, JsonTypeInfo type, Examples examples)
+    private static void RelaxResponseSchemaAndAnnotate(OpenApiSchema schema, JsonTypeInfo type, Examples examples)
     {
         if (type.Properties.Any(property => property.AssociatedParameter is not null))
         {
@@ -137,7 +137,7 @@ internal static class ApiSchemaTransformer
             schema.Required?.ExceptWith(type.Properties.Where(IsOmittedWhenNull).Select(property => property.Name));
         }
 
-        schema.Description ??= CodeComments.Of(type.Type);
+        schema.Description ??= CodeComments.MarkdownSummaryOf(type.Type);
         if (examples.ResponseExampleFor(type.Type) is { } example)
         {
             schema.Examples = [example];
@@ -179,7 +179,7 @@ internal static class ApiSchemaTransformer
 
     private static void ApplyDescriptionAndConstraints(OpenApiSchema schema, JsonPropertyInfo property)
     {
-        if (property.AttributeProvider is MemberInfo member && CodeComments.Of(member) is { } comment)
+        if (property.AttributeProvider is MemberInfo member && CodeComments.MarkdownSummaryOf(member) is { } comment)
         {
             if (schema.Metadata?.TryGetValue(NameInTheDocument, out var name) == true && name is string { Length: > 0 })
             {
@@ -212,8 +212,8 @@ internal static class ApiSchemaTransformer
                 schema.UniqueItems = true;
                 break;
             case EachAttribute each when schema.Items is OpenApiSchema items:
-                items.MinLength = each.MinimumLength;
-                items.MaxLength = each.MaximumLength;
+                items.MinLength = each.MinimumItemLength;
+                items.MaxLength = each.MaximumItemLength;
                 break;
             default:
                 break;

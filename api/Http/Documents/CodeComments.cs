@@ -16,13 +16,13 @@ internal static partial class CodeComments
     private static readonly Lazy<FrozenDictionary<string, string>> all = new(LoadComments);
 
     /// <summary>The comment of a type; null if it has none.</summary>
-    public static string? Of(Type type) => all.Value.GetValueOrDefault($"T:{DocumentationNameOf(type)}");
+    public static string? MarkdownSummaryOf(Type type) => all.Value.GetValueOrDefault($"T:{XmlDocNameOf(type)}");
 
     /// <summary>The comment of a property; null if it has none.</summary>
-    public static string? Of(MemberInfo property) =>
-        all.Value.GetValueOrDefault($"P:{DocumentationNameOf(property.DeclaringType!)}.{property.Name}");
+    public static string? MarkdownSummaryOf(MemberInfo property) =>
+        all.Value.GetValueOrDefault($"P:{XmlDocNameOf(property.DeclaringType!)}.{property.Name}");
 
-    private static string? DocumentationNameOf(Type type) => type.FullName?.Replace('+', '.');
+    private static string? XmlDocNameOf(Type type) => type.FullName?.Replace('+', '.');
 
     private static FrozenDictionary<string, string> LoadComments()
     {

@@ -28,7 +28,7 @@ internal sealed class DocumentEndpoint([FromKeyedServices("v1")] IOpenApiDocumen
     public async Task ServeOpenApiDocument(HttpContext http)
     {
         var document = await generated.GetOrCompute(GenerateOpenApiDocument, http.RequestAborted);
-        await document.Serve(http, "public, no-cache");
+        await document.SendOrNotModified(http, "public, no-cache");
     }
 
     private async Task<Representation> GenerateOpenApiDocument()

@@ -10,7 +10,7 @@ namespace NetworkBackend.Api.Http.Documents;
 internal interface IExamples
 {
     /// <summary>Bodies by record.</summary>
-    IReadOnlyDictionary<Type, string> BodiesByType => ReadOnlyDictionary<Type, string>.Empty;
+    IReadOnlyDictionary<Type, string> ExampleBodiesByType => ReadOnlyDictionary<Type, string>.Empty;
 
     /// <summary>The event stream that an operation returns; null if the concept has none.</summary>
     string? StreamExampleFor(Operation operation, Examples examples) => null;
@@ -38,7 +38,7 @@ internal sealed class Examples(IEnumerable<IExamples> concepts)
     private readonly IExamples[] _concepts = [.. concepts];
 
     private readonly Dictionary<Type, string> _schemas = concepts
-        .SelectMany(it => it.BodiesByType)
+        .SelectMany(it => it.ExampleBodiesByType)
         .Append(KeyValuePair.Create(typeof(ProblemBody), Problem))
         .ToDictionary();
 

@@ -35,11 +35,11 @@ internal sealed record DescribedBody(string MediaType, Type Type);
 internal static class ParameterDocumentation
 {
     /// <summary>Documents a request header.</summary>
-    public static void TakesHeader(this EndpointBuilder endpoint, string name, string description) =>
+    public static void DocumentHeader(this EndpointBuilder endpoint, string name, string description) =>
         endpoint.Metadata.Add(new FieldParameter(name, description));
 
     /// <summary>Documents an optional query parameter.</summary>
-    public static void TakesQueryParameter(
+    public static void DocumentOptionalQueryParameter(
         this EndpointBuilder endpoint,
         string name,
         string description,
@@ -52,7 +52,7 @@ internal static class ParameterDocumentation
         );
 
     /// <summary>Documents a required query parameter.</summary>
-    public static void RequiresQueryParameter(
+    public static void DocumentRequiredQueryParameter(
         this EndpointBuilder endpoint,
         string name,
         string description,
@@ -64,7 +64,7 @@ internal static class ParameterDocumentation
         );
 
     /// <summary>Documents a query parameter with a fixed set of values.</summary>
-    public static void TakesOneOf(
+    public static void DocumentChoiceQueryParameter(
         this EndpointBuilder endpoint,
         string name,
         string description,
@@ -72,7 +72,7 @@ internal static class ParameterDocumentation
     ) => endpoint.Metadata.Add(new QueryParameter(name, description, typeof(string), words));
 
     /// <summary>Documents a query parameter that is a comma-separated list of fixed values.</summary>
-    public static void TakesListOf(
+    public static void DocumentListQueryParameter(
         this EndpointBuilder endpoint,
         string name,
         string description,
@@ -80,13 +80,13 @@ internal static class ParameterDocumentation
     ) => endpoint.Metadata.Add(new QueryParameter(name, description, typeof(string), words, IsList: true));
 
     /// <summary>Documents the parameters of pagination.</summary>
-    public static void TakesPagination(
+    public static void DocumentPaginationParameters(
         this EndpointBuilder endpoint,
         int usual = Page.Usual,
         int largest = Page.Largest
     )
     {
-        endpoint.TakesQueryParameter(
+        endpoint.DocumentOptionalQueryParameter(
             "limit",
             FormattableString.Invariant(
                 $"The maximum number of items on the page, from 1 to {largest}. Default: {usual}."
@@ -94,7 +94,7 @@ internal static class ParameterDocumentation
             typeof(int),
             largest
         );
-        endpoint.TakesQueryParameter(
+        endpoint.DocumentOptionalQueryParameter(
             "cursor",
             "The position from which to continue. Copy it from `next` in the previous response.",
             most: Cursor.Longest

@@ -14,7 +14,7 @@ internal static class CommandIds
     public static string Create(Caller caller, string method, string path, string? key, string? permission = null) =>
         key is null
             ? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32))
-            : Sha256Hex($"{IdempotencyScopeOf(caller, permission)?.Value ?? "public"}\n{method}\n{path}\n{key}");
+            : Sha256Hex($"{IdempotencyOwnerKeyOf(caller, permission)?.Value ?? "public"}\n{method}\n{path}\n{key}");
 
     /// <summary>
     /// A hash of method, path and canonical body. It detects a key that is reused for another request.
@@ -45,7 +45,7 @@ internal static class CommandIds
     /// <summary>
     /// The API key whose idempotency keys count. A rotation keeps it, so that a program's repeats stay repeats.
     /// </summary>
-    private static KeyId? IdempotencyScopeOf(Caller caller, string? permission) =>
+    private static KeyId? IdempotencyOwnerKeyOf(Caller caller, string? permission) =>
         permission switch
         {
             // A repeat returns a secret, which the holder of the other key must not get.

@@ -28,9 +28,10 @@ internal sealed class BodyMemoryLimiter(GatewayOptions options, TimeProvider clo
     }
 
     /// <summary>Creates an empty share for one request.</summary>
-    public BodyMemoryShare CreateShare(HttpContext http) => CreateShare(RateLimits.ClientKeyOf(http, http.Caller()));
+    public BodyMemoryShare CreateEmptyShare(HttpContext http) =>
+        CreateEmptyShare(RateLimits.ClientKeyOf(http, http.Caller()));
 
-    internal BodyMemoryShare CreateShare(ClientKey client) => new(this, client, clock);
+    internal BodyMemoryShare CreateEmptyShare(ClientKey client) => new(this, client, clock);
 
     /// <summary>Takes memory; false if there is not enough.</summary>
     internal bool TryReserve(ClientKey client, long bytes)
@@ -70,7 +71,7 @@ internal sealed class BodyMemoryShare(BodyMemoryLimiter room, ClientKey client, 
     private long has;
 
     /// <summary>Cancelled when the body takes too long.</summary>
-    public CancellationTokenSource StartTimeout() => new(room.BodyTimeout, clock);
+    public CancellationTokenSource CreateBodyReadTimeout() => new(room.BodyTimeout, clock);
 
     /// <summary>Takes memory for the given bytes; false if there is not enough.</summary>
     public bool TryGrowTo(long bytes)

@@ -32,7 +32,7 @@ internal sealed record ClientTimeouts
     /// <summary>
     /// Flushes what was written; false if the client did not read it in time and the connection was aborted.
     /// </summary>
-    public async Task<bool> TryFlush(HttpContext http, CancellationToken over) =>
+    public async Task<bool> TryFlushOrAbort(HttpContext http, CancellationToken over) =>
         await WaitOrAbortConnection(http, http.Response.BodyWriter.FlushAsync(over).AsTask(), over);
 
     private static ClientTimeouts FromGatewayOptions(HttpContext http) =>

@@ -101,7 +101,7 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
     /// <summary>The requests of one client.</summary>
     private sealed class ClientQueue
     {
-        public SemaphoreSlim OneAtATime { get; } = new(1, 1);
+        public SemaphoreSlim TurnSemaphore { get; } = new(1, 1);
 
         public int Count { get; set; }
     }
@@ -113,7 +113,7 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
 
         public async Task<bool> TryAcquire(CancellationToken aborted)
         {
-            holdsClientTurn = await queue.OneAtATime.WaitAsync(limiter.MaximumWait, aborted);
+            holdsClientTurn = await queue.TurnSemaphore.WaitAsync(limiter.MaximumWait, aborted);
             if (!holdsClientTurn)
             {
                 return false;
@@ -132,7 +132,7 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
 
             if (holdsClientTurn)
             {
-                queue.OneAtATime.Release();
+                queue.TurnSemaphore.Release();
             }
 
             limiter.LeaveClientQueue(client, queue);

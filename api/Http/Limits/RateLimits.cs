@@ -39,12 +39,12 @@ internal sealed class RateLimits : IDisposable, ISingleton
         ];
 
     /// <summary>Takes the cost of a request and writes the headers; returns 0, or the seconds to wait.</summary>
-    public int TakeTokens(HttpContext http, RateLimitKind allowance, Caller? caller = null, int price = 1) =>
-        buckets[(int)allowance]?.TakeTokens(http, ClientKeyOf(http, caller), price) ?? 0;
+    public int TakeTokensOrGetWait(HttpContext http, RateLimitKind allowance, Caller? caller = null, int price = 1) =>
+        buckets[(int)allowance]?.TakeTokensOrGetWait(http, ClientKeyOf(http, caller), price) ?? 0;
 
     /// <summary>The same when the headers have been sent already.</summary>
-    public int TakeTokens(ClientKey client, RateLimitKind allowance, int price) =>
-        buckets[(int)allowance]?.TakeTokens(client, price, out _) ?? 0;
+    public int TakeTokensOrGetWait(ClientKey client, RateLimitKind allowance, int price) =>
+        buckets[(int)allowance]?.TakeTokensOrGetWait(client, price, out _) ?? 0;
 
     /// <summary>True when an address has no tokens left. Takes none.</summary>
     public bool IsExhausted(HttpContext http, RateLimitKind allowance) =>

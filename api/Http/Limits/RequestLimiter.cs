@@ -47,7 +47,7 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     internal bool IsUnlimited => capacity is null;
 
     /// <summary>Creates a slot for a request, which must then be taken.</summary>
-    public RequestSlot CreateSlot(HttpContext http)
+    public RequestSlot CreateUnacquiredSlot(HttpContext http)
     {
         RequestSlot slot = new(
             this,
@@ -69,7 +69,7 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     /// <summary>Waits for the capacity; null if there is none. Dispose it afterwards.</summary>
     internal async ValueTask<CapacityLease?> AcquireCapacity(ClientKey client, bool reads, CancellationToken aborted)
     {
-        if (!TryCountRequest(client, reads))
+        if (!TryCountRequestWithinLimits(client, reads))
         {
             return null;
         }
@@ -103,7 +103,7 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
             }
         );
 
-    private bool TryCountRequest(ClientKey client, bool reads)
+    private bool TryCountRequestWithinLimits(ClientKey client, bool reads)
     {
         lock (gate)
         {

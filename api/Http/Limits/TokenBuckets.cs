@@ -41,9 +41,9 @@ internal sealed class TokenBuckets : IDisposable
         perMinute > 0 ? new(name, perMinute, clock) : null;
 
     /// <summary>Takes the cost of a request and returns the remaining tokens; 0, or the seconds to wait.</summary>
-    public int TakeTokens(HttpContext http, ClientKey client, int price = 1)
+    public int TakeTokensOrGetWait(HttpContext http, ClientKey client, int price = 1)
     {
-        var seconds = TakeTokens(client, price, out var left);
+        var seconds = TakeTokensOrGetWait(client, price, out var left);
         fields.Write(http.Response.Headers, left, seconds);
         return seconds;
     }
@@ -51,7 +51,7 @@ internal sealed class TokenBuckets : IDisposable
     /// <summary>
     /// Takes tokens; returns 0, or the seconds until they are available. A cost above the limit takes everything.
     /// </summary>
-    public int TakeTokens(ClientKey client, int price, out int left)
+    public int TakeTokensOrGetWait(ClientKey client, int price, out int left)
     {
         var bucket = buckets.GetOrAdd(client, make);
         price = Math.Min(price, options.TokenLimit);

@@ -79,8 +79,9 @@ internal sealed record Page(string Path, string Filter, int Limit, string? After
     public static ValueTask<Page?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(query.ReadPage());
+        return new(query.ReadPaginationParameters());
     }
 
-    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) => builder.TakesPagination();
+    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
+        builder.DocumentPaginationParameters();
 }

@@ -17,11 +17,11 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         : this(http.Request.Path.Value!, http.Request.Query) { }
 
     /// <summary>The problem with all errors; null if there are none.</summary>
-    public Problem? ProblemWithAllErrors => errors.Count == 0 ? null : GatewayProblems.Query.WithErrors(errors);
+    public Problem? CombinedErrorsProblem => errors.Count == 0 ? null : GatewayProblems.Query.WithErrors(errors);
 
     /// <summary>A text that filters the list.</summary>
     public string? ReadText(string name, int longest = Longest, int shortest = 1) =>
-        ReadFilter(name, text =>
+        ReadValidateAndRecordFilter(name, text =>
             text.Length < shortest || text.Length > longest ? $"must have {shortest} to {longest} characters" : null
         );
 
@@ -30,17 +30,19 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         where T : struct, Enum
     {
         T value = default;
-        var text = ReadFilter(name, text =>
+        var text = ReadValidateAndRecordFilter(name, text =>
             Bodies.EnumNames.TryParse(text, out value)
                 ? null
-                : $"must be one of {string.Join(", ", Bodies.EnumNames.AllOf(typeof(T)))}"
+                : $"must be one of {string.Join(", ", Bodies.EnumNames.ApiNamesOf(typeof(T)))}"
         );
         return text is null ? null : value;
     }
 
     /// <summary>One of the given values.</summary>
     public string? ReadOneOf(string name, IReadOnlyCollection<string> words) =>
-        ReadFilter(name, text => words.Contains(text) ? null : $"must be one of {string.Join(", ", words)}");
+        ReadValidateAndRecordFilter(name, text =>
+            words.Contains(text) ? null : $"must be one of {string.Join(", ", words)}"
+        );
 
     /// <summary>
     /// A comma-separated list of the given values, without duplicates; empty if the parameter is missing.
@@ -48,7 +50,7 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     public ImmutableArray<string> ReadListOf(string name, IReadOnlyCollection<string> words)
     {
         ImmutableArray<string> given = [];
-        ReadFilter(name, text =>
+        ReadValidateAndRecordFilter(name, text =>
         {
             given = [.. text.Split(',')];
             var isValid = given.All(words.Contains) && given.Distinct().Count() == given.Length;
@@ -63,7 +65,7 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         where TId : struct, IId<TId>
     {
         TId id = default;
-        var given = ReadFilter(name, text =>
+        var given = ReadValidateAndRecordFilter(name, text =>
             TId.TryFrom(text, out id) ? null : $"must be an id: {IdFormats.Of(typeof(TId))!.Description}"
         );
         return given is null ? null : id;
@@ -88,7 +90,7 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     public int? ReadInteger(string name, int least = 1)
     {
         var number = 0;
-        var text = ReadFilter(name, text =>
+        var text = ReadValidateAndRecordFilter(name, text =>
             int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number) && number >= least
                 ? null
                 : $"must be a whole number from {least}"
@@ -99,7 +101,7 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     public DateOnly? ReadDate(string name)
     {
         DateOnly day = default;
-        var text = ReadFilter(name, text =>
+        var text = ReadValidateAndRecordFilter(name, text =>
             DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out day)
                 ? null
                 : "must be a date, e.g. 2026-05-17"
@@ -111,7 +113,11 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     /// <param name="parameter">The name of the cursor.</param>
     /// <param name="usual">The limit if none is given.</param>
     /// <param name="largest">The largest limit.</param>
-    public Page ReadPage(string parameter = "cursor", int usual = Paging.Page.Usual, int largest = Paging.Page.Largest)
+    public Page ReadPaginationParameters(
+        string parameter = "cursor",
+        int usual = Paging.Page.Usual,
+        int largest = Paging.Page.Largest
+    )
     {
         var limit = ReadLimit(usual, largest);
         var filters = string.Join('&', filter.Order(StringComparer.Ordinal));
@@ -122,7 +128,7 @@ internal sealed class QueryReader(string path, IQueryCollection query)
             filters,
             limit,
             after,
-            ProblemWithAllErrors ?? (cursor is not null && after is null ? GatewayProblems.CursorInvalid : null)
+            CombinedErrorsProblem ?? (cursor is not null && after is null ? GatewayProblems.CursorInvalid : null)
         )
         {
             UsualLimit = usual,
@@ -150,7 +156,7 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         return usual;
     }
 
-    private string? ReadFilter(string name, Func<string, string?> error)
+    private string? ReadValidateAndRecordFilter(string name, Func<string, string?> error)
     {
         var text = ReadSingleValue(name);
         if (text is null)

@@ -15,10 +15,10 @@ internal sealed class ReadYourWritesMiddleware(RequestDelegate next, IGrainFacto
     public Task InvokeAsync(HttpContext http) =>
         http.Request.Headers.ContainsKey(Condition)
         && (HttpMethods.IsGet(http.Request.Method) || HttpMethods.IsHead(http.Request.Method))
-            ? WaitForPosition(http)
+            ? WaitForPositionThenContinue(http)
             : next(http);
 
-    private async Task WaitForPosition(HttpContext http)
+    private async Task WaitForPositionThenContinue(HttpContext http)
     {
         var header = http.Request.Headers[Condition];
         if (!long.TryParse(header, NumberStyles.None, CultureInfo.InvariantCulture, out var position))

@@ -107,7 +107,7 @@ internal static class ErrorPage
     /// <summary>
     /// True for a browser that opens a page: it prefers HTML to JSON. A client that accepts anything gets JSON.
     /// </summary>
-    public static bool IsPreferredBy(HttpRequest request)
+    public static bool IsPreferredOverJsonBy(HttpRequest request)
     {
         var isPageRequest =
             HttpMethods.IsGet(request.Method)

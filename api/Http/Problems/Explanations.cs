@@ -26,7 +26,7 @@ internal sealed record Explanations(
     /// <summary>
     /// The problem with this code, for errors that a grain declares and the gateway can detect itself.
     /// </summary>
-    public static Problem ProblemFor(string code) => new(All.Errors[code].Status, code, All.Errors[code].Text);
+    public static Problem ProblemForCode(string code) => new(All.Errors[code].Status, code, All.Errors[code].Text);
 
     private static Explanations LoadFromResource()
     {

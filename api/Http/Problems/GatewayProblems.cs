@@ -15,7 +15,7 @@ internal static class GatewayProblems
     public static Problem TooLarge { get; } = new(413, "body.too_large", "Send at most 1 MiB.");
 
     /// <summary>The same for endpoints with a higher limit, in bytes.</summary>
-    public static Problem TooLargeFor(int most) =>
+    public static Problem BodyTooLargeProblem(int most) =>
         most <= BodyReader.Largest ? TooLarge
             : TooLarge with { Detail = string.Create(CultureInfo.InvariantCulture, $"Send at most {most / (1024 * 1024)} MiB.") };
 
@@ -49,7 +49,7 @@ internal static class GatewayProblems
         PreconditionOrCreate with { Detail = "Send `If-Match` with the `ETag` of the version that you read." };
     public static Problem PreconditionInvalid { get; } = new(
         400, "precondition.invalid", "`If-Match` must be `*` or ETags in quotes, separated by commas. `If-None-Match` must be `*` for writes.");
-    public static Problem PreconditionFailed => Explanations.ProblemFor("precondition.failed") with
+    public static Problem PreconditionFailed => Explanations.ProblemForCode("precondition.failed") with
     {
         Detail = "The resource does not exist, so no version matches. To create it, leave `If-Match` out, or send `If-None-Match: *` with `PUT`.",
     };
@@ -69,7 +69,7 @@ internal static class GatewayProblems
     public static Problem Unexpected { get; } = new(500, "service.failed", "An unexpected error occurred. Quote `traceId` when you ask for support.");
 
     /// <summary>The error for malformed JSON. Line and byte count from 1.</summary>
-    public static Problem MalformedAt(long line, long column) => Malformed with
+    public static Problem MalformedJsonProblemAt(long line, long column) => Malformed with
     {
         Detail = string.Create(CultureInfo.InvariantCulture,
             $"The body is not well-formed JSON in UTF-8, at most 32 levels deep: see line {line}, byte {column}."),

@@ -44,9 +44,9 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
 
     public Task ExecuteAsync(HttpContext http)
     {
-        if (StreamReconnects.ShouldReconnect(http.Request, Status))
+        if (StreamReconnects.ShouldAskClientToReconnect(http.Request, Status))
         {
-            return StreamReconnects.SendRetryDelay(http, RetryAfterSeconds ?? 0);
+            return StreamReconnects.SendEmptyStreamWithRetry(http, RetryAfterSeconds ?? 0);
         }
 
         var response = http.Response;
@@ -57,7 +57,7 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
         headers.ETag = Current?.Value;
         headers.WWWAuthenticate = Challenge;
         headers.RetryAfter = RetryAfterSeconds?.ToString(CultureInfo.InvariantCulture);
-        if (ErrorPage.IsPreferredBy(http.Request))
+        if (ErrorPage.IsPreferredOverJsonBy(http.Request))
         {
             return ErrorPage.Write(http, this, TraceIds.GetOrAssign(http));
         }

@@ -23,7 +23,11 @@ internal static class ProblemPages
         }
 
         var title = WebUtility.HtmlEncode(ProblemTitles.Of(known.Status));
-        return RenderPage(http, code, $"<p>{known.Status} {title}</p><p>{DocsLayout.RenderInlineCode(known.Text)}</p>");
+        return RenderPage(
+            http,
+            code,
+            $"<p>{known.Status} {title}</p><p>{DocsLayout.RenderTextWithCodeSpans(known.Text)}</p>"
+        );
     }
 
     private static string RenderProblemList()
@@ -38,7 +42,7 @@ internal static class ProblemPages
                 .Append("</a> ")
                 .Append(known.Status)
                 .Append("</dt>");
-            list.Append("<dd>").Append(DocsLayout.RenderInlineCode(known.Text)).Append("</dd>");
+            list.Append("<dd>").Append(DocsLayout.RenderTextWithCodeSpans(known.Text)).Append("</dd>");
         }
 
         return list.Append("</dl>").ToString();

@@ -21,7 +21,7 @@ internal sealed record ReadEndpoint(RouteEndpoint Endpoint, Type Response)
         ).FirstOrDefault();
 
     /// <summary>What the caller of a write would read now; null if they would get an error.</summary>
-    public async Task<(JsonElement Body, long? Version)?> ReadAsCaller(HttpContext write)
+    public async Task<(JsonElement Body, long? Version)?> ReadCurrentResourceAsCaller(HttpContext write)
     {
         // Otherwise a key that only writes could find out a value by guessing it.
         if (!Endpoint.Metadata.GetRequiredMetadata<Operation>().IsWithinScopesOf(write.Caller()))
@@ -46,7 +46,7 @@ internal sealed record ReadEndpoint(RouteEndpoint Endpoint, Type Response)
         await Endpoint.RequestDelegate!(read);
         await read.Response.CompleteAsync();
         return read.Response.StatusCode == StatusCodes.Status200OK
-            ? (JsonElement.Parse(body.ToArray()), EntityTag.HighestVersionIn(read.Response.Headers.ETag))
+            ? (JsonElement.Parse(body.ToArray()), EntityTag.HighestVersionInIfMatch(read.Response.Headers.ETag))
             : null;
     }
 }

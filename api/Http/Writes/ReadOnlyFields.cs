@@ -15,8 +15,8 @@ internal sealed class ReadOnlyFields
 
     public ReadOnlyFields(Type request, Type response)
     {
-        var written = ItemTypeOf(request);
-        var read = ItemTypeOf(response);
+        var written = ItemOrOwnTypeInfo(request);
+        var read = ItemOrOwnTypeInfo(response);
         if (written.Kind != JsonTypeInfoKind.Object || read.Kind != JsonTypeInfoKind.Object || written == read)
         {
             return;
@@ -98,9 +98,9 @@ internal sealed class ReadOnlyFields
     }
 
     /// <summary>The type itself, or that of the items of a list.</summary>
-    private static JsonTypeInfo ItemTypeOf(Type type)
+    private static JsonTypeInfo ItemOrOwnTypeInfo(Type type)
     {
         var info = Json.Options.GetTypeInfo(Nullable.GetUnderlyingType(type) ?? type);
-        return info.Kind == JsonTypeInfoKind.Enumerable ? ItemTypeOf(info.ElementType!) : info;
+        return info.Kind == JsonTypeInfoKind.Enumerable ? ItemOrOwnTypeInfo(info.ElementType!) : info;
     }
 }

@@ -73,7 +73,10 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
                 .Select(it => it.Name),
         ];
         var hasState = body.EnumerateObject().Any(it => it.NameEquals(State) && fields.Contains(it));
-        if ((refused.Length == 0 && !hasState) || await get.ReadAsCaller(http) is not var (current, version))
+        if (
+            (refused.Length == 0 && !hasState)
+            || await get.ReadCurrentResourceAsCaller(http) is not var (current, version)
+        )
         {
             return new(writable, null);
         }
@@ -105,7 +108,7 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
         return
             problem is not null
             && _pairs.GetValueOrDefault((RouteEndpoint)http.GetEndpoint()!) is var (get, _)
-            && await get.ReadAsCaller(http) is var (stored, _)
+            && await get.ReadCurrentResourceAsCaller(http) is var (stored, _)
             ? BodyValidator.Validate(body, request, stored)
             : problem;
     }

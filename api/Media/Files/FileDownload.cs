@@ -21,7 +21,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
         var request = http.Request.Headers;
         var response = http.Response;
         EntityTag tag = new($"\"{file.Hash[..24]}\"");
-        SecurityHeaders.WriteForDocument(http);
+        SecurityHeaders.WriteForUntrustedDocument(http);
         response.Headers.ETag = tag.Value;
         response.Headers.Vary = Representation.Vary;
         response.Headers.AcceptRanges = "bytes";
@@ -35,13 +35,13 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
         }
 
         // Android continues a download with If-Match instead of If-Range.
-        if (request.IfMatch.Count > 0 && tag.FindMatchIn(request.IfMatch) is null)
+        if (request.IfMatch.Count > 0 && tag.FindMatchingClientTag(request.IfMatch) is null)
         {
             await FileProblems.Changed.ExecuteAsync(http);
             return;
         }
 
-        if (tag.FindMatchIn(request.IfNoneMatch) is not null)
+        if (tag.FindMatchingClientTag(request.IfNoneMatch) is not null)
         {
             response.StatusCode = StatusCodes.Status304NotModified;
             return;
@@ -57,7 +57,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
             && range.Ranges.Count == 1
         )
         {
-            (from, to) = ByteRangeOf(range.Ranges.First());
+            (from, to) = HalfOpenByteRangeOf(range.Ranges.First());
             if (from >= to)
             {
                 response.Headers.ContentRange = string.Create(CultureInfo.InvariantCulture, $"bytes */{file.Length}");
@@ -88,7 +88,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
     }
 
     /// <summary>The first byte, and the one after the last.</summary>
-    private (long From, long To) ByteRangeOf(RangeItemHeaderValue range) =>
+    private (long From, long To) HalfOpenByteRangeOf(RangeItemHeaderValue range) =>
         range switch
         {
             { From: null, To: { } last } => (Math.Max(0, file.Length - last), file.Length),

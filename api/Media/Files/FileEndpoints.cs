@@ -15,10 +15,12 @@ internal sealed class FileEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/files").InChapter(Chapter);
         group.MapPost("", Upload).WithOperation(FileOperations.UploadFile);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(FileOperations.GetFile);
+        group
+            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(FileOperations.GetFile);
         group.MapDelete("/{id}", Delete).WithOperation(FileOperations.DeleteFile);
         routes
-            .Files.MapMethods("/filer/{id}/{name}", Endpoints.ReadMethods, Download)
+            .Files.MapMethods("/filer/{id}/{name}", EndpointMetadataExtensions.GetAndHeadMethods, Download)
             .WithOperation(FileOperations.DownloadFile)
             .ProducesFile([.. FileKind.All.Select(it => it.MediaType).Distinct()])
             .InChapter(Chapter);
@@ -46,7 +48,7 @@ internal sealed class FileEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.File(id).See(ScopedToFiles(caller), cancellation)).ToResult(StoredFileResponse.From);
+    ) => (await grains.File(id).See(PublicIfLackingFileScope(caller), cancellation)).ToResult(StoredFileResponse.From);
 
     private static async Task<ApiResult<NoContent>> Delete(
         FileId id,
@@ -69,7 +71,12 @@ internal sealed class FileEndpoints : IEndpoints
     )
     {
         if (
-            await grains.FileQueries.Serve(ScopedToFiles(http.Caller()), id, wanted.Number, http.RequestAborted) is
+            await grains.FileQueries.Serve(
+                PublicIfLackingFileScope(http.Caller()),
+                id,
+                wanted.Number,
+                http.RequestAborted
+            ) is
             { } file
         )
         {
@@ -77,11 +84,11 @@ internal sealed class FileEndpoints : IEndpoints
         }
         else
         {
-            await Explanations.ProblemFor("file.not_found").ExecuteAsync(http);
+            await Explanations.ProblemForCode("file.not_found").ExecuteAsync(http);
         }
     }
 
     /// <summary>A key without a scope for files or updates sees what the public sees.</summary>
-    private static Caller ScopedToFiles(Caller caller) =>
+    private static Caller PublicIfLackingFileScope(Caller caller) =>
         FileOperations.DeleteFile.IsWithinScopesOf(caller) || caller.MayReadUpdates() ? caller : Caller.Public;
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Files;
 
 internal static class FileOperations
 {
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the file's owner");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "the file's owner");
 
     public static Operation UploadFile { get; } = Operation.CreateWrite("uploadFile", "Uploads a file for a centre, or a new version of one.", "files.write", 201)
         .WithAccess(editors) with { MayBeThere = true, MayBeGone = true };

@@ -24,7 +24,7 @@ internal static class FileProblems
     public static Problem Changed { get; } = new(
         412, "file.changed", "The file has another version than the one in `If-Match`. Download it again from the beginning.");
 
-    public static Problem Of(FileFault fault) => fault switch
+    public static Problem ProblemForFault(FileFault fault) => fault switch
     {
         FileFault.Empty => Empty,
         FileFault.UnknownKind => UnknownKind,

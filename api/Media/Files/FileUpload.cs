@@ -46,7 +46,7 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
             return FromProblem(GatewayProblems.IdempotencyKey);
         }
 
-        var invalid = query.ProblemWithAllErrors
+        var invalid = query.CombinedErrorsProblem
             ?? CheckRequiredParameters(owner, name)
             ?? CheckContentHeaders(request);
         if (invalid is not null)
@@ -56,7 +56,7 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
 
         if (!http.Caller().MayEditFor(owner!.Value))
         {
-            return FromProblem(Explanations.ProblemFor("file.not_editor"));
+            return FromProblem(Explanations.ProblemForCode("file.not_editor"));
         }
 
         // One byte more, so that the file itself is refused and not its connection.
@@ -71,7 +71,7 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
             );
             if (file.Fault is { } fault)
             {
-                return FromProblem(FileProblems.Of(fault));
+                return FromProblem(FileProblems.ProblemForFault(fault));
             }
 
             if (await body.ReacquireRequestSlot() is { } overloaded)
@@ -99,7 +99,7 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
                 ExternalId = externalId,
             };
         }
-        catch (OperationCanceledException) when (body.Problem is { } problem)
+        catch (OperationCanceledException) when (body.ReadProblem is { } problem)
         {
             return FromProblem(problem);
         }
@@ -112,18 +112,18 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.Metadata.Add(new AcceptsMetadata(mediaTypes, typeof(Stream)));
-        builder.RequiresQueryParameter("owner", "The centre that owns the file.", typeof(OrganisationId));
-        builder.RequiresQueryParameter(
+        builder.DocumentRequiredQueryParameter("owner", "The centre that owns the file.", typeof(OrganisationId));
+        builder.DocumentRequiredQueryParameter(
             "name",
             "The file name. Its ending says the type.",
             most: FileIntake.LongestName
         );
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "externalId",
             "Your own id for this version of the file, so that a repeat adds nothing.",
             most: PictureUpload.LongestExternalId
         );
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "replaces",
             "The id of the version that this one replaces. The URL stays the same.",
             typeof(FileId)

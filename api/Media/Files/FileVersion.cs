@@ -13,9 +13,9 @@ internal sealed record FileVersion(int? Number, Problem? Problem) : IBoundParame
     {
         QueryReader query = new(http);
         var number = query.ReadInteger(FileUrls.Version, 1);
-        return new(new FileVersion(number, query.ProblemWithAllErrors));
+        return new(new FileVersion(number, query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesQueryParameter(FileUrls.Version, "The number of an earlier version.", typeof(int));
+        builder.DocumentOptionalQueryParameter(FileUrls.Version, "The number of an earlier version.", typeof(int));
 }

@@ -11,17 +11,21 @@ internal sealed class PictureCache(IGrainFactory grains) : IDisposable, ISinglet
 {
     private const long MostBytes = 64_000_000;
     private static readonly TimeSpan kept = TimeSpan.FromMinutes(1);
-    private readonly PictureAudiences audiences = new(grains);
+    private readonly PictureAudienceLookup audiences = new(grains);
     private readonly MemoryCache files = new(new MemoryCacheOptions { SizeLimit = MostBytes });
 
-    /// <inheritdoc cref="PictureAudiences.GetAudience"/>
+    /// <inheritdoc cref="PictureAudienceLookup.GetAudience"/>
     public Task<PictureAudience> AudienceOf(PictureId id, CancellationToken cancellation) =>
         audiences.GetAudience(id, cancellation);
 
     /// <summary>
     /// The version of a picture that is closest to a width; null if there is none. Only for those who may see it.
     /// </summary>
-    public async ValueTask<Representation?> FindClosestWidth(PictureId id, int width, CancellationToken cancellation)
+    public async ValueTask<Representation?> FindFileClosestToWidth(
+        PictureId id,
+        int width,
+        CancellationToken cancellation
+    )
     {
         if (files.TryGetValue((id, width), out Representation? known))
         {

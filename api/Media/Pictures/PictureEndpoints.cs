@@ -30,11 +30,17 @@ internal sealed class PictureEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/pictures").InChapter(Chapter);
         group.MapPost("", Upload).WithOperation(PictureOperations.UploadPicture);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(PictureOperations.GetPicture);
+        group
+            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(PictureOperations.GetPicture);
         group.MapPatch("/{id}", ChangeDescription).WithOperation(PictureOperations.DescribePicture);
         group.MapDelete("/{id}", Delete).WithOperation(PictureOperations.DeletePicture);
         routes
-            .Files.MapMethods("/pictures/{id}-{width}.jpg", Endpoints.ReadMethods, GetFile)
+            .Files.MapMethods(
+                "/pictures/{id}-{width}.jpg",
+                EndpointMetadataExtensions.GetAndHeadMethods,
+                ServeImageIfVisible
+            )
             .WithOperation(PictureOperations.GetPictureFile)
             .ProducesFile(MediaType)
             .InChapter(Chapter);
@@ -67,7 +73,10 @@ internal sealed class PictureEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Picture(id).See(ScopedToPictures(caller), cancellation)).ToResult(PictureResponse.From);
+    ) =>
+        (await grains.Picture(id).See(PublicIfLackingPictureScope(caller), cancellation)).ToResult(
+            PictureResponse.From
+        );
 
     private static async Task<ApiResult<PictureResponse>> ChangeDescription(
         PictureId id,
@@ -94,7 +103,7 @@ internal sealed class PictureEndpoints : IEndpoints
         CancellationToken cancellation
     ) => (await grains.Picture(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.Instance);
 
-    private static async Task GetFile(
+    private static async Task ServeImageIfVisible(
         PictureId id,
         int width,
         PictureCache cache,
@@ -107,16 +116,18 @@ internal sealed class PictureEndpoints : IEndpoints
             audience >= PictureAudience.Members
             || (
                 http.HasValidCredential()
-                && (await grains.Picture(id).See(ScopedToPictures(http.Caller()), http.RequestAborted)).Succeeded
+                && (
+                    await grains.Picture(id).See(PublicIfLackingPictureScope(http.Caller()), http.RequestAborted)
+                ).Succeeded
             );
-        if (!isSeen || await cache.FindClosestWidth(id, width, http.RequestAborted) is not { } picture)
+        if (!isSeen || await cache.FindFileClosestToWidth(id, width, http.RequestAborted) is not { } picture)
         {
             await NotFound.ExecuteAsync(http);
             return;
         }
 
-        SecurityHeaders.WriteForDocument(http);
-        await picture.Serve(
+        SecurityHeaders.WriteForUntrustedDocument(http);
+        await picture.SendOrNotModified(
             http,
             audience switch
             {
@@ -128,12 +139,12 @@ internal sealed class PictureEndpoints : IEndpoints
     }
 
     /// <summary>A key without a scope for pictures, updates or activities sees what the public sees.</summary>
-    private static Caller ScopedToPictures(Caller caller) =>
+    private static Caller PublicIfLackingPictureScope(Caller caller) =>
         PictureOperations.DescribePicture.IsWithinScopesOf(caller)
         || caller.MayReadUpdates()
         || ActivityOperations.ProposeActivity.IsWithinScopesOf(caller)
             ? caller
             : Caller.Public;
 
-    private static Problem NotFound => Explanations.ProblemFor("picture.not_found");
+    private static Problem NotFound => Explanations.ProblemForCode("picture.not_found");
 }

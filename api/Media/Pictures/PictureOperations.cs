@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Pictures;
 
 internal static class PictureOperations
 {
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the picture's owner");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "the picture's owner");
 
     public static Operation UploadPicture { get; } = Operation.CreateWrite("uploadPicture", "Uploads a picture for a centre.", "pictures.write", 201)
         .WithAccess(editors)

@@ -68,7 +68,7 @@ internal sealed record PictureUpload(
             return FromProblem(GatewayProblems.IdempotencyKey);
         }
 
-        var wrong = query.ProblemWithAllErrors ?? CheckParameters(owner, request.Query.ContainsKey("alt"), caption);
+        var wrong = query.CombinedErrorsProblem ?? CheckParameters(owner, request.Query.ContainsKey("alt"), caption);
         if (wrong is not null)
         {
             return FromProblem(wrong);
@@ -116,25 +116,25 @@ internal sealed record PictureUpload(
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.Metadata.Add(new AcceptsMetadata(mediaTypes, typeof(Stream)));
-        builder.RequiresQueryParameter("owner", "The centre that owns the picture.", typeof(OrganisationId));
-        builder.RequiresQueryParameter(
+        builder.DocumentRequiredQueryParameter("owner", "The centre that owns the picture.", typeof(OrganisationId));
+        builder.DocumentRequiredQueryParameter(
             "alt",
             "The alternative text for people who cannot see the picture. Empty for a decorative picture.",
             most: LongestAlt
         );
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "externalId",
             "Your own id for the picture, such as its URL, so that a repeat adds nothing.",
             most: LongestExternalId
         );
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "focusX",
             "The horizontal position of the focal point, in percent from the left edge. Default: 50.",
             typeof(int),
             100,
             least: 0
         );
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "focusY",
             "The vertical position of the focal point, in percent from the top edge. Default: 50.",
             typeof(int),

@@ -12,16 +12,16 @@ internal sealed class FeedEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } =
         new("Feeds", "Updates in the order of publication: all, joint ones, and by centre, network and topic.");
 
-    public static Problem NotFound => Explanations.ProblemFor("feed.not_found");
+    public static Problem NotFound => Explanations.ProblemForCode("feed.not_found");
 
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/feeds").InChapter(Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(FeedOperations.ListFeeds);
-        group.MapMethods("/{feed}", Endpoints.ReadMethods, GetGeneralFeed).WithOperation(FeedOperations.GetFeed).Produces<FeedPageResponse>();
-        group.MapMethods("/{kind}/{key}", Endpoints.ReadMethods, GetFeedByKindAndKey).WithOperation(FeedOperations.GetFeedOf).Produces<FeedPageResponse>();
-        group.MapMethods("/networks/{id}/members", Endpoints.ReadMethods, GetMembersOnlyFeed)
+        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List).WithOperation(FeedOperations.ListFeeds);
+        group.MapMethods("/{feed}", EndpointMetadataExtensions.GetAndHeadMethods, GetAllOrJointFeed).WithOperation(FeedOperations.GetFeed).Produces<FeedPageResponse>();
+        group.MapMethods("/{kind}/{key}", EndpointMetadataExtensions.GetAndHeadMethods, GetFeedByKindAndKey).WithOperation(FeedOperations.GetFeedOf).Produces<FeedPageResponse>();
+        group.MapMethods("/networks/{id}/members", EndpointMetadataExtensions.GetAndHeadMethods, GetMembersOnlyFeed)
             .WithOperation(FeedOperations.GetFeedOfMembers).Produces<FeedPageResponse>();
         group.MapPins();
     }
@@ -38,7 +38,7 @@ internal sealed class FeedEndpoints : IEndpoints
             FeedResponse.From
         );
 
-    private static Task<IResult> GetGeneralFeed(
+    private static Task<IResult> GetAllOrJointFeed(
         string feed,
         FeedFilter filter,
         FeedPageReader reading,
@@ -82,7 +82,7 @@ internal sealed class FeedPageReader(SelectionContexts contexts, IGrainFactory g
         var selection = filter.Selection;
         if (
             !selection.IsAll
-            && SelectionContexts.CheckFeedSelection(selection, await contexts.LoadSiteContext(selection, http))
+            && SelectionContexts.CheckFeedPeriodAndNames(selection, await contexts.LoadSiteContext(selection, http))
                 is { } problem
         )
         {
@@ -91,6 +91,6 @@ internal sealed class FeedPageReader(SelectionContexts contexts, IGrainFactory g
 
         var page = await grains.FeedQueries.Read(filter.ToQuery(feed), http.RequestAborted);
         ApiResult<FeedPageResponse> result = FeedPageResponse.Of(feed, page, filter);
-        return result.Prepare()! with { Feed = feed.Value, Expires = DateTimeOffset.MaxValue };
+        return result.PrepareIfCacheable()! with { Feed = feed.Value, Expires = DateTimeOffset.MaxValue };
     }
 }

@@ -17,7 +17,7 @@ internal sealed record FeedFilter(Selection Selection, Page Page) : IBoundParame
     public Problem? Problem =>
         Page.Problem
         ?? (
-            Page.After is not null && PositionCursor is null && ArrivalCursor is null
+            Page.After is not null && PositionCursor is null && ArrivalTimeCursor is null
                 ? GatewayProblems.CursorInvalid
                 : null
         );
@@ -25,13 +25,13 @@ internal sealed record FeedFilter(Selection Selection, Page Page) : IBoundParame
     private long? PositionCursor =>
         long.TryParse(Page.After, NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
 
-    private UpdateCursor? ArrivalCursor =>
+    private UpdateCursor? ArrivalTimeCursor =>
         !Selection.IsAll && TimeCursorKey.Parse<UpdateId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
 
     public static ValueTask<FeedFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new FeedFilter(query.ReadSelection(SelectionRules.News), query.ReadPage()));
+        return new(new FeedFilter(query.ReadSelection(SelectionRules.News), query.ReadPaginationParameters()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -43,11 +43,11 @@ internal sealed record FeedFilter(Selection Selection, Page Page) : IBoundParame
             ("place", "News is where its centres are."),
             ("kind", "Only materials have a kind.")
         );
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 
     public FeedQuery ToQuery(FeedId feed) =>
-        new(feed, Selection, Page.After is null ? null : new(PositionCursor, ArrivalCursor), Page.Limit);
+        new(feed, Selection, Page.After is null ? null : new(PositionCursor, ArrivalTimeCursor), Page.Limit);
 
     /// <summary>The path of the page after a cursor; null for none.</summary>
     public string? NextPagePath(FeedCursor? cursor) =>

@@ -6,8 +6,8 @@ namespace NetworkBackend.Api.Feeds;
 
 internal static class FeedOperations
 {
-    private static readonly Access staff = Access.RoleInOrganisation(Role.Reader, "a member of the network");
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the centre, or a coordinator of the network, whose feed it is");
+    private static readonly Access staff = Access.RoleInOrganisationOrOperator(Role.Reader, "a member of the network");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "the centre, or a coordinator of the network, whose feed it is");
 
     public static Operation GetActivityFeed { get; } = Operation.CreateRead(
         "getActivityFeed", "Returns what is on next as RSS, soonest first, for other websites: activities, and the next date of each group and drop-in.")

@@ -15,7 +15,7 @@ internal sealed record PinRequest
     [TimeInNorway]
     public required string Until { get; init; }
 
-    public Moment ToMoment() => TimeInNorwayAttribute.ParseMoment(Until);
+    public Moment ParsePinEndTime() => TimeInNorwayAttribute.ParseMoment(Until);
 }
 
 /// <summary>A pinned entry.</summary>
@@ -28,8 +28,8 @@ internal static class PinEndpoints
 {
     public static void MapPins(this IEndpointRouteBuilder feeds)
     {
-        feeds.MapPut("/{feed}/pins/{update}", PinInGeneralFeed).WithOperation(FeedOperations.PinEntry);
-        feeds.MapDelete("/{feed}/pins/{update}", UnpinFromGeneralFeed).WithOperation(FeedOperations.UnpinEntry);
+        feeds.MapPut("/{feed}/pins/{update}", PinInAllOrJointFeed).WithOperation(FeedOperations.PinEntry);
+        feeds.MapDelete("/{feed}/pins/{update}", UnpinFromAllOrJointFeed).WithOperation(FeedOperations.UnpinEntry);
         feeds.MapPut("/{kind}/{key}/pins/{update}", PinByKindAndKey).WithOperation(FeedOperations.PinEntryOf);
         feeds.MapDelete("/{kind}/{key}/pins/{update}", UnpinByKindAndKey).WithOperation(FeedOperations.UnpinEntryOf);
         feeds
@@ -40,7 +40,7 @@ internal static class PinEndpoints
             .WithOperation(FeedOperations.UnpinEntryOfMembers);
     }
 
-    private static Task<ApiResult<PinResponse>> PinInGeneralFeed(
+    private static Task<ApiResult<PinResponse>> PinInAllOrJointFeed(
         string feed,
         UpdateId update,
         Write<PinRequest> write,
@@ -48,7 +48,7 @@ internal static class PinEndpoints
         CancellationToken cancellation
     ) => pinner.Pin(feed, update, write, cancellation);
 
-    private static Task<ApiResult<NoContent>> UnpinFromGeneralFeed(
+    private static Task<ApiResult<NoContent>> UnpinFromAllOrJointFeed(
         string feed,
         UpdateId update,
         Write<Nothing> write,
@@ -106,7 +106,7 @@ internal sealed class FeedPinner(IGrainFactory grains) : ISingleton
             return FeedEndpoints.NotFound;
         }
 
-        var outcome = await grains.Feed(feed).Pin(write.Command, update, write.Body.ToMoment(), cancellation);
+        var outcome = await grains.Feed(feed).Pin(write.Command, update, write.Body.ParsePinEndTime(), cancellation);
         return outcome.ToResult(PinResponse.From);
     }
 

@@ -18,11 +18,11 @@ internal sealed record WallFilter(string? Language, Problem? Problem)
     {
         var query = new QueryReader(http);
         var language = query.ReadOneOf("lang", Languages.Known);
-        return new(new WallFilter(Languages.Tag(language), query.ProblemWithAllErrors));
+        return new(new WallFilter(Languages.Tag(language), query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesOneOf(
+        builder.DocumentChoiceQueryParameter(
             "lang",
             "The language of titles and summaries. Falls back to the closest available language. lettlest is short for nb-x-lettlest.",
             Languages.Known
@@ -74,7 +74,7 @@ internal sealed class WallEndpoints : IEndpoints
         routes
             .V1.MapGroup("/wall")
             .InChapter(FeedEndpoints.Chapter)
-            .MapMethods("", Endpoints.ReadMethods, Get)
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, Get)
             .WithOperation(FeedOperations.GetWall)
             .WithResponseCache();
 

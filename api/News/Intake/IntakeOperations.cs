@@ -6,8 +6,8 @@ namespace NetworkBackend.Api.Intake;
 /// <summary>The operations of possible duplicates of imported news.</summary>
 internal static class IntakeOperations
 {
-    private static readonly Access staff = Access.RoleInOrganisation(Role.Reader, "the source's centre");
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the source's centre");
+    private static readonly Access staff = Access.RoleInOrganisationOrOperator(Role.Reader, "the source's centre");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "the source's centre");
 
     public static Operation ListMergeProposals { get; } = Operation.CreateRead(
         "listMergeProposals", "Lists imported updates that may duplicate the centre's own. Only for its staff.", "sources.read").WithAccess(staff)

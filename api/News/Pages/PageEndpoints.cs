@@ -18,8 +18,12 @@ internal sealed class PageEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/pages").InChapter(Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(PageOperations.ListPages);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(PageOperations.GetPage);
+        group
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .WithOperation(PageOperations.ListPages);
+        group
+            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(PageOperations.GetPage);
         group.MapPut("/{id}", Put).WithOperation(PageOperations.PutPage);
         group.MapPatch("/{id}", Patch).WithOperation(PageOperations.PatchPage);
         group.MapDelete("/{id}", Delete).WithOperation(PageOperations.DeletePage);
@@ -51,7 +55,7 @@ internal sealed class PageEndpoints : IEndpoints
         write.CreateOrReplace(
             $"/v1/pages/{id}",
             () => grains.Page(id).Get(cancellation),
-            () => grains.Page(id).Revise(write.Command, write.Body.ToChange(), cancellation),
+            () => grains.Page(id).Revise(write.Command, write.Body.ToChangeErasingEarlierVersions(), cancellation),
             PageResponse.From
         );
 
@@ -76,7 +80,7 @@ internal sealed class PageEndpoints : IEndpoints
             {
                 var outcome = await grains
                     .Page(id)
-                    .Revise(command, write.Body.ApplyTo(current).ToChange(), cancellation);
+                    .Revise(command, write.Body.ApplyTo(current).ToChangeErasingEarlierVersions(), cancellation);
                 return outcome.ToResult(PageResponse.From);
             }
         );

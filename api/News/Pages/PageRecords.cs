@@ -36,7 +36,8 @@ internal sealed record PageRequest : IBodyWithId
     public string? Centre { get; init; }
 
     /// <summary>All earlier texts and files are erased.</summary>
-    public PageChange ToChange() => new([.. Texts.Select(it => it.ToText())], Files, ErasesEarlier: true);
+    public PageChange ToChangeErasingEarlierVersions() =>
+        new([.. Texts.Select(it => it.ToText())], Files, ErasesEarlier: true);
 }
 
 /// <summary>A page of the site.</summary>

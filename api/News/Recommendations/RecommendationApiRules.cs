@@ -21,7 +21,7 @@ internal static class RecommendationApiRules
             """
         );
 
-    public static ApiRule WritingTheList =>
+    public static ApiRule ReplacingTheRecommendationList =>
         new(
             [RecommendationOperations.PutRecommendations],
             """

@@ -92,7 +92,7 @@ internal sealed record RecommendationStepResponse(
 )
 {
     public static RecommendationStepResponse From(RecommendationEntry entry) =>
-        new(entry.Step, entry.At, entry.By, entry.Text, entry.Answer, DayAttribute.WriteOrNull(entry.Again));
+        new(entry.Step, entry.At, entry.By, entry.Text, entry.Answer, DayAttribute.FormatDayOrNull(entry.Again));
 }
 
 /// <summary>A recommendation with what became of it.</summary>
@@ -120,7 +120,7 @@ internal sealed record RecommendationResponse(
             recommendation.Service,
             recommendation.Name,
             recommendation.Answer?.Answer,
-            DayAttribute.WriteOrNull(recommendation.Again),
+            DayAttribute.FormatDayOrNull(recommendation.Again),
             [.. recommendation.History.Select(RecommendationStepResponse.From)]
         );
 }

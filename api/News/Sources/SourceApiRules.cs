@@ -65,7 +65,7 @@ internal static class SourceApiRules
             """
         );
 
-    public static ApiRule OnePostInSeveralWays =>
+    public static ApiRule SamePostFromSeveralImports =>
         new(
             [SourceOperations.RegisterSource],
             """

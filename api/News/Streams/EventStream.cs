@@ -108,7 +108,7 @@ internal sealed class EventStream(
             http.Response.BodyWriter,
             $"retry: {StreamReconnects.RandomDelayMilliseconds()}\nid: {place}\n{(isLost ? "event: reset\ndata: {}\n" : "")}\n"
         );
-        if (!await readers.Timeouts.TryFlush(http, over))
+        if (!await readers.Timeouts.TryFlushOrAbort(http, over))
         {
             return;
         }
@@ -116,8 +116,9 @@ internal sealed class EventStream(
         var written = clock.GetTimestamp();
         while (true)
         {
-            var frames = tail.BufferedEventsAfter(place.Seq) ?? await ReadStoredEvents(http, tail, place.Seq, over);
-            if (frames.IsEmpty && await WaitForEventsOrKeepAlive(tail, place, written, over))
+            var frames = tail.BufferedEventsAfter(place.Seq)
+                ?? await ReadStoredEventsWithinQuota(http, tail, place.Seq, over);
+            if (frames.IsEmpty && await WaitForEventsUntilPingDue(tail, place, written, over))
             {
                 continue;
             }
@@ -139,7 +140,7 @@ internal sealed class EventStream(
                     isQuiet = false;
                     if (
                         http.Response.BodyWriter.UnflushedBytes > AtOnce
-                        && !await readers.Timeouts.TryFlush(http, over)
+                        && !await readers.Timeouts.TryFlushOrAbort(http, over)
                     )
                     {
                         return;
@@ -155,7 +156,7 @@ internal sealed class EventStream(
             // A regular comment keeps the connection alive, and the id lets the client continue after the skipped
             // events.
             Write(http.Response.BodyWriter, isQuiet ? $"id: {place}\n:\n\n" : "");
-            if (!await readers.Timeouts.TryFlush(http, over))
+            if (!await readers.Timeouts.TryFlushOrAbort(http, over))
             {
                 return;
             }
@@ -165,7 +166,7 @@ internal sealed class EventStream(
     }
 
     /// <summary>Waits for new events. Returns false when it is time for a keep-alive message.</summary>
-    private async Task<bool> WaitForEventsOrKeepAlive(
+    private async Task<bool> WaitForEventsUntilPingDue(
         StreamTail tail,
         StreamPosition place,
         long written,
@@ -185,14 +186,14 @@ internal sealed class EventStream(
         }
     }
 
-    private async Task<ImmutableArray<Frame>> ReadStoredEvents(
+    private async Task<ImmutableArray<Frame>> ReadStoredEventsWithinQuota(
         HttpContext http,
         StreamTail tail,
         long after,
         CancellationToken over
     )
     {
-        await readers.WaitForHistoryQuota(http, clock, over);
+        await readers.AcquireHistoryQuotaAndSlot(http, clock, over);
         try
         {
             return await tail.ReadStoredEvents(after, over);

@@ -25,13 +25,13 @@ internal sealed class StreamEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var streams = routes.V1.MapGroup("").InChapter(Chapter);
-        streams.MapMethods("/changes/stream", Endpoints.ReadMethods, StreamChanges).WithOperation(StreamOperations.StreamChanges).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/joint/stream", Endpoints.ReadMethods, StreamJointFeed)
+        streams.MapMethods("/changes/stream", EndpointMetadataExtensions.GetAndHeadMethods, StreamChanges).WithOperation(StreamOperations.StreamChanges).ProducesFile(MediaType);
+        streams.MapMethods("/feeds/joint/stream", EndpointMetadataExtensions.GetAndHeadMethods, StreamJointFeed)
             .WithOperation(StreamOperations.StreamJointFeed).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/all/stream", Endpoints.ReadMethods, StreamAllFeed).WithOperation(StreamOperations.StreamAllFeed).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/{kind}/{key}/stream", Endpoints.ReadMethods, StreamFeedByKindAndKey)
+        streams.MapMethods("/feeds/all/stream", EndpointMetadataExtensions.GetAndHeadMethods, StreamFeedOfAllUpdates).WithOperation(StreamOperations.StreamAllFeed).ProducesFile(MediaType);
+        streams.MapMethods("/feeds/{kind}/{key}/stream", EndpointMetadataExtensions.GetAndHeadMethods, StreamFeedByKindAndKey)
             .WithOperation(StreamOperations.StreamFeedOf).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/networks/{id}/members/stream", Endpoints.ReadMethods, StreamMembersOnlyFeed)
+        streams.MapMethods("/feeds/networks/{id}/members/stream", EndpointMetadataExtensions.GetAndHeadMethods, StreamMembersOnlyFeed)
             .WithOperation(StreamOperations.StreamFeedOfMembers)
             .ProducesFile(MediaType);
     }
@@ -56,7 +56,7 @@ internal sealed class StreamEndpoints : IEndpoints
     private static Task<IResult> StreamJointFeed(FeedStreamFilter filter, HttpContext http) =>
         StreamFeedByName(FeedId.Joint.Value, filter, http);
 
-    private static Task<IResult> StreamAllFeed(FeedStreamFilter filter, HttpContext http) =>
+    private static Task<IResult> StreamFeedOfAllUpdates(FeedStreamFilter filter, HttpContext http) =>
         StreamFeedByName(FeedId.All.Value, filter, http);
 
     private static Task<IResult> StreamFeedByKindAndKey(
@@ -81,7 +81,7 @@ internal sealed class StreamEndpoints : IEndpoints
 
         Following following = new(feed, filter.Language, filter.From, [])
         {
-            IsAllowed = feed.MembersOf is null ? null : () => CanStillRead(feed, grains, http),
+            IsAllowed = feed.MembersOf is null ? null : () => CanReadAfterReauthentication(feed, grains, http),
         };
         return new EventStream(
             following,
@@ -94,7 +94,7 @@ internal sealed class StreamEndpoints : IEndpoints
     }
 
     /// <summary>Authenticates again, because the credential may have expired or have another role by now.</summary>
-    private static async Task<bool> CanStillRead(FeedId feed, IGrainFactory grains, HttpContext http)
+    private static async Task<bool> CanReadAfterReauthentication(FeedId feed, IGrainFactory grains, HttpContext http)
     {
         var credentials = http.RequestServices.GetRequiredService<Credentials>();
         var (caller, _) = await credentials.Authenticate(http.Request.Headers, http.RequestAborted);
@@ -121,16 +121,16 @@ internal static class StreamPositions
         var inQuery = query.ReadText("lastEventId");
         var id = http.Request.Headers["Last-Event-ID"] is [{ Length: > 0 } given] ? given : inQuery;
         var place = StreamPosition.Parse(id);
-        return (place, query.ProblemWithAllErrors ?? (id is not null && place is null ? InvalidLastEventId : null));
+        return (place, query.CombinedErrorsProblem ?? (id is not null && place is null ? InvalidLastEventId : null));
     }
 
     public static void DocumentParameters(EndpointBuilder builder)
     {
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "lastEventId",
             "The id of the last event that you received. The header Last-Event-ID takes precedence. Without either, the stream starts now."
         );
-        builder.TakesHeader(
+        builder.DocumentHeader(
             "Last-Event-ID",
             "The id of the last event that you received. Browsers send it when they reconnect."
         );
@@ -152,7 +152,11 @@ internal sealed record StreamFilter(ImmutableArray<string> Types, StreamPosition
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesListOf("types", "Only changes of these types, separated by commas.", ChangeTypes.Known);
+        builder.DocumentListQueryParameter(
+            "types",
+            "Only changes of these types, separated by commas.",
+            ChangeTypes.Known
+        );
         StreamPositions.DocumentParameters(builder);
     }
 }
@@ -172,7 +176,7 @@ internal sealed record FeedStreamFilter(string? Language, StreamPosition? From, 
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesOneOf(
+        builder.DocumentChoiceQueryParameter(
             "lang",
             "The language of titles and summaries. Falls back to the closest available language. lettlest is short for nb-x-lettlest.",
             Languages.Known

@@ -60,9 +60,11 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
     /// like a page of a list, and takes a request slot, which the caller must release. This prevents clients from
     /// reading the whole history repeatedly at the cost of one request.
     /// </summary>
-    public async Task WaitForHistoryQuota(HttpContext http, TimeProvider clock, CancellationToken over)
+    public async Task AcquireHistoryQuotaAndSlot(HttpContext http, TimeProvider clock, CancellationToken over)
     {
-        while (limits.TakeTokens(ClientKeyOf(http), RateLimitKind.Read, RequestCosts.Page) is > 0 and var seconds)
+        while (
+            limits.TakeTokensOrGetWait(ClientKeyOf(http), RateLimitKind.Read, RequestCosts.Page) is > 0 and var seconds
+        )
         {
             // The delay of Retry-After: the response has begun, so it can no longer be a 429. Ends when the quota
             // allows a page, or the client disconnects.

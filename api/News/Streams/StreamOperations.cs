@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Streams;
 
 internal static class StreamOperations
 {
-    private static readonly Access staff = Access.RoleInOrganisation(Role.Reader, "a member of the network");
+    private static readonly Access staff = Access.RoleInOrganisationOrOperator(Role.Reader, "a member of the network");
 
     public static Operation StreamChanges { get; } = Operation.CreateRead("streamChanges", "Streams public changes (server-sent events).") with { IsProtocol = true };
     public static Operation StreamJointFeed { get; } = Operation.CreateRead(

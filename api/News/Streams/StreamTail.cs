@@ -88,7 +88,7 @@ internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
     public abstract Task<ImmutableArray<Frame>> ReadStoredEvents(long after, CancellationToken cancellation);
 
     /// <summary>Completes when there may be new events.</summary>
-    protected abstract Task WaitForNewEvents(CancellationToken cancellation);
+    protected abstract Task WaitForPossibleNewEvents(CancellationToken cancellation);
 
     private async Task RunReadLoop(CancellationToken over)
     {
@@ -112,7 +112,7 @@ internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
                 Add(frames);
                 if (frames.Length < Batch)
                 {
-                    await WaitForNewEvents(over);
+                    await WaitForPossibleNewEvents(over);
                 }
 
                 isLost = false;
@@ -122,7 +122,7 @@ internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
                 if (!over.IsCancellationRequested && !isLost)
                 {
                     isLost = true;
-                    StreamLog.Lost(log, e);
+                    StreamLogMessages.Lost(log, e);
                 }
 
                 // Nothing signals when the silo is reachable again. This retries until the last reader has left.
@@ -160,7 +160,7 @@ internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
     }
 }
 
-internal static partial class StreamLog
+internal static partial class StreamLogMessages
 {
     [LoggerMessage(Level = LogLevel.Warning, Message = "New events for streams could not be read; it is tried again")]
     public static partial void Lost(ILogger log, Exception error);

@@ -63,7 +63,7 @@ internal sealed class Tails(IGrainFactory grains, ILogger<StreamTail> log) : ISi
         /// Polls for changes, because any silo can write them without a signal. One poll serves all clients, and it
         /// ends with the last one.
         /// </summary>
-        protected override Task WaitForNewEvents(CancellationToken cancellation) =>
+        protected override Task WaitForPossibleNewEvents(CancellationToken cancellation) =>
             Task.Delay(pollInterval, cancellation);
     }
 
@@ -81,7 +81,7 @@ internal sealed class Tails(IGrainFactory grains, ILogger<StreamTail> log) : ISi
             return [.. changes.Select(it => it.IsAway ? RemovalFrame(it.Entry) : EntryFrame(it.Entry))];
         }
 
-        protected override async Task WaitForNewEvents(CancellationToken cancellation)
+        protected override async Task WaitForPossibleNewEvents(CancellationToken cancellation)
         {
             var window = await grains.Feed(feed).Watch(_version, cancellation).WaitAsync(cancellation);
             _version = window?.Version ?? _version;

@@ -22,11 +22,15 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/external-updates").InChapter(Chapter);
-        var posts = group.MapGroup("/{owner}").AddEndpointFilter(DecodeExternalId);
+        var posts = group.MapGroup("/{owner}").AddEndpointFilter(DecodeExternalIdArgument);
         posts.MapPut("/{externalId}", Put).WithOperation(ExternalUpdateOperations.Put);
-        posts.MapMethods("/{externalId}", Endpoints.ReadMethods, Get).WithOperation(ExternalUpdateOperations.Get);
+        posts
+            .MapMethods("/{externalId}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(ExternalUpdateOperations.Get);
         posts.MapDelete("/{externalId}", Delete).WithOperation(ExternalUpdateOperations.Delete);
-        group.MapMethods("/{owner}", Endpoints.ReadMethods, List).WithOperation(ExternalUpdateOperations.List);
+        group
+            .MapMethods("/{owner}", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .WithOperation(ExternalUpdateOperations.List);
     }
 
     private static async Task<ApiResult<UpdateResponse>> Put(
@@ -47,9 +51,9 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         {
             Conflicting = PictureFieldConflicts.FindConflictInRequest(write.Body, http),
         };
-        if (post.Conflicting is null && PictureFieldConflicts.HasMismatch(write.Body))
+        if (post.Conflicting is null && PictureFieldConflicts.HasFirstPictureMismatch(write.Body))
         {
-            return PictureFieldConflicts.MismatchProblem;
+            return PictureFieldConflicts.FirstPictureMismatchProblem;
         }
 
         var update = await DeriveUpdateId(owner, externalId, grains, cancellation);
@@ -105,7 +109,7 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     }
 
     /// <summary>The external id is the second parameter of each handler.</summary>
-    private static ValueTask<object?> DecodeExternalId(
+    private static ValueTask<object?> DecodeExternalIdArgument(
         EndpointFilterInvocationContext call,
         EndpointFilterDelegate next
     )
@@ -124,16 +128,16 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     private static UpdateResponse ResponseOf(ExternalUpdate external, string externalId) =>
         UpdateResponse.From(external.Update) with
         {
-            State = ApiStateOf(external.Update.State),
+            State = StateWithDeletedAsWithdrawn(external.Update.State),
             ExternalId = externalId,
             Locked = external.IsLocked,
             Result = external.Result,
         };
 
     private static ExternalUpdateSummaryResponse SummaryOf(ExternalUpdateSummary summary) =>
-        new(summary.ExternalId, summary.Id, ApiStateOf(summary.State), summary.IsLocked);
+        new(summary.ExternalId, summary.Id, StateWithDeletedAsWithdrawn(summary.State), summary.IsLocked);
 
     /// <summary>Only the desk knows deleted drafts.</summary>
-    private static UpdateState ApiStateOf(UpdateState state) =>
+    private static UpdateState StateWithDeletedAsWithdrawn(UpdateState state) =>
         state == UpdateState.Deleted ? UpdateState.Withdrawn : state;
 }

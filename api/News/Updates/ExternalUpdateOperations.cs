@@ -8,7 +8,7 @@ namespace NetworkBackend.Api.Updates;
 
 internal static class ExternalUpdateOperations
 {
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the update's owner");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "the update's owner");
 
     public static Operation Put { get; } = Operation.CreateWrite(
         "putExternalUpdate", "Creates or corrects an update from a post of your website.", "updates.write", 201)

@@ -26,7 +26,7 @@ internal sealed record ExternalUpdateRequest : UpdateContentRequest
     public ExternalPost ToPost(OrganisationId owner, string externalId) =>
         new(
             externalId,
-            ToDraftWith(owner, Texts) with
+            ToDraftWithOwnerAndTexts(owner, Texts) with
             {
                 Publish = Publish ?? true,
             },

@@ -8,13 +8,13 @@ namespace NetworkBackend.Api.Updates;
 /// <summary>Compares <c>picture</c> and <c>pictures</c> of a request, which both name the first picture.</summary>
 internal static class PictureFieldConflicts
 {
-    public static Problem MismatchProblem { get; } =
+    public static Problem FirstPictureMismatchProblem { get; } =
         GatewayProblems.Shape.WithErrors([
             new("$.picture", ImmutableArray.Create("must be left out, or be the first of pictures")),
         ]);
 
     /// <summary>For new content. Generated clients send an empty list for a field that was not set.</summary>
-    public static bool HasMismatch(UpdateContentRequest request) =>
+    public static bool HasFirstPictureMismatch(UpdateContentRequest request) =>
         request is { Picture: { } lead, Pictures: [var first, ..] } && first.Id != lead;
 
     public static ConflictingPictures? FindConflictInRequest(UpdateChange change, HttpContext http)
@@ -27,7 +27,7 @@ internal static class PictureFieldConflicts
     public static ConflictingPictures? FindConflictInRequest(ExternalUpdateRequest post, HttpContext http)
     {
         var hasBoth =
-            SentBackRevision(http) is not null
+            RevisionInRequestBody(http) is not null
             && RoundTrips.GetSentBackField(http, "picture").ValueKind != JsonValueKind.Undefined
             && RoundTrips.GetSentBackField(http, "pictures").ValueKind == JsonValueKind.Array;
         return hasBoth ? FindConflict(post.Picture, [.. post.Pictures.Select(it => it.ToPicture())], http) : null;
@@ -37,9 +37,9 @@ internal static class PictureFieldConflicts
         PictureId? lead,
         ImmutableArray<UpdatePicture> all,
         HttpContext http
-    ) => lead == all.FirstOrDefault()?.Id ? null : new(lead, all, SentBackRevision(http));
+    ) => lead == all.FirstOrDefault()?.Id ? null : new(lead, all, RevisionInRequestBody(http));
 
-    private static int? SentBackRevision(HttpContext http)
+    private static int? RevisionInRequestBody(HttpContext http)
     {
         var revision = RoundTrips.GetSentBackField(http, "revision");
         return revision.ValueKind == JsonValueKind.Number && revision.TryGetInt32(out var number) ? number : null;

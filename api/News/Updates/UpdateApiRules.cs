@@ -46,7 +46,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule ReusingAText =>
+    public static ApiRule ReusingMinutesOrGroupWork =>
         new(
             [UpdateOperations.DraftUpdate, ConsultationOperations.PutSection],
             """

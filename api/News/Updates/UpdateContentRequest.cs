@@ -67,7 +67,7 @@ internal abstract record UpdateContentRequest
     [OriginalDate]
     public string? OriginalDate { get; init; }
 
-    protected UpdateDraft ToDraftWith(OrganisationId owner, ImmutableArray<TextRecord> texts)
+    protected UpdateDraft ToDraftWithOwnerAndTexts(OrganisationId owner, ImmutableArray<TextRecord> texts)
     {
         UpdateContent content = new([.. texts.Select(it => it.ToText())], Topics, Tags, Networks, Audience)
         {

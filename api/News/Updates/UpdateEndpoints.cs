@@ -21,13 +21,13 @@ internal sealed class UpdateEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/updates").InChapter(Chapter);
         group.MapPost("", CreateDraftOrPublish).WithOperation(UpdateOperations.DraftUpdate);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(UpdateOperations.ListUpdates);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(UpdateOperations.GetUpdate);
+        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List).WithOperation(UpdateOperations.ListUpdates);
+        group.MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get).WithOperation(UpdateOperations.GetUpdate);
         group.MapPatch("/{id}", Revise).WithOperation(UpdateOperations.ReviseUpdate);
         group.MapPut("/{id}/texts/{language}", PutText).WithOperation(UpdateOperations.PutUpdateText);
         group.MapDelete("/{id}", DeleteDraft).WithOperation(UpdateOperations.DeleteDraft);
-        group.MapMethods("/{id}/revisions", Endpoints.ReadMethods, ListRevisions).WithOperation(UpdateOperations.ListRevisions);
-        group.MapMethods("/{id}/revisions/{number:int:min(1)}", Endpoints.ReadMethods, GetRevision).WithOperation(UpdateOperations.GetRevision);
+        group.MapMethods("/{id}/revisions", EndpointMetadataExtensions.GetAndHeadMethods, ListRevisions).WithOperation(UpdateOperations.ListRevisions);
+        group.MapMethods("/{id}/revisions/{number:int:min(1)}", EndpointMetadataExtensions.GetAndHeadMethods, GetRevision).WithOperation(UpdateOperations.GetRevision);
         group.MapPost("/{id}/publish", Publish).WithOperation(UpdateOperations.PublishUpdate);
         group.MapPut("/{id}/schedule", Schedule).WithOperation(UpdateOperations.ScheduleUpdate);
         group.MapDelete("/{id}/schedule", Unschedule).WithOperation(UpdateOperations.UnscheduleUpdate);
@@ -46,14 +46,14 @@ internal sealed class UpdateEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (PictureFieldConflicts.HasMismatch(write.Body))
+        if (PictureFieldConflicts.HasFirstPictureMismatch(write.Body))
         {
-            return PictureFieldConflicts.MismatchProblem;
+            return PictureFieldConflicts.FirstPictureMismatchProblem;
         }
 
         if (write.Body is { Publish: true, PublishAt: not null })
         {
-            return UpdateRequest.PublishedAndScheduled;
+            return UpdateRequest.PublishAndScheduleConflict;
         }
 
         if (write.Body.PublishAt is not null && !UpdateOperations.ScheduleUpdate.IsWithinScopesOf(write.Command.By))
@@ -237,7 +237,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         Write<ScheduleRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => ToUpdateResult(await grains.Update(id).Schedule(write.Command, write.Body.ToMoment(), cancellation));
+    ) => ToUpdateResult(await grains.Update(id).Schedule(write.Command, write.Body.ParsePublishTime(), cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Unschedule(
         UpdateId id,

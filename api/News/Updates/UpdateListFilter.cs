@@ -42,7 +42,7 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
             Material = query.ReadEnum<MaterialKind>("material"),
             Language = query.ReadText("language", 64),
         };
-        var page = query.ReadPage();
+        var page = query.ReadPaginationParameters();
         return new(new UpdateListFilter(filter, page, ParseCursor(page.After)));
     }
 
@@ -52,7 +52,7 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter("owner", "Only updates that this centre owns.", typeof(OrganisationId));
+        builder.DocumentOptionalQueryParameter("owner", "Only updates that this centre owns.", typeof(OrganisationId));
         builder.DocumentSelectionAndEnableCache(
             rules,
             "first publication, or else creation",
@@ -60,15 +60,15 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
             ("kind", "Only materials have a kind."),
             ("lang", "That text comes first.")
         );
-        builder.TakesQueryParameter("isMaterial", "true for materials only.", typeof(BooleanParameter));
-        builder.TakesQueryParameter("material", "Only materials of this kind.", typeof(MaterialKind));
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter("isMaterial", "true for materials only.", typeof(BooleanParameter));
+        builder.DocumentOptionalQueryParameter("material", "Only materials of this kind.", typeof(MaterialKind));
+        builder.DocumentOptionalQueryParameter(
             "language",
             "Only materials with a text in this language. To choose the text of any update, use `lang`.",
             most: 64
         );
-        builder.TakesQueryParameter("state", "Only updates in this state.", typeof(UpdateState));
-        builder.TakesPagination();
+        builder.DocumentOptionalQueryParameter("state", "Only updates in this state.", typeof(UpdateState));
+        builder.DocumentPaginationParameters();
     }
 
     /// <summary>An update with the requested text first.</summary>

@@ -6,8 +6,8 @@ namespace NetworkBackend.Api.Updates;
 
 internal static class UpdateOperations
 {
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the update's owner");
-    private static readonly Access editorsOfInvited = Access.RoleInOrganisation(Role.Editor, "the centre that was invited");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "the update's owner");
+    private static readonly Access editorsOfInvited = Access.RoleInOrganisationOrOperator(Role.Editor, "the centre that was invited");
 
     public static Operation DraftUpdate { get; } = Operation.CreateWrite(
         "draftUpdate", "Creates an update as a draft, or published at once, and invites centres to co-publish it.", "updates.write", 201).WithAccess(editors)
@@ -22,19 +22,19 @@ internal static class UpdateOperations
         with { MayBeGone = true, Cost = RequestCosts.Page, PermissionForMore = UpdatePermissions.Read };
     public static Operation GetRevision { get; } = Operation.CreateRead("getRevision", "Returns a revision of an update, with its texts.")
         with { MayBeGone = true, PermissionForMore = UpdatePermissions.Read };
-    public static Operation ReviseUpdate { get; } = Operation.ConditionalWrite(
+    public static Operation ReviseUpdate { get; } = Operation.CreateConditionalWrite(
         "reviseUpdate", "Changes an update, or invites more centres.", "updates.write").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation PutUpdateText { get; } = Operation.ConditionalWrite(
+    public static Operation PutUpdateText { get; } = Operation.CreateConditionalWrite(
         "putUpdateText", "Changes an update's text in one language.", "updates.write").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation DeleteDraft { get; } = Operation.ConditionalWrite(
+    public static Operation DeleteDraft { get; } = Operation.CreateConditionalWrite(
         "deleteDraft", "Deletes an update that was never published, with all its revisions.", "updates.write", 204).WithAccess(editors) with { MayBeGone = true };
-    public static Operation PublishUpdate { get; } = Operation.ConditionalWrite(
+    public static Operation PublishUpdate { get; } = Operation.CreateConditionalWrite(
         "publishUpdate", "Publishes an update.", "updates.publish").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation ScheduleUpdate { get; } = Operation.ConditionalWrite(
+    public static Operation ScheduleUpdate { get; } = Operation.CreateConditionalWrite(
         "scheduleUpdate", "Schedules an update for publication.", "updates.publish").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation UnscheduleUpdate { get; } = Operation.ConditionalWrite(
+    public static Operation UnscheduleUpdate { get; } = Operation.CreateConditionalWrite(
         "unscheduleUpdate", "Cancels the scheduled publication of an update.", "updates.publish").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation WithdrawUpdate { get; } = Operation.ConditionalWrite(
+    public static Operation WithdrawUpdate { get; } = Operation.CreateConditionalWrite(
         "withdrawUpdate", "Withdraws an update permanently.", "updates.publish").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
     public static Operation RedactUpdate { get; } = Operation.CreateWrite(
         "redactUpdate", "Permanently removes the texts of a revision of an update.", "updates.publish").WithAccess(editors)
@@ -47,11 +47,11 @@ internal static class UpdateOperations
         with { MayBePending = true, MayBeGone = true };
     public static Operation RedactAnswer { get; } = Operation.CreateWrite(
         "redactAnswer", "Permanently removes everything that a centre wrote with its answers about an update.", "consents.write")
-        .WithAccess(Access.RoleInOrganisation(Role.Editor, "the update's owner, or the centre that wrote it")) with { MayBePending = true, MayBeGone = true };
+        .WithAccess(Access.RoleInOrganisationOrOperator(Role.Editor, "the update's owner, or the centre that wrote it")) with { MayBePending = true, MayBeGone = true };
     public static Operation ReadAnswers { get; } = Operation.CreateWrite(
         "readAnswers", "Marks the answers about an update, or its corrections, as read by a centre.", "consents.write")
-        .WithAccess(Access.RoleInOrganisation(Role.Editor, "the centre that has read them")) with { MayBePending = true, MayBeGone = true };
-    public static Operation MergeUpdate { get; } = Operation.ConditionalWrite(
+        .WithAccess(Access.RoleInOrganisationOrOperator(Role.Editor, "the centre that has read them")) with { MayBePending = true, MayBeGone = true };
+    public static Operation MergeUpdate { get; } = Operation.CreateConditionalWrite(
         "mergeUpdate", "Merges an imported update into the centre's own update on the same news, permanently.", "updates.publish").WithAccess(editors)
         with { MayBePending = true, MayBeGone = true };
 }

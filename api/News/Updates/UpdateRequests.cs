@@ -22,7 +22,7 @@ internal sealed record TextRecord
     public required string Title
     {
         get;
-        init => field = TextCleaner.CleanTitle(value);
+        init => field = TextCleaner.ReplacePastedControlCharacters(value);
     }
 
     /// <summary>The body, as plain text or Markdown. Pasted text is accepted as it is.</summary>
@@ -40,7 +40,7 @@ internal sealed record UpdateTextRequest
     public required string Title
     {
         get;
-        init => field = TextCleaner.CleanTitle(value);
+        init => field = TextCleaner.ReplacePastedControlCharacters(value);
     }
 
     /// <summary>The body, in Markdown.</summary>
@@ -65,9 +65,9 @@ internal sealed record UpdateRequest : UpdateContentRequest
                 + "Leave the field out, or use a key with the scope `updates.publish`."
         );
 
-    public static Problem PublishOutOfScope => Explanations.ProblemFor("update.publish_out_of_scope");
+    public static Problem PublishOutOfScope => Explanations.ProblemForCode("update.publish_out_of_scope");
 
-    public static Problem PublishedAndScheduled { get; } =
+    public static Problem PublishAndScheduleConflict { get; } =
         GatewayProblems.Shape.WithErrors([
             new("$.publish", ImmutableArray.Create("must be left out or false if publishAt is there")),
         ]);
@@ -107,7 +107,7 @@ internal sealed record UpdateRequest : UpdateContentRequest
     public UpdateId? CopyOf { get; init; }
 
     public UpdateDraft ToDraft() =>
-        ToDraftWith(Owner, Texts ?? []) with
+        ToDraftWithOwnerAndTexts(Owner, Texts ?? []) with
         {
             PublishAt = PublishAt is null ? null : TimeInNorwayAttribute.ParseMoment(PublishAt),
             Source = Source?.ToSource(),
@@ -272,7 +272,7 @@ internal sealed record ScheduleRequest
     [TimeInNorway]
     public required string PublishAt { get; init; }
 
-    public Moment ToMoment() => TimeInNorwayAttribute.ParseMoment(PublishAt);
+    public Moment ParsePublishTime() => TimeInNorwayAttribute.ParseMoment(PublishAt);
 }
 
 /// <summary>The reason for withdrawing an update.</summary>

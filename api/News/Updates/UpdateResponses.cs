@@ -26,10 +26,10 @@ internal sealed record ConsentResponse(
 {
     public static ConsentResponse From(CentreConsent centre) => new(centre.Id, centre.Consent, centre.Comment);
 
-    public static ImmutableArray<ConsentResponse> ListForCentres(ImmutableArray<CentreConsent> all) =>
+    public static ImmutableArray<ConsentResponse> ConsentsOfCentres(ImmutableArray<CentreConsent> all) =>
         [.. all.Where(it => !it.IsMember).Select(From)];
 
-    public static ImmutableArray<ConsentResponse> ListForMembers(ImmutableArray<CentreConsent> all) =>
+    public static ImmutableArray<ConsentResponse> ConsentsOfMembers(ImmutableArray<CentreConsent> all) =>
         [.. all.Where(it => it.IsMember).Select(From)];
 
     public static OwnerKind KindOfOwner(ImmutableArray<CentreConsent> all) =>
@@ -174,8 +174,8 @@ internal sealed record UpdateResponse(
             Pictures: UpdatePictureRecord.AllOf(view.Content),
             Byline: view.Content.Byline,
             Redactions: [.. view.Redactions.Select(RedactionResponse.From)],
-            Centres: ConsentResponse.ListForCentres(view.Centres),
-            Members: ConsentResponse.ListForMembers(view.Centres),
+            Centres: ConsentResponse.ConsentsOfCentres(view.Centres),
+            Members: ConsentResponse.ConsentsOfMembers(view.Centres),
             OwnerKind: ConsentResponse.KindOfOwner(view.Centres),
             Origin: view.Imported is null ? Origin.Native : Origin.Imported,
             Created: view.Created,

@@ -21,15 +21,19 @@ internal sealed class CentreEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/centres").InChapter(Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(CentreOperations.ListCentres);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(CentreOperations.GetCentre);
+        group
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .WithOperation(CentreOperations.ListCentres);
+        group
+            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(CentreOperations.GetCentre);
         group.MapPut("/{id}", Put).WithOperation(CentreOperations.PutCentre);
         group.MapPatch("/{id}", Patch).WithOperation(CentreOperations.PatchCentre);
         group.MapPost("/{id}/redactions", Redact).WithOperation(CentreOperations.RedactCentre);
         group.MapPost("/{id}/close", CloseDown).WithOperation(CentreOperations.CloseCentre);
         group.MapPost("/{id}/reopen", Reopen).WithOperation(CentreOperations.ReopenCentre);
         group
-            .MapMethods("/{id}/staff", Endpoints.ReadMethods, StaffEndpoints.List)
+            .MapMethods("/{id}/staff", EndpointMetadataExtensions.GetAndHeadMethods, StaffEndpoints.List)
             .WithOperation(CentreOperations.ListStaff);
         group.MapPut("/{id}/staff/{person}", StaffEndpoints.SetRole).WithOperation(CentreOperations.PutStaff);
         group.MapDelete("/{id}/staff/{person}", StaffEndpoints.RemoveRole).WithOperation(CentreOperations.DeleteStaff);
@@ -58,7 +62,7 @@ internal sealed class CentreEndpoints : IEndpoints
                 cancellation
             ),
             centre => centre.Id.Value,
-            centre => CentreResponse.From(centre).WithComputedHours(hours)
+            centre => CentreResponse.From(centre).WithComputedHoursIfUnwritten(hours)
         );
     }
 
@@ -75,7 +79,7 @@ internal sealed class CentreEndpoints : IEndpoints
                 or { Profile.Contact: null }
             ? await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation)
             : [];
-        return centre.ToResult(it => CentreResponse.From(it).WithComputedHours(hours));
+        return centre.ToResult(it => CentreResponse.From(it).WithComputedHoursIfUnwritten(hours));
     }
 
     private static async Task<ApiResult<CentreResponse>> Put(
@@ -91,7 +95,7 @@ internal sealed class CentreEndpoints : IEndpoints
             $"/v1/centres/{id}",
             () => grains.Centre(id).Get(cancellation),
             () => grains.Centre(id).Put(write.Command, write.Body.ToProfile(), cancellation),
-            it => CentreResponse.From(it).WithComputedHours(hours)
+            it => CentreResponse.From(it).WithComputedHoursIfUnwritten(hours)
         );
     }
 
@@ -110,8 +114,10 @@ internal sealed class CentreEndpoints : IEndpoints
             CentreResponse.From,
             async (Command command, CentreRequest current) =>
             {
-                var outcome = await grains.Centre(id).Put(command, write.Body.ToProfile(current), cancellation);
-                return outcome.ToResult(it => CentreResponse.From(it).WithComputedHours(hours));
+                var outcome = await grains
+                    .Centre(id)
+                    .Put(command, write.Body.ApplyAndConvertToProfile(current), cancellation);
+                return outcome.ToResult(it => CentreResponse.From(it).WithComputedHoursIfUnwritten(hours));
             }
         );
     }

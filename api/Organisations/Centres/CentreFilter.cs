@@ -21,23 +21,23 @@ internal sealed record CentreFilter(CentreKind? Kind, string? Region, bool Close
                 query.ReadEnum<CentreKind>("kind"),
                 query.ReadText("region"),
                 query.ReadEnum<BooleanParameter>("closed") == BooleanParameter.True,
-                query.ReadPage()
+                query.ReadPaginationParameters()
             )
         );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter("kind", "Only centres of this kind.", typeof(CentreKind));
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter("kind", "Only centres of this kind.", typeof(CentreKind));
+        builder.DocumentOptionalQueryParameter(
             "region",
             "Only centres that serve this region, as in `region` of the centre but in any letter case, for example Midt-Norge."
         );
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "closed",
             "`true` lists only centres that are closed. They are in no other list.",
             typeof(BooleanParameter)
         );
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 }

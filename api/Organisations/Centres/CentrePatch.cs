@@ -26,7 +26,7 @@ internal sealed partial record CentrePatch : IMergePatch
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 
-    public CentreProfile ToProfile(CentreRequest current)
+    public CentreProfile ApplyAndConvertToProfile(CentreRequest current)
     {
         var patched = ApplyTo(current) with
         {

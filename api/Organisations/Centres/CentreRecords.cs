@@ -26,7 +26,7 @@ internal sealed partial record CentreRequest : IBodyWithId
     public required string Name
     {
         get;
-        init => field = TextCleaner.CleanName(value);
+        init => field = TextCleaner.NormaliseName(value);
     }
 
     /// <summary>A description of its work.</summary>
@@ -233,7 +233,7 @@ internal sealed partial record CentreResponse(
     /// The same centre with computed opening hours if nobody has written them as text. They change without a new
     /// version, so they show in the tag.
     /// </summary>
-    public CentreResponse WithComputedHours(ImmutableArray<HoursLine> hours)
+    public CentreResponse WithComputedHoursIfUnwritten(ImmutableArray<HoursLine> hours)
     {
         var hasWrittenHours = Contact?.OpeningHours is { Length: > 0 };
         if (hasWrittenHours || hours.FirstOrDefault(it => it.Centre == Id) is not { } computed)

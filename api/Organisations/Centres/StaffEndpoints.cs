@@ -43,11 +43,11 @@ internal sealed record KeepLeader(bool IsRequired, Problem? Problem)
     {
         var query = new QueryReader(http);
         var isRequired = query.ReadEnum<BooleanParameter>("keepLeader") == BooleanParameter.True;
-        return new(new KeepLeader(isRequired, query.ProblemWithAllErrors));
+        return new(new KeepLeader(isRequired, query.CombinedErrorsProblem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "keepLeader",
             "true refuses the request if the centre would have no leader left.",
             typeof(BooleanParameter)

@@ -9,7 +9,7 @@ namespace NetworkBackend.Api.Keys;
 internal static class DeskKeyPurposes
 {
     /// <summary>The English labels of the purposes that allow an operation; empty if the desk has none.</summary>
-    public static IReadOnlyList<string> LabelsFor(Operation operation)
+    public static IReadOnlyList<string> PurposeLabelsAllowing(Operation operation)
     {
         var words = DeskWords.ForLanguage("en");
         return [.. ProgramPurpose.All.Where(it => Allows(it, operation)).Select(it => it.Label(words))];

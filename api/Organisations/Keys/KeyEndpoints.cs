@@ -24,9 +24,11 @@ internal sealed class KeyEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/keys").InChapter(Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(KeyOperations.ListKeys);
+        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List).WithOperation(KeyOperations.ListKeys);
         group.MapPost("", Issue).WithOperation(KeyOperations.IssueKey);
-        group.MapMethods("/current", Endpoints.ReadMethods, GetCurrent).WithOperation(KeyOperations.GetCurrentKey);
+        group
+            .MapMethods("/current", EndpointMetadataExtensions.GetAndHeadMethods, GetCallersKeyAndPermissions)
+            .WithOperation(KeyOperations.GetCurrentKey);
         group.MapPost("/{id}/rotate", Rotate).WithOperation(KeyOperations.RotateKey);
         group.MapDelete("/{id}", Revoke).WithOperation(KeyOperations.RevokeKey);
     }
@@ -44,7 +46,7 @@ internal sealed class KeyEndpoints : IEndpoints
             : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<CurrentKeyResponse>> GetCurrent(
+    private static async Task<ApiResult<CurrentKeyResponse>> GetCallersKeyAndPermissions(
         Caller caller,
         IGrainFactory grains,
         ApiOperations operations,
@@ -71,7 +73,7 @@ internal sealed class KeyEndpoints : IEndpoints
         var id = write.DeriveId<KeyId>("key");
         return await ToIssuedKeyResult(
             id,
-            await grains.ApiKey(id).Issue(write.Command, write.Body.ToRequest(), cancellation),
+            await grains.ApiKey(id).Issue(write.Command, write.Body.ToGrainKeyRequest(), cancellation),
             grains,
             cancellation
         );

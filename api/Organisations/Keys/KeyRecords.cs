@@ -70,7 +70,7 @@ internal sealed record KeyBody
         return ScopeBeyondRole with { Detail = $"The role has these scopes: {string.Join(", ", permissions)}." };
     }
 
-    public KeyRequest ToRequest() =>
+    public KeyRequest ToGrainKeyRequest() =>
         new(Label, Organisation, (Role)Role, Person, ScopeNames(), Expires)
         {
             Purpose = Purpose is null ? null : KeyPurpose.SignInLink,
@@ -107,13 +107,13 @@ internal sealed record KeyRevocation(bool WithSuccessors, Problem? Problem)
         return new(
             new KeyRevocation(
                 query.ReadEnum<BooleanParameter>("successors") == BooleanParameter.True,
-                query.ProblemWithAllErrors
+                query.CombinedErrorsProblem
             )
         );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "successors",
             "true also revokes every key that this one was rotated to. Use it for a leaked key, because it may have been rotated by somebody else.",
             typeof(BooleanParameter)

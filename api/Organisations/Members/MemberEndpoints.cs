@@ -17,8 +17,12 @@ internal sealed class MemberEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/members").InChapter(Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(MemberOperations.ListMembers);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(MemberOperations.GetMember);
+        group
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .WithOperation(MemberOperations.ListMembers);
+        group
+            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(MemberOperations.GetMember);
         group.MapPut("/{id}", Put).WithOperation(MemberOperations.PutMember);
         group.MapPatch("/{id}", Patch).WithOperation(MemberOperations.PatchMember);
     }
@@ -65,7 +69,9 @@ internal sealed class MemberEndpoints : IEndpoints
             MemberResponse.From,
             async (Command command, MemberRequest current) =>
             {
-                var outcome = await grains.Member(id).Put(command, write.Body.ToProfile(current), cancellation);
+                var outcome = await grains
+                    .Member(id)
+                    .Put(command, write.Body.ApplyAndConvertToProfile(current), cancellation);
                 return outcome.ToResult(MemberResponse.From);
             }
         );

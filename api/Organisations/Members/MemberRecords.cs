@@ -40,7 +40,7 @@ internal sealed partial record MemberRequest : IBodyWithId
     public required string Name
     {
         get;
-        init => field = TextCleaner.CleanName(value);
+        init => field = TextCleaner.NormaliseName(value);
     }
 
     /// <summary>
@@ -81,7 +81,7 @@ internal sealed partial record MemberRequest : IBodyWithId
     public MemberProfile ToProfile() =>
         AddTextsTo(
             new MemberProfile(
-                EnumNames.Of(Kind),
+                EnumNames.ApiNameOf(Kind),
                 Name,
                 OrganisationNumber,
                 Municipality,
@@ -137,16 +137,16 @@ internal sealed record MemberFilter(string? Kind, Page Page) : IBoundParameter, 
         var query = new QueryReader(http);
         return new(
             new MemberFilter(
-                query.ReadEnum<MemberKind>("kind") is { } kind ? EnumNames.Of(kind) : null,
-                query.ReadPage()
+                query.ReadEnum<MemberKind>("kind") is { } kind ? EnumNames.ApiNameOf(kind) : null,
+                query.ReadPaginationParameters()
             )
         );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter("kind", "Only organisations of this kind.", typeof(MemberKind));
-        builder.TakesPagination();
+        builder.DocumentOptionalQueryParameter("kind", "Only organisations of this kind.", typeof(MemberKind));
+        builder.DocumentPaginationParameters();
     }
 }
 
@@ -163,5 +163,6 @@ internal sealed partial record MemberPatch : IMergePatch
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 
-    public MemberProfile ToProfile(MemberRequest current) => (ApplyTo(current) with { Logo = Logo }).ToProfile();
+    public MemberProfile ApplyAndConvertToProfile(MemberRequest current) =>
+        (ApplyTo(current) with { Logo = Logo }).ToProfile();
 }

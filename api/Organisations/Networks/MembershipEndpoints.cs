@@ -15,16 +15,16 @@ internal static class MembershipEndpoints
     public static void MapMemberships(this IEndpointRouteBuilder networks)
     {
         networks
-            .MapMethods("/{id}/members", Endpoints.ReadMethods, List)
+            .MapMethods("/{id}/members", EndpointMetadataExtensions.GetAndHeadMethods, List)
             .WithOperation(NetworkOperations.ListMemberships);
         networks
-            .MapMethods("/{id}/members/{member}", Endpoints.ReadMethods, Get)
+            .MapMethods("/{id}/members/{member}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
             .WithOperation(NetworkOperations.GetMembership);
         networks.MapPost("/{id}/invitations", Invite).WithOperation(NetworkOperations.InviteMember);
         networks.MapPost("/{id}/applications", ApplyForMembership).WithOperation(NetworkOperations.ApplyForMembership);
         networks.MapPost("/{id}/members/{member}/accept", Accept).WithOperation(NetworkOperations.AcceptMembership);
         networks
-            .MapPost("/{id}/members/{member}/record-yes", RecordAcceptance)
+            .MapPost("/{id}/members/{member}/record-yes", RecordAcceptanceOnBehalf)
             .WithOperation(NetworkOperations.RecordYes);
         networks.MapPost("/{id}/members/{member}/leave", Leave).WithOperation(NetworkOperations.LeaveNetwork);
     }
@@ -75,7 +75,7 @@ internal static class MembershipEndpoints
             id,
             await grains
                 .Membership(id, write.Body.Member)
-                .Invite(write.Command, EnumNames.Of(write.Body.Role), cancellation)
+                .Invite(write.Command, EnumNames.ApiNameOf(write.Body.Role), cancellation)
         );
 
     private static async Task<ApiResult<MembershipResponse>> ApplyForMembership(
@@ -88,7 +88,7 @@ internal static class MembershipEndpoints
             id,
             await grains
                 .Membership(id, write.Body.Member)
-                .Apply(write.Command, EnumNames.Of(write.Body.Role), cancellation)
+                .Apply(write.Command, EnumNames.ApiNameOf(write.Body.Role), cancellation)
         );
 
     private static async Task<ApiResult<MembershipResponse>> Accept(
@@ -103,7 +103,7 @@ internal static class MembershipEndpoints
         return outcome.ToResult(MembershipResponse.From);
     }
 
-    private static async Task<ApiResult<MembershipResponse>> RecordAcceptance(
+    private static async Task<ApiResult<MembershipResponse>> RecordAcceptanceOnBehalf(
         NetworkId id,
         OrganisationId member,
         Write<RecordYesRequest> write,

@@ -15,7 +15,7 @@ internal sealed record MembershipListFilter(MembershipState? State, MembershipRo
     public Problem? Problem => Page.Problem;
 
     public MembershipFilter ToFilter(Caller by) =>
-        new(State, Role is { } role ? EnumNames.Of(role) : null) { SeenBy = by };
+        new(State, Role is { } role ? EnumNames.ApiNameOf(role) : null) { SeenBy = by };
 
     public static ValueTask<MembershipListFilter?> BindAsync(HttpContext http)
     {
@@ -24,15 +24,15 @@ internal sealed record MembershipListFilter(MembershipState? State, MembershipRo
             new MembershipListFilter(
                 query.ReadEnum<MembershipState>("state"),
                 query.ReadEnum<MembershipRole>("role"),
-                query.ReadPage()
+                query.ReadPaginationParameters()
             )
         );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter("state", "Only memberships in this state.", typeof(MembershipState));
-        builder.TakesQueryParameter("role", "Only memberships with this role.", typeof(MembershipRole));
-        builder.TakesPagination();
+        builder.DocumentOptionalQueryParameter("state", "Only memberships in this state.", typeof(MembershipState));
+        builder.DocumentOptionalQueryParameter("role", "Only memberships with this role.", typeof(MembershipRole));
+        builder.DocumentPaginationParameters();
     }
 }

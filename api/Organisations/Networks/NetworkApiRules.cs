@@ -54,7 +54,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule ListOfMembers =>
+    public static ApiRule SyncingManyMemberships =>
         new(
             [NetworkOperations.SyncMemberships],
             """

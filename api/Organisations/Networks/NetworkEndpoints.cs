@@ -18,8 +18,12 @@ internal sealed class NetworkEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/networks").InChapter(Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(NetworkOperations.ListNetworks);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(NetworkOperations.GetNetwork);
+        group
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .WithOperation(NetworkOperations.ListNetworks);
+        group
+            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(NetworkOperations.GetNetwork);
         group.MapPut("/{id}", Put).WithOperation(NetworkOperations.PutNetwork);
         group.MapPatch("/{id}", Patch).WithOperation(NetworkOperations.PatchNetwork);
         group.MapMemberships();
@@ -70,7 +74,9 @@ internal sealed class NetworkEndpoints : IEndpoints
             NetworkResponse.Of,
             async (Command command, NetworkRequest current) =>
             {
-                var outcome = await grains.Network(id).Put(command, write.Body.ToProfile(current), cancellation);
+                var outcome = await grains
+                    .Network(id)
+                    .Put(command, write.Body.ApplyAndConvertToProfile(current), cancellation);
                 return outcome.ToResult(NetworkResponse.Of);
             }
         );

@@ -5,14 +5,14 @@ namespace NetworkBackend.Api.Networks;
 
 internal static class NetworkOperations
 {
-    private static readonly Access leadersOfCoordinator = Access.RoleInOrganisation(Role.Leader, "a coordinator of the network");
-    private static readonly Access leadersOfMember = Access.RoleInOrganisation(Role.Leader, "the member");
+    private static readonly Access leadersOfCoordinator = Access.RoleInOrganisationOrOperator(Role.Leader, "a coordinator of the network");
+    private static readonly Access leadersOfMember = Access.RoleInOrganisationOrOperator(Role.Leader, "the member");
 
     public static Operation ListNetworks { get; } = Operation.CreateRead("listNetworks", "Lists the networks.") with { Cost = RequestCosts.Page };
     public static Operation GetNetwork { get; } = Operation.CreateRead("getNetwork", "Returns a network.");
     public static Operation PutNetwork { get; } = Operation.CreateConditionalPut(
         "putNetwork", "Creates a network, or changes its profile.", "networks.write").WithAccess(leadersOfCoordinator);
-    public static Operation PatchNetwork { get; } = Operation.ConditionalWrite(
+    public static Operation PatchNetwork { get; } = Operation.CreateConditionalWrite(
         "patchNetwork", "Changes single fields of a network.", "networks.write").WithAccess(leadersOfCoordinator);
     public static Operation GetNetworkReport { get; } = Operation.CreateRead(
         "getNetworkReport", "Returns a network's report: its members over time, and its updates, activities and responses.") with { Cost = RequestCosts.Page };

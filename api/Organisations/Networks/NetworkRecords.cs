@@ -23,7 +23,7 @@ internal sealed partial record NetworkRequest : IBodyWithId
     public required string Name
     {
         get;
-        init => field = TextCleaner.CleanName(value);
+        init => field = TextCleaner.NormaliseName(value);
     }
 
     /// <summary>The network's goals.</summary>
@@ -126,5 +126,6 @@ internal sealed partial record NetworkPatch : IMergePatch
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 
-    public NetworkProfile ToProfile(NetworkRequest current) => (ApplyTo(current) with { Logo = Logo }).ToProfile();
+    public NetworkProfile ApplyAndConvertToProfile(NetworkRequest current) =>
+        (ApplyTo(current) with { Logo = Logo }).ToProfile();
 }

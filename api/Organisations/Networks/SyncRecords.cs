@@ -14,7 +14,7 @@ internal sealed record SyncRequest
     public required ImmutableArray<SyncMemberRequest> Members { get; init; }
 
     public ImmutableArray<SyncEntry> ToEntries() =>
-        [.. Members.Select(it => new SyncEntry(it.Member, EnumNames.Of(it.Role), it.Since))];
+        [.. Members.Select(it => new SyncEntry(it.Member, EnumNames.ApiNameOf(it.Role), it.Since))];
 }
 
 /// <summary>An organisation and its role in the network.</summary>

@@ -113,17 +113,22 @@ internal sealed record DoorFilter(Selection Selection, Page Page) : IBoundParame
     public static ValueTask<DoorFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new DoorFilter(query.ReadSelection(rules), query.ReadPage(usual: MostDoors, largest: MostDoors)));
+        return new(
+            new DoorFilter(
+                query.ReadSelection(rules),
+                query.ReadPaginationParameters(usual: MostDoors, largest: MostDoors)
+            )
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "place",
             "A town, city district, municipality, postcode or address in Norway, as people type it, e.g. Elverum. Sorts the centres by distance."
         );
         builder.DocumentSelectionAndEnableCache(new SelectionRules("centre"), dated: "");
-        builder.TakesPagination(MostDoors, MostDoors);
+        builder.DocumentPaginationParameters(MostDoors, MostDoors);
     }
 }
 
@@ -139,7 +144,7 @@ internal sealed class DoorEndpoints : IEndpoints
         routes
             .V1.MapGroup("/doors")
             .InChapter(CentreEndpoints.Chapter)
-            .MapMethods("", Endpoints.ReadMethods, ListOpeningStatuses)
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, ListOpeningStatuses)
             .WithOperation(OpenDoorsOperations.ListDoors);
 
     private static async Task<ApiResult<DoorsResponse>> ListOpeningStatuses(

@@ -119,7 +119,9 @@ internal sealed class HelpWordEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/help-words").InChapter(SearchEndpoints.Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, Get).WithOperation(OpenDoorsOperations.GetHelpWords);
+        group
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(OpenDoorsOperations.GetHelpWords);
         group.MapPut("", Put).WithOperation(OpenDoorsOperations.PutHelpWords);
     }
 

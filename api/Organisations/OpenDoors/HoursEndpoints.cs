@@ -20,10 +20,12 @@ internal sealed class HoursEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/centres").InChapter(CentreEndpoints.Chapter);
-        group.MapMethods("/{id}/hours", Endpoints.ReadMethods, Get).WithOperation(OpenDoorsOperations.GetHours);
+        group
+            .MapMethods("/{id}/hours", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(OpenDoorsOperations.GetHours);
         group.MapPut("/{id}/hours", Put).WithOperation(OpenDoorsOperations.PutHours);
         group.MapPatch("/{id}/hours", Patch).WithOperation(OpenDoorsOperations.PatchHours);
-        group.MapPost("/{id}/hours/check", MarkAsChecked).WithOperation(OpenDoorsOperations.CheckHours);
+        group.MapPost("/{id}/hours/check", ConfirmHoursStillCorrect).WithOperation(OpenDoorsOperations.CheckHours);
     }
 
     private static async Task<ApiResult<HoursResponse>> Get(
@@ -39,7 +41,7 @@ internal sealed class HoursEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (WeeklyErrors.CheckDaysExist(write.Body.FieldsWithDays()) is { } problem)
+        if (WeeklyErrors.CheckDaysExist(write.Body.DateValuesByJsonPath()) is { } problem)
         {
             return problem;
         }
@@ -56,7 +58,7 @@ internal sealed class HoursEndpoints : IEndpoints
             },
             it => HoursResponse.Of(id, it)
         );
-        return answer with { Problem = answer.Problem.WithRefusedField(refusal) };
+        return answer with { Problem = answer.Problem.WithFieldNamedByRefusal(refusal) };
     }
 
     private static Task<ApiResult<HoursResponse>> Patch(
@@ -76,7 +78,7 @@ internal sealed class HoursEndpoints : IEndpoints
         async Task<ApiResult<HoursResponse>> Save(Command command, HoursRequest current)
         {
             var body = write.Body.ApplyTo(current) with { Checked = write.Body.Checked };
-            if (WeeklyErrors.CheckDaysExist(body.FieldsWithDays()) is { } problem)
+            if (WeeklyErrors.CheckDaysExist(body.DateValuesByJsonPath()) is { } problem)
             {
                 return problem;
             }
@@ -88,11 +90,11 @@ internal sealed class HoursEndpoints : IEndpoints
             };
             var outcome = await grains.Hours(id).Put(command, hours, cancellation);
             var answer = outcome.ToResult(it => HoursResponse.Of(id, it));
-            return answer with { Problem = answer.Problem.WithRefusedField(outcome.Refusal) };
+            return answer with { Problem = answer.Problem.WithFieldNamedByRefusal(outcome.Refusal) };
         }
     }
 
-    private static async Task<ApiResult<HoursResponse>> MarkAsChecked(
+    private static async Task<ApiResult<HoursResponse>> ConfirmHoursStillCorrect(
         OrganisationId id,
         Write<Nothing> write,
         IGrainFactory grains,

@@ -45,8 +45,8 @@ internal sealed partial record HoursRequest : WeeklyRequest, IBodyWithId
 
     string? IBodyWithId.Id => null;
 
-    public override IEnumerable<(string Field, string? Day)> FieldsWithDays() =>
-        base.FieldsWithDays().Append(("$.checked", Checked));
+    public override IEnumerable<(string Field, string? Day)> DateValuesByJsonPath() =>
+        base.DateValuesByJsonPath().Append(("$.checked", Checked));
 
     public CentreHours ToHours() =>
         AddTextsTo(

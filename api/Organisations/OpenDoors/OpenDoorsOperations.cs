@@ -5,13 +5,13 @@ namespace NetworkBackend.Api.OpenDoors;
 
 internal static class OpenDoorsOperations
 {
-    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the centre");
+    private static readonly Access editors = Access.RoleInOrganisationOrOperator(Role.Editor, "the centre");
     private static readonly Access editorsOfAny = new(Role.Editor, Role.Editor, "any centre");
 
     public static Operation GetHours { get; } = Operation.CreateRead("getHours", "Returns a centre's opening hours, and what to know before a visit.");
     public static Operation PutHours { get; } = Operation.CreateConditionalPut("putHours", "Writes a centre's opening hours.", "centres.write")
         .WithAccess(editors);
-    public static Operation PatchHours { get; } = Operation.ConditionalWrite(
+    public static Operation PatchHours { get; } = Operation.CreateConditionalWrite(
         "patchHours", "Changes single fields of a centre's opening hours.", "centres.write").WithAccess(editors);
     public static Operation CheckHours { get; } = Operation.CreateWrite("checkHours", "Confirms that a centre's opening hours are still right.", "centres.write").WithAccess(editors);
     public static Operation ListDoors { get; } = Operation.CreateRead(

@@ -63,7 +63,7 @@ internal static class PersonApiRules
             """
         );
 
-    public static ApiRule SubjectsAndLevels =>
+    public static ApiRule SubjectClaimsAndAssuranceLevels =>
         new(
             [PersonOperations.LinkIdentity],
             """

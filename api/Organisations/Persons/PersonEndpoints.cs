@@ -27,10 +27,12 @@ internal sealed class PersonEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/persons").InChapter(Chapter);
         group.MapPost("", Register).WithOperation(PersonOperations.RegisterPerson);
-        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(PersonOperations.GetPerson);
+        group
+            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .WithOperation(PersonOperations.GetPerson);
         group.MapPatch("/{id}", CorrectDetails).WithOperation(PersonOperations.CorrectPerson);
         group
-            .MapMethods("/{id}/export", Endpoints.ReadMethods, ExportPersonalData)
+            .MapMethods("/{id}/export", EndpointMetadataExtensions.GetAndHeadMethods, ExportPersonalData)
             .WithOperation(PersonOperations.ExportPerson);
         group.MapPost("/{id}/erase", Erase).WithOperation(PersonOperations.ErasePerson);
         group.MapPost("/{id}/identities", LinkIdentity).WithOperation(PersonOperations.LinkIdentity);
@@ -102,12 +104,12 @@ internal sealed class PersonEndpoints : IEndpoints
         if (presented is null)
         {
             var isRefused = problem!.Status == StatusCodes.Status401Unauthorized;
-            return isRefused ? IdentityRequest.TokenRefused with { Detail = problem.Detail } : problem;
+            return isRefused ? IdentityRequest.InvalidTokenInBody with { Detail = problem.Detail } : problem;
         }
 
         if (presented.Issuer.About != IssuerKind.Persons)
         {
-            return IdentityRequest.NotAboutAPerson;
+            return IdentityRequest.TokenBelongsToOrganisation;
         }
 
         var outcome = await grains
@@ -158,7 +160,7 @@ internal sealed partial record PersonRequest
     public required string Name
     {
         get;
-        init => field = TextCleaner.CleanName(value);
+        init => field = TextCleaner.NormaliseName(value);
     }
 
     /// <summary>
@@ -192,7 +194,7 @@ internal sealed record PersonPatch : IMergePatch
     public string? Name
     {
         get;
-        init => field = value is null ? null : TextCleaner.CleanName(value);
+        init => field = value is null ? null : TextCleaner.NormaliseName(value);
     }
 
     /// <summary>An e-mail address; an empty string removes it.</summary>
@@ -210,14 +212,14 @@ internal sealed record PersonPatch : IMergePatch
 /// <summary>An identity to link to a person, so that they can sign in with it.</summary>
 internal sealed record IdentityRequest
 {
-    public static Problem TokenRefused { get; } =
+    public static Problem InvalidTokenInBody { get; } =
         new(
             422,
             "identity.token",
             "The token in the body is invalid; the response says why. Get a new one from its issuer, with this installation as the audience."
         );
 
-    public static Problem NotAboutAPerson { get; } =
+    public static Problem TokenBelongsToOrganisation { get; } =
         new(
             422,
             "identity.not_a_person",

@@ -4,9 +4,9 @@ namespace NetworkBackend.Api.Persons;
 
 internal static class PersonOperations
 {
-    private static readonly Access leadersOrOneself = Access.RoleInOrganisation(Role.Leader, "an organisation where the person acts, or was registered") with { Oneself = true };
-    private static readonly Access operatorsOrOneself = Access.RoleInOrganisation(Role.Operator, "the person's") with { Oneself = true };
-    private static readonly Access oneself = Access.RoleInOrganisation(Role.Operator, "the person's") with { Oneself = true, NotOperators = true };
+    private static readonly Access leadersOrOneself = Access.RoleInOrganisationOrOperator(Role.Leader, "an organisation where the person acts, or was registered") with { Oneself = true };
+    private static readonly Access operatorsOrOneself = Access.RoleInOrganisationOrOperator(Role.Operator, "the person's") with { Oneself = true };
+    private static readonly Access oneself = Access.RoleInOrganisationOrOperator(Role.Operator, "the person's") with { Oneself = true, NotOperators = true };
 
     public static Operation RegisterPerson { get; } = Operation.CreateWrite("registerPerson", "Registers a person.", "persons.write", 201)
         .WithAccess(Access.LeadersOfAnyOrganisation);
@@ -23,7 +23,7 @@ internal static class PersonOperations
         "erasePerson",
         "Erases a person's data and ends all their roles. "
         + "Leaders can erase people whom their organisation registered and who have no role.",
-        "persons.write").WithAccess(Access.RoleInOrganisation(Role.Leader, "the organisation that registered the person, who has no role") with { Oneself = true });
+        "persons.write").WithAccess(Access.RoleInOrganisationOrOperator(Role.Leader, "the organisation that registered the person, who has no role") with { Oneself = true });
     public static Operation LinkIdentity { get; } = Operation.CreateWrite(
         "linkIdentity",
         "Links a sign-in identity to your person. Tokens from that issuer then authenticate you. "

@@ -9,8 +9,12 @@ internal sealed class AuditEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/audit").InChapter(Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(AuditOperations.ListAudit);
-        group.MapMethods("/verify", Endpoints.ReadMethods, VerifyEventLog).WithOperation(AuditOperations.VerifyAudit);
+        group
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .WithOperation(AuditOperations.ListAudit);
+        group
+            .MapMethods("/verify", EndpointMetadataExtensions.GetAndHeadMethods, VerifyEventLog)
+            .WithOperation(AuditOperations.VerifyAudit);
     }
 
     private static async Task<ApiResult<AuditListResponse>> List(

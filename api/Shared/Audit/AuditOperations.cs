@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Audit;
 
 internal static class AuditOperations
 {
-    private static readonly Access leaders = Access.RoleInOrganisation(Role.Leader, "the organisation whose stream it is");
+    private static readonly Access leaders = Access.RoleInOrganisationOrOperator(Role.Leader, "the organisation whose stream it is");
 
     public static Operation ListAudit { get; } = Operation.CreateRead(
         "listAudit", "Lists the audit log, newest first. Operators see everything, leaders their own organisation's part.", "audit.read").WithAccess(Access.LeadersOfAnyOrganisation)

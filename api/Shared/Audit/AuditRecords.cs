@@ -81,25 +81,25 @@ internal sealed record AuditListFilter(AuditFilter Filter, Page Page, long Befor
             period.From,
             period.To
         );
-        var page = query.ReadPage();
+        var page = query.ReadPaginationParameters();
         return new(new AuditListFilter(filter, page, ParsePosition(page.After)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "stream",
             "Only events of this stream: the type of resource, a slash and the id, as in `stream` of the items."
         );
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "organisation",
             "Only events by this organisation or on its own resources.",
             typeof(OrganisationId)
         );
-        builder.TakesQueryParameter("person", "Only events by this person.", typeof(PersonId));
-        builder.TakesQueryParameter("type", "Only events of this type.", most: 64);
+        builder.DocumentOptionalQueryParameter("person", "Only events by this person.", typeof(PersonId));
+        builder.DocumentOptionalQueryParameter("type", "Only events of this type.", most: 64);
         builder.DocumentSelectionAndEnableCache(rules, "the time of the event");
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 
     private static long ParsePosition(string? key)

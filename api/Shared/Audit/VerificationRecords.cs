@@ -54,16 +54,16 @@ internal sealed record VerificationFilter(string? Stream, Page Page)
     {
         var query = new QueryReader(http);
         var stream = query.ReadText("stream");
-        return new(new VerificationFilter(stream, query.ReadPage()));
+        return new(new VerificationFilter(stream, query.ReadPaginationParameters()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "stream",
             "Only this stream: the type of resource, a slash and the id, as in `stream` of the audit log."
         );
-        builder.TakesQueryParameter(
+        builder.DocumentOptionalQueryParameter(
             "cursor",
             "The position from which to continue. Copy it from `next` in the previous response.",
             most: Cursor.Longest

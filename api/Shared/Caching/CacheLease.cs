@@ -21,14 +21,14 @@ internal sealed partial class CacheLease(
     private volatile Grant? grant;
 
     /// <summary>The responses that may be served now; null without a lease.</summary>
-    public ResponseStore? CurrentResponseStore => CurrentGrant?.Store;
+    public ResponseStore? CurrentResponseStore => CurrentLeaseGrant?.Store;
 
     /// <summary>The version that includes every acknowledged write, with its responses; null without a lease.</summary>
-    public Grant? CurrentGrant =>
+    public Grant? CurrentLeaseGrant =>
         grant is { IsLost: false } held && clock.GetElapsedTime(held.Asked) < IPublicVersionGrain.Lease ? held : null;
 
     /// <summary>Holds the lease until the gateway stops. Never throws.</summary>
-    public async Task HoldLease(IPublicVersionGrain grain, CancellationToken stopping)
+    public async Task RenewLeaseUntilStopped(IPublicVersionGrain grain, CancellationToken stopping)
     {
         while (!stopping.IsCancellationRequested)
         {
@@ -61,7 +61,7 @@ internal sealed partial class CacheLease(
                 sweepInterval,
                 sweepInterval
             );
-            await HoldLease(grains.PublicVersion, stopping.Token);
+            await RenewLeaseUntilStopped(grains.PublicVersion, stopping.Token);
         }
     }
 

@@ -11,7 +11,7 @@ internal readonly record struct CacheKey(bool IsHttps, string Host, string Targe
     /// <summary>
     /// Null for a request that bypasses the cache: one with a credential, or one for a certain position.
     /// </summary>
-    public static CacheKey? Of(HttpContext http)
+    public static CacheKey? OfCacheableRequest(HttpContext http)
     {
         var request = http.Request;
         var headers = request.Headers;
@@ -44,7 +44,7 @@ internal sealed record CacheRequest(CacheKey? Key, OutputSize Size, ClientKey Cl
     {
         var client = RateLimits.ClientKeyOf(http, http.Caller());
         return new(
-            CacheKey.Of(http),
+            CacheKey.OfCacheableRequest(http),
             size,
             client,
             http.Features.Get<RequestSlot>(),

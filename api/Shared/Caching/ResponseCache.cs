@@ -24,8 +24,8 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
     public Task? TryServe(HttpContext http)
     {
         if (
-            CacheKey.Of(http) is not { } key
-            || lease.CurrentResponseStore?.Find(key, clock.GetUtcNow()) is not { } response
+            CacheKey.OfCacheableRequest(http) is not { } key
+            || lease.CurrentResponseStore?.FindAndCountRead(key, clock.GetUtcNow()) is not { } response
         )
         {
             return null;
@@ -33,12 +33,12 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
 
         var isNegotiated =
             http.Request.Headers.Accept.Count > 0 && response.Representation.MediaType == "application/json";
-        if (isNegotiated && !ContentNegotiationMiddleware.AcceptsJson(http.Request))
+        if (isNegotiated && !RequireJsonAcceptMiddleware.AcceptsJson(http.Request))
         {
             return null;
         }
 
-        var wait = limits.TakeTokens(http, RateLimitKind.Read, price: response.Cost);
+        var wait = limits.TakeTokensOrGetWait(http, RateLimitKind.Read, price: response.Cost);
         return wait > 0
             ? GatewayProblems.TooManyRequests(wait).ExecuteAsync(http)
             : response.Serve(http, isPrivate: false);
@@ -83,13 +83,13 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
             await rendering.WaitAsync(waiting);
         }
 
-        return store.Find(key, clock.GetUtcNow());
+        return store.FindAndCountRead(key, clock.GetUtcNow());
     }
 
     private async Task<IResult> RenderAndStore(CacheRequest request, Func<Task<IResult>> render)
     {
         // The store is chosen before any data is read. After a write meanwhile, no new request looks into it.
-        if (request.Key is not { } key || lease.CurrentGrant is not { Store: var store, Version: var version })
+        if (request.Key is not { } key || lease.CurrentLeaseGrant is not { Store: var store, Version: var version })
         {
             return await render();
         }
@@ -101,7 +101,7 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
         try
         {
             var result = await render();
-            if ((result as IPreparableResult)?.Prepare() is not { } response)
+            if ((result as IPreparableResult)?.PrepareIfCacheable() is not { } response)
             {
                 return result;
             }

@@ -14,8 +14,8 @@ internal sealed class CacheableEndpointMarker;
 /// <para>For another public list or file: Append <c>.Cached()</c> to its route. The route's handler must return an
 /// <c>ApiResult</c>, a <c>FileResult</c> or a <c>PreparedResponse</c>.</para>
 /// <para>For a list as RSS, Atom, JSON Feed and HTML: Add a <c>PublicList</c>, a query in
-/// <c>api/Shared/Selections/ListFeeds.cs</c>, a case in <c>FeedFiles.QueryList</c> that calls the query, and a route in
-/// <c>SyndicationEndpoints</c>. WebSub then works too.</para>
+/// <c>api/Shared/Selections/ListFeeds.cs</c>, a case in <c>FeedFiles.ReadListAsFeedOutput</c> that calls the query, and
+/// a route in <c>SyndicationEndpoints</c>. WebSub then works too.</para>
 /// <para>For a format for all feeds: Write a function from <c>FeedOutput</c> to bytes, and name it in
 /// <c>FeedFormat</c>.</para>
 /// <para>By default, a cached response expires at the next full minute. If your output needs another expiry time, set

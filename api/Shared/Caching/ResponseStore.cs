@@ -39,15 +39,15 @@ internal sealed class ResponseStore(GatewayOptions options)
     public static DateTimeOffset StartOfNextMinute(DateTimeOffset time) =>
         time.AddTicks(TimeSpan.TicksPerMinute - (time.UtcTicks % TimeSpan.TicksPerMinute));
 
-    public PreparedResponse? Find(CacheKey key, DateTimeOffset now)
+    public PreparedResponse? FindAndCountRead(CacheKey key, DateTimeOffset now)
     {
-        if (!entries.TryGetValue(key, out var entry) || !IsValid(entry, now))
+        if (!entries.TryGetValue(key, out var entry) || !IsStillServable(entry, now))
         {
             return null;
         }
 
         // Concurrent readers may lose an increment, which does not matter.
-        entry.ReadCredit = Math.Min(entry.ReadCredit + 1, MostCredit);
+        entry.ReadsProtectingFromEviction = Math.Min(entry.ReadsProtectingFromEviction + 1, MostCredit);
         entry.LastReadTicks = now.UtcTicks;
         return entry.Response;
     }
@@ -61,11 +61,11 @@ internal sealed class ResponseStore(GatewayOptions options)
         {
             if (entries.TryGetValue(key, out var expired))
             {
-                entry.ReadCredit = expired.ReadCredit;
+                entry.ReadsProtectingFromEviction = expired.ReadsProtectingFromEviction;
                 Remove(expired);
             }
 
-            if (!IsValid(entry, made) || !TryCountFeedResponse(response.Feed))
+            if (!IsStillServable(entry, made) || !TryCountFeedWithinLimit(response.Feed))
             {
                 return;
             }
@@ -74,7 +74,7 @@ internal sealed class ResponseStore(GatewayOptions options)
             Enqueue(entry, probation);
             while (bytes > MostBytes)
             {
-                EvictOrPromote();
+                EvictOrPromoteOldest();
             }
         }
     }
@@ -84,7 +84,7 @@ internal sealed class ResponseStore(GatewayOptions options)
     {
         lock (gate)
         {
-            foreach (var (_, entry) in entries.Where(it => !IsValid(it.Value, now)))
+            foreach (var (_, entry) in entries.Where(it => !IsStillServable(it.Value, now)))
             {
                 Remove(entry);
             }
@@ -92,13 +92,13 @@ internal sealed class ResponseStore(GatewayOptions options)
     }
 
     /// <summary>A response from the future is of a clock that has been set back since.</summary>
-    private bool IsValid(Entry entry, DateTimeOffset now)
+    private bool IsStillServable(Entry entry, DateTimeOffset now)
     {
         var isIdleFeed = entry.Response.Feed is not null && now.UtcTicks - entry.LastReadTicks >= feedIdleTime.Ticks;
         return entry.CreatedAt <= now && now < entry.Expires && !isIdleFeed;
     }
 
-    private bool TryCountFeedResponse(string? feed)
+    private bool TryCountFeedWithinLimit(string? feed)
     {
         if (feed is null)
         {
@@ -114,17 +114,17 @@ internal sealed class ResponseStore(GatewayOptions options)
         return true;
     }
 
-    private void EvictOrPromote()
+    private void EvictOrPromoteOldest()
     {
         var queue = bytesOnProbation > ProbationBytes ? probation : popular;
         var oldest = queue.First!.Value;
-        if (oldest.ReadCredit == 0)
+        if (oldest.ReadsProtectingFromEviction == 0)
         {
             Remove(oldest);
             return;
         }
 
-        oldest.ReadCredit--;
+        oldest.ReadsProtectingFromEviction--;
         Dequeue(oldest);
         Enqueue(oldest, popular);
     }
@@ -177,7 +177,7 @@ internal sealed class ResponseStore(GatewayOptions options)
         /// <summary>In ticks, which are written atomically.</summary>
         public long LastReadTicks { get; set; } = made.UtcTicks;
 
-        public int ReadCredit { get; set; }
+        public int ReadsProtectingFromEviction { get; set; }
 
         public LinkedListNode<Entry>? QueueNode { get; set; }
     }

@@ -28,8 +28,8 @@ internal sealed class ChangeEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/changes").InChapter(Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, ListPublic).WithOperation(ChangeOperations.ListChanges);
-        group.MapMethods("/networks/{id}/members", Endpoints.ReadMethods, ListForMembers).WithOperation(ChangeOperations.ListChangesOfMembers);
+        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, ListPublic).WithOperation(ChangeOperations.ListChanges);
+        group.MapMethods("/networks/{id}/members", EndpointMetadataExtensions.GetAndHeadMethods, ListMembersOnlyChanges).WithOperation(ChangeOperations.ListChangesOfMembers);
     }
 
     private static Task<ApiResult<ChangeListResponse>> ListPublic(
@@ -39,7 +39,7 @@ internal sealed class ChangeEndpoints : IEndpoints
     ) => List(null, filter, grains, cancellation);
 
     /// <summary>Requires the same permission as the feed for the network's members.</summary>
-    private static async Task<ApiResult<ChangeListResponse>> ListForMembers(
+    private static async Task<ApiResult<ChangeListResponse>> ListMembersOnlyChanges(
         NetworkId id,
         ChangeFilter filter,
         Caller caller,
@@ -73,7 +73,7 @@ internal sealed class ChangeEndpoints : IEndpoints
             cancellation
         );
         var last = changes.IsEmpty ? filter.Seq : changes[^1].Seq;
-        var next = filter.Page.NextPageUrl(ChangeFilter.CursorKey(epoch, last), "after");
+        var next = filter.Page.NextPageUrl(ChangeFilter.FormatCursorKey(epoch, last), "after");
         return new ChangeListResponse([.. changes.Select(ChangeResponse.From)], next);
     }
 }

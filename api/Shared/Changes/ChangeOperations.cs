@@ -6,7 +6,7 @@ namespace NetworkBackend.Api.Changes;
 
 internal static class ChangeOperations
 {
-    private static readonly Access staff = Access.RoleInOrganisation(Role.Reader, "a member of the network");
+    private static readonly Access staff = Access.RoleInOrganisationOrOperator(Role.Reader, "a member of the network");
 
     public static Operation ListChanges { get; } = Operation.CreateRead(
         "listChanges", "Lists public changes, oldest first.") with { MayBeGone = true, Cost = RequestCosts.Page };

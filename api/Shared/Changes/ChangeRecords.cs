@@ -90,7 +90,7 @@ internal sealed record ChangeFilter(ImmutableArray<string> Types, bool IsCoalesc
         IEndpointParameterMetadataProvider
 {
     /// <summary>The cursor for a position.</summary>
-    public static string CursorKey(long epoch, long seq) =>
+    public static string FormatCursorKey(long epoch, long seq) =>
         string.Create(CultureInfo.InvariantCulture, $"{epoch} {seq}");
 
     public Problem? Problem =>
@@ -102,7 +102,7 @@ internal sealed record ChangeFilter(ImmutableArray<string> Types, bool IsCoalesc
         var types = query.ReadListOf("types", ChangeTypes.Known);
         var isCoalesced = query.ReadEnum<BooleanParameter>("coalesce") == BooleanParameter.True;
         var hasCursor = http.Request.Query.ContainsKey("cursor");
-        var page = query.ReadPage(hasCursor ? "cursor" : "after");
+        var page = query.ReadPaginationParameters(hasCursor ? "cursor" : "after");
         if (hasCursor && http.Request.Query.ContainsKey("after"))
         {
             page = page with
@@ -124,13 +124,21 @@ internal sealed record ChangeFilter(ImmutableArray<string> Types, bool IsCoalesc
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesListOf("types", "Only changes of these types, separated by commas.", ChangeTypes.Known);
-        builder.TakesQueryParameter(
+        builder.DocumentListQueryParameter(
+            "types",
+            "Only changes of these types, separated by commas.",
+            ChangeTypes.Known
+        );
+        builder.DocumentOptionalQueryParameter(
             "coalesce",
             "true returns only the latest change of each resource, of these types. Redactions are always included.",
             typeof(BooleanParameter)
         );
-        builder.TakesPagination();
-        builder.TakesQueryParameter("after", "Another name for `cursor`, which `next` uses.", most: Cursor.Longest);
+        builder.DocumentPaginationParameters();
+        builder.DocumentOptionalQueryParameter(
+            "after",
+            "Another name for `cursor`, which `next` uses.",
+            most: Cursor.Longest
+        );
     }
 }

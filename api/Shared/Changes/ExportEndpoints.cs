@@ -21,8 +21,8 @@ internal sealed class ExportEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/export").InChapter(ChangeEndpoints.Chapter);
-        group.MapMethods("", Endpoints.ReadMethods, ListParts).WithOperation(ChangeOperations.ListExportParts);
-        group.MapMethods("/{type}", Endpoints.ReadMethods, DownloadPart).WithOperation(ChangeOperations.GetExportPart).ProducesFile(ExportedLines.MediaType);
+        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, ListParts).WithOperation(ChangeOperations.ListExportParts);
+        group.MapMethods("/{type}", EndpointMetadataExtensions.GetAndHeadMethods, DownloadPart).WithOperation(ChangeOperations.GetExportPart).ProducesFile(ExportedLines.MediaType);
     }
 
     private static async Task<ApiResult<ExportResponse>> ListParts(
@@ -92,7 +92,7 @@ internal sealed class ExportEndpoints : IEndpoints
         }
 
         var changes =
-            $"/v1/changes?after={Cursor.Encode(Page.CursorScopeOf("/v1/changes", ""), ChangeFilter.CursorKey(epoch, place.Position))}";
+            $"/v1/changes?after={Cursor.Encode(Page.CursorScopeOf("/v1/changes", ""), ChangeFilter.FormatCursorKey(epoch, place.Position))}";
         return new ExportResponse(
             place.Position,
             changes,

@@ -123,11 +123,14 @@ internal sealed record ExportPartFilter(ExportPart? Part, Problem? Problem)
 {
     public static ValueTask<ExportPartFilter?> BindAsync(HttpContext http)
     {
-        var page = new QueryReader(http).ReadPage();
+        var page = new QueryReader(http).ReadPaginationParameters();
         var part = ExportPart.Parse(page.After);
         return new(new ExportPartFilter(part, page.Problem ?? (part is null ? GatewayProblems.CursorInvalid : null)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.RequiresQueryParameter("cursor", "The part. Copy it from the part's `address` in the list of parts.");
+        builder.DocumentRequiredQueryParameter(
+            "cursor",
+            "The part. Copy it from the part's `address` in the list of parts."
+        );
 }

@@ -47,7 +47,7 @@ internal static class MergePatches
             var result = await put(
                 command with
                 {
-                    Expected = command.Expected ?? EntityTag.HighestVersionIn(current.Tag.Value),
+                    Expected = command.Expected ?? EntityTag.HighestVersionInIfMatch(current.Tag.Value),
                 },
                 unchanged
             );

@@ -15,7 +15,7 @@ internal sealed class SearchEndpoints : IEndpoints
         routes
             .V1.MapGroup("/search")
             .InChapter(Chapter)
-            .MapMethods("", Endpoints.ReadMethods, Search)
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, Search)
             .WithOperation(SearchOperations.Search);
 
     private static async Task<ApiResult<ListResponse<FoundThingResponse>>> Search(
@@ -26,7 +26,7 @@ internal sealed class SearchEndpoints : IEndpoints
     ) =>
         filter.Page.ToListResponse(
             await grains.SearchQueries.Find(caller, filter.Selection, filter.After, filter.Page.Fetch, cancellation),
-            SearchFilter.CursorKey,
+            SearchFilter.CursorKeyOf,
             FoundThingResponse.From
         );
 }

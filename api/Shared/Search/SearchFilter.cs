@@ -39,13 +39,13 @@ internal sealed partial record SearchFilter(Selection Selection, Page Page, Sear
     {
         var query = new QueryReader(http);
         var selection = query.ReadSelection(rules);
-        var page = query.ReadPage();
+        var page = query.ReadPaginationParameters();
         return new(
             new SearchFilter(
                 selection,
                 page,
                 ParseCursor(page.After),
-                ValidateSearchWords(selection.Words) is { } wrong
+                FindSearchWordsError(selection.Words) is { } wrong
                     ? GatewayProblems.Query.WithErrors([KeyValuePair.Create("q", ImmutableArray.Create(wrong))])
                     : null
             )
@@ -53,12 +53,12 @@ internal sealed partial record SearchFilter(Selection Selection, Page Page, Sear
     }
 
     /// <summary>The cursor's key for a result.</summary>
-    public static string CursorKey(FoundThing hit) =>
+    public static string CursorKeyOf(FoundThing hit) =>
         string.Create(CultureInfo.InvariantCulture, $"{hit.Place.Tier} {hit.Place.Number}");
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.RequiresQueryParameter(
+        builder.DocumentRequiredQueryParameter(
             "q",
             "The search words, in any inflected form. \"Quotation marks\" search for an exact phrase, and * at the end of a word for a prefix."
         );
@@ -70,21 +70,23 @@ internal sealed partial record SearchFilter(Selection Selection, Page Page, Sear
             "the result's date",
             ("lang", "Results without such a text are left out.")
         );
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 
-    private static string? ValidateSearchWords(string? words)
+    private static string? FindSearchWordsError(string? words)
     {
         if (words is null)
         {
             return "is required: the search words";
         }
 
-        return TooShortPattern().IsMatch(words) ? "must have at least two letters or digits before a *" : null;
+        return ShortWildcardPrefixPattern().IsMatch(words)
+            ? "must have at least two letters or digits before a *"
+            : null;
     }
 
     [GeneratedRegex(@"(?<![\p{L}\p{M}\p{Nd}])[\p{L}\p{Nd}]\*", RegexOptions.CultureInvariant)]
-    private static partial Regex TooShortPattern();
+    private static partial Regex ShortWildcardPrefixPattern();
 
     private static SearchCursor? ParseCursor(string? key) =>
         key?.Split(' ') is [var tier, var number]

@@ -26,7 +26,7 @@ internal sealed record FoundThingResponse(
         new(
             Kind: found.Kind,
             Id: found.Id,
-            Url: ChangedThing.UrlOf(EnumNames.Of(found.Kind), found.Id),
+            Url: ChangedThing.UrlOf(EnumNames.ApiNameOf(found.Kind), found.Id),
             Date: found.Date,
             Language: found.Language,
             Title: MarkedTextResponse.From(found.Title),
@@ -37,7 +37,7 @@ internal sealed record FoundThingResponse(
             Topics: found.Topics
         )
         {
-            Warnings = DayWarning.From(found.Days),
+            Warnings = DayWarning.ListFromUncertainOrCancelledDays(found.Days),
         };
 
     /// <summary>Of an activity or its announcement: the days that are cancelled or in doubt, if any.</summary>

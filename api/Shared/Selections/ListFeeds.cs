@@ -24,28 +24,28 @@ internal sealed record AgendaFeedFilter(Selection Selection, Page Page)
     public static ValueTask<AgendaFeedFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new AgendaFeedFilter(query.ReadSelection(SelectionRules.Agenda), query.ReadPage()));
+        return new(new AgendaFeedFilter(query.ReadSelection(SelectionRules.Agenda), query.ReadPaginationParameters()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.DocumentAgendaParameters(from: "Default: now.", to: "Default: no end.", SelectionRules.Agenda);
-        builder.TakesPagination();
+        builder.DocumentPaginationParameters();
     }
 }
 
 /// <summary>The queries for documents of lists other than news.</summary>
 internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
 {
-    public async Task<FeedOutput> AgendaFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
+    public async Task<FeedOutput> ReadAgendaFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
     {
         var page = request.Page;
         var wanted = AgendaSelection.NextOfEach(request.Selection, at.Today);
-        var agenda = await ListedAgenda.Read(grains, wanted, page.OccurrenceCursor, page.Limit, at, cancellation);
+        var agenda = await AgendaFeedPage.Read(grains, wanted, page.OccurrenceCursor, page.Limit, at, cancellation);
         var items = agenda.Items.AsEnumerable();
         if (request.Format == FeedFormat.Rss)
         {
-            var elsewhere = AgendaItem.LinkToOtherEvents(at);
+            var elsewhere = AgendaItem.EmptyFeedPlaceholder(at);
             items = items.DefaultIfEmpty(
                 new("agenda", elsewhere.Title, elsewhere.PracticalDetails, elsewhere.PagePath)
                 {
@@ -58,20 +58,28 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
         return ToFeedOutput(
             request,
             at,
-            at.Words.WhatHappensNext,
+            at.Words.AgendaFeedTitle,
             at.Links.Offerings,
             new ListResponse<ListedItem>([.. items], next)
         );
     }
 
-    public async Task<FeedOutput> ResponsesFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
+    public async Task<FeedOutput> ReadSubmittedResponsesFeed(
+        FeedRequest request,
+        SiteContext at,
+        CancellationToken cancellation
+    )
     {
         ResponseListFilter filter = new(request.Selection, request.Page);
-        var items = await filter.ReadPage(grains, it => ListedItem.Of(it, at), cancellation);
+        var items = await filter.ReadSubmittedResponsesPage(grains, it => ListedItem.Of(it, at), cancellation);
         return ToFeedOutput(request, at, at.Words.Responses, at.Links.Responses, items);
     }
 
-    public async Task<FeedOutput> ConsultationsFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
+    public async Task<FeedOutput> ReadOpenConsultationsFeed(
+        FeedRequest request,
+        SiteContext at,
+        CancellationToken cancellation
+    )
     {
         ConsultationFeedFilter filter = new(request.Selection, request.Page);
         var open = await grains.ConsultationQueries.Current(

@@ -42,7 +42,7 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
             : null;
 
     /// <summary>The problem of a feed or calendar; null if everything exists, also the period.</summary>
-    public static Problem? CheckFeedSelection(Selection selection, SiteContext at) =>
+    public static Problem? CheckFeedPeriodAndNames(Selection selection, SiteContext at) =>
         selection.HasEmptyPeriod
             ? GatewayProblems.Query.WithErrors([new("to", ["must be the day of `from`, or later than `from`"])])
             : CheckNamedItemsExist(selection, at, name => name is "region" or "county" ? null : FeedEndpoints.NotFound);

@@ -23,7 +23,7 @@ internal sealed class TagEndpoints : IEndpoints
         routes
             .V1.MapGroup("/tags")
             .InChapter(TopicEndpoints.Chapter)
-            .MapMethods("", Endpoints.ReadMethods, List)
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
             .WithOperation(SelectionOperations.ListTags)
             .WithResponseCache();
 

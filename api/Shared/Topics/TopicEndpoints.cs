@@ -21,6 +21,8 @@ internal sealed class TopicEndpoints : IEndpoints
         routes
             .V1.MapGroup("/topics")
             .InChapter(Chapter)
-            .MapMethods("", Endpoints.ReadMethods, ApiResult<ListResponse<TopicResponse>> () => all)
+            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, ApiResult<ListResponse<TopicResponse>> () =>
+                all
+            )
             .WithOperation(TopicOperations.ListTopics);
 }

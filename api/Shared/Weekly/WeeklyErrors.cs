@@ -38,13 +38,13 @@ internal static class WeeklyErrors
     }
 
     /// <summary>The same problem with the field that it is about.</summary>
-    public static Problem? WithRefusedField(this Problem? problem, Refusal? refusal) =>
+    public static Problem? WithFieldNamedByRefusal(this Problem? problem, Refusal? refusal) =>
         problem is null || refusal is null || !fields.TryGetValue(refusal.Code, out var field)
             ? problem
             : problem.WithErrors([
-                new(field.Replace("*", ElementIndex(refusal), StringComparison.Ordinal), [refusal.Detail]),
+                new(field.Replace("*", FirstRefusedIndexText(refusal), StringComparison.Ordinal), [refusal.Detail]),
             ]);
 
-    private static string ElementIndex(Refusal refusal) =>
+    private static string FirstRefusedIndexText(Refusal refusal) =>
         (refusal.Elements?.FirstOrDefault() ?? 0).ToString(CultureInfo.InvariantCulture);
 }

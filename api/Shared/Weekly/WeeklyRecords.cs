@@ -43,7 +43,7 @@ internal sealed class DayAttribute : RegularExpressionAttribute
 
     public static string FormatDay(DateOnly day) => day.ToString(Format, CultureInfo.InvariantCulture);
 
-    public static string? WriteOrNull(DateOnly? day) => day is { } date ? FormatDay(date) : null;
+    public static string? FormatDayOrNull(DateOnly? day) => day is { } date ? FormatDay(date) : null;
 }
 
 /// <summary>A time of day in Norway, with hours and minutes.</summary>
@@ -241,7 +241,7 @@ internal abstract record WeeklyRequest
     public ImmutableArray<WeeklyExceptionRecord>? Exceptions { get; init; }
 
     /// <summary>The fields with days.</summary>
-    public virtual IEnumerable<(string Field, string? Day)> FieldsWithDays() =>
+    public virtual IEnumerable<(string Field, string? Day)> DateValuesByJsonPath() =>
         [
             ("$.from", From),
             ("$.until", Until),

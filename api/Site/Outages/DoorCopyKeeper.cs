@@ -18,27 +18,27 @@ internal sealed partial class DoorCopyKeeper(
     private volatile OpeningHoursSnapshot? copy;
 
     /// <summary>The copy; null if this gateway has never had the data.</summary>
-    public OpeningHoursSnapshot? CurrentCopy => copy;
+    public OpeningHoursSnapshot? CurrentOpeningHoursCopy => copy;
 
     /// <summary>
     /// Confirms the copy, or reads it again. If that fails, the earlier one stays, with its age. Never throws.
     /// </summary>
-    public async Task Refresh(CancellationToken cancellation)
+    public async Task RefreshOpeningHoursCopy(CancellationToken cancellation)
     {
         try
         {
-            if (await probe.Probe().WaitAsync(cancellation) is not { } answer)
+            if (await probe.ProbeOrJoinRunningProbe().WaitAsync(cancellation) is not { } answer)
             {
                 return;
             }
 
-            if (copy is { } known && known.IsCurrent(answer.Change, answer.Asked))
+            if (copy is { } known && known.IsUpToDateWithDatabase(answer.Change, answer.Asked))
             {
                 copy = known with { ConfirmedAt = answer.Asked };
                 return;
             }
 
-            copy = await LoadCopy(answer, cancellation);
+            copy = await LoadOpeningHoursCopy(answer, cancellation);
             Copied(answer.Change);
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
@@ -51,7 +51,7 @@ internal sealed partial class DoorCopyKeeper(
     }
 
     /// <summary>The last change was read first, so one that comes meanwhile is merely read once more.</summary>
-    private async Task<OpeningHoursSnapshot> LoadCopy(ProbeAnswer answer, CancellationToken cancellation)
+    private async Task<OpeningHoursSnapshot> LoadOpeningHoursCopy(ProbeAnswer answer, CancellationToken cancellation)
     {
         var names = await directory.WithCentresAndNetworks(
             new SiteContext(SiteWords.Bokmal, PublicOrigin: "", PathWithoutLanguage: "/", answer.Asked),

@@ -27,13 +27,16 @@ internal sealed class OpeningHoursCopyService(
         for (var pauses = 0L; !stopping.IsCancellationRequested; pauses++)
         {
             var hasData = lifetime.ApplicationStarted.IsCancellationRequested && !readiness.IsLoadingDemo;
-            if (hasData && (keeper.CurrentCopy is null || probe.IsOutage || pauses % PausesWhileAllIsWell == 0))
+            if (
+                hasData
+                && (keeper.CurrentOpeningHoursCopy is null || probe.IsOutage || pauses % PausesWhileAllIsWell == 0)
+            )
             {
-                await keeper.Refresh(stopping.Token);
+                await keeper.RefreshOpeningHoursCopy(stopping.Token);
             }
 
             // Nothing signals that a centre has changed, that the database has begun to hang, or that it is back.
-            await Task.Delay(options.OutageFallbackLimits.Pause, clock, stopping.Token)
+            await Task.Delay(options.OutageFallbackTimeouts.Pause, clock, stopping.Token)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

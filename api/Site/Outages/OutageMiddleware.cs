@@ -19,12 +19,12 @@ internal sealed class OutageMiddleware(RequestDelegate next, OutageProbe probe, 
 {
     public Task InvokeAsync(HttpContext http)
     {
-        if (!probe.IsOutage || pages.FindCopyThatMayAnswer(http.Request) is not { } copy)
+        if (!probe.IsOutage || pages.FindFallbackCopyForRequest(http.Request) is not { } copy)
         {
             return next(http);
         }
 
-        return limits.TakeTokens(http, RateLimitKind.Read) is > 0 and var seconds
+        return limits.TakeTokensOrGetWait(http, RateLimitKind.Read) is > 0 and var seconds
             ? GatewayProblems.TooManyRequests(seconds).ExecuteAsync(http)
             : pages.ServeFromCopy(http, copy);
     }

@@ -23,21 +23,21 @@ internal sealed partial class OutagePages(
     private const int RoundTripsOfAPage = 16;
 
     /// <summary>
-    /// By <see cref="CopiedPageKind"/>. The first page of each kind is slow without any fault, because its code is
+    /// By <see cref="OutagePageKind"/>. The first page of each kind is slow without any fault, because its code is
     /// compiled.
     /// </summary>
-    private readonly bool[] wasRendered = new bool[Enum.GetValues<CopiedPageKind>().Length];
+    private readonly bool[] wasRendered = new bool[Enum.GetValues<OutagePageKind>().Length];
 
     /// <summary>
     /// The copy, if it has the page of a request and may answer it. Search engines get none: they keep a page through a
     /// 503, but drop it after a 200 that forbids indexing. Nor does a request for a certain position, which the copy
     /// may lack.
     /// </summary>
-    public OpeningHoursSnapshot? FindCopyThatMayAnswer(HttpRequest request)
+    public OpeningHoursSnapshot? FindFallbackCopyForRequest(HttpRequest request)
     {
         var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
         if (
-            keeper.CurrentCopy is not { } copy
+            keeper.CurrentOpeningHoursCopy is not { } copy
             || !isRead
             || CopiedPages.PageKindAtPath(copy, request.Path.Value!) is null
         )
@@ -55,9 +55,9 @@ internal sealed partial class OutagePages(
     }
 
     /// <summary>The real answer to a request; null if the copy should answer instead.</summary>
-    /// <param name="copy">The result of <see cref="FindCopyThatMayAnswer"/>.</param>
+    /// <param name="copy">The result of <see cref="FindFallbackCopyForRequest"/>.</param>
     /// <param name="find">Finds the real answer. Its token is cancelled when nobody waits for it any more.</param>
-    public async Task<IResult?> TryGetLivePage(
+    public async Task<IResult?> GetLivePageUnlessOutage(
         HttpContext http,
         OpeningHoursSnapshot copy,
         Func<CancellationToken, Task<IResult>> find
@@ -71,7 +71,7 @@ internal sealed partial class OutagePages(
         {
             if (!await WaitWhileDatabaseResponds(real, started, wasRendered[kind]))
             {
-                _ = LogAbandonedFailure(real);
+                _ = LogFailureOfAbandonedPage(real);
                 await waiting.CancelAsync();
                 return null;
             }
@@ -91,7 +91,7 @@ internal sealed partial class OutagePages(
             )
         {
             // If this is an outage, the next requests need not try.
-            _ = probe.Probe();
+            _ = probe.ProbeOrJoinRunningProbe();
             return null;
         }
     }
@@ -104,13 +104,13 @@ internal sealed partial class OutagePages(
         var content = Encoding.UTF8.GetBytes(page.Content!);
         SecurityHeaders.WriteForSite(http);
         http.Response.Headers["X-Robots-Tag"] = "noindex";
-        await new Representation(content, page.MediaType, EntityTag.Of(content)).Serve(http, "no-store");
+        await new Representation(content, page.MediaType, EntityTag.Of(content)).SendOrNotModified(http, "no-store");
     }
 
     /// <summary>Waits for the real answer for as long as the database shows that it is only slow.</summary>
     private async Task<bool> WaitWhileDatabaseResponds(Task real, long started, bool hasLimit)
     {
-        var limits = options.OutageFallbackLimits;
+        var limits = options.OutageFallbackTimeouts;
         while (true)
         {
             await real.WaitAsync(limits.BeforeProbe, clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -119,7 +119,7 @@ internal sealed partial class OutagePages(
                 return true;
             }
 
-            var probed = probe.Probe();
+            var probed = probe.ProbeOrJoinRunningProbe();
             await Task.WhenAny(real, probed);
             if (real.IsCompleted)
             {
@@ -137,7 +137,7 @@ internal sealed partial class OutagePages(
     }
 
     /// <summary>Nobody waits for this page any more, but a bug in it must still be logged.</summary>
-    private async Task LogAbandonedFailure(Task abandoned)
+    private async Task LogFailureOfAbandonedPage(Task abandoned)
     {
         await abandoned.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (

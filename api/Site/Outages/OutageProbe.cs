@@ -33,7 +33,7 @@ internal sealed partial class OutageProbe(
     public bool IsOutage => isOutage;
 
     /// <summary>Probes, or joins the probe that is under way. Null if it fails or is late. Never throws.</summary>
-    public Task<ProbeAnswer?> Probe()
+    public Task<ProbeAnswer?> ProbeOrJoinRunningProbe()
     {
         lock (gate)
         {
@@ -42,7 +42,7 @@ internal sealed partial class OutageProbe(
                 var started = QueryDatabase();
                 started.Ignore(); // it can fail after its result was given up
                 call = started;
-                result = AwaitWithinTimeout(started);
+                result = AwaitAndUpdateOutageState(started);
             }
 
             return result;
@@ -53,16 +53,16 @@ internal sealed partial class OutageProbe(
     {
         var asked = clock.GetUtcNow();
         var started = clock.GetTimestamp();
-        using CancellationTokenSource timeout = new(options.OutageFallbackLimits.ForProbe + grace, clock);
-        var change = await directory.ReadLastChange(timeout.Token).WaitAsync(timeout.Token);
+        using CancellationTokenSource timeout = new(options.OutageFallbackTimeouts.ForProbe + grace, clock);
+        var change = await directory.ReadLastChangeNumber(timeout.Token).WaitAsync(timeout.Token);
         return new(change, asked, clock.GetElapsedTime(started));
     }
 
-    private async Task<ProbeAnswer?> AwaitWithinTimeout(Task<ProbeAnswer> started)
+    private async Task<ProbeAnswer?> AwaitAndUpdateOutageState(Task<ProbeAnswer> started)
     {
         try
         {
-            var answer = await started.WaitAsync(options.OutageFallbackLimits.ForProbe, clock);
+            var answer = await started.WaitAsync(options.OutageFallbackTimeouts.ForProbe, clock);
             if (isOutage)
             {
                 isOutage = false;

@@ -38,7 +38,7 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
             }
 
             var line = _lines.GetOrAdd((eventId.Id, FindTemplate(state), exception?.GetType()), _ => new(clock));
-            if (!line.MayBeWritten(out var leftOut))
+            if (!line.TryAdmitEntry(out var leftOut))
             {
                 return;
             }
@@ -54,8 +54,8 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
             return;
         }
 
-        var redactedException = CallRedaction.Redact(exception);
-        if (CallRedaction.Redact(state) is { } values)
+        var redactedException = GrainCallLogRedaction.Redact(exception);
+        if (GrainCallLogRedaction.Redact(state) is { } values)
         {
             inner.Log(logLevel, eventId, values, redactedException, static (it, _) => it.ToString());
         }

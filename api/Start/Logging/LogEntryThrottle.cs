@@ -12,7 +12,7 @@ internal sealed class LogEntryThrottle(TimeProvider clock)
     private long _leftOut;
 
     /// <param name="leftOut">The number of entries suppressed since the last one written. Reported once.</param>
-    public bool MayBeWritten(out long leftOut)
+    public bool TryAdmitEntry(out long leftOut)
     {
         lock (_gate)
         {

@@ -15,16 +15,17 @@ internal sealed partial record Option(PropertyInfo Property)
 
     public string Name => Property.Name;
 
-    public string Switch => $"--{string.Join('-', WordsOfName)}";
+    public string Switch => $"--{string.Join('-', LowerCaseWordsOfName)}";
 
-    public string Variable => $"NETWORK_{string.Join('_', WordsOfName).ToUpperInvariant()}";
+    public string Variable => $"NETWORK_{string.Join('_', LowerCaseWordsOfName).ToUpperInvariant()}";
 
     public bool IsFlag => Property.PropertyType == typeof(bool);
 
-    private IEnumerable<string> WordsOfName => WordPattern().Matches(Name).Select(it => it.Value.ToLowerInvariant());
+    private IEnumerable<string> LowerCaseWordsOfName =>
+        PascalCaseWordPattern().Matches(Name).Select(it => it.Value.ToLowerInvariant());
 
     /// <summary>All options of a record, in the order of their declaration.</summary>
-    public static ImmutableArray<Option> AllOfRecord(Type record) =>
+    public static ImmutableArray<Option> AllDeclaredByRecord(Type record) =>
         [
             .. record
                 .GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
@@ -85,5 +86,5 @@ internal sealed partial record Option(PropertyInfo Property)
         };
 
     [GeneratedRegex("[A-Z][a-z0-9]*")]
-    private static partial Regex WordPattern();
+    private static partial Regex PascalCaseWordPattern();
 }

@@ -53,7 +53,7 @@ internal sealed class OptionReader
 
     /// <summary>All options.</summary>
     public static ImmutableArray<Option> AllOptions { get; } =
-    [.. OptionRecordTypes.SelectMany(it => Option.AllOfRecord(it))];
+    [.. OptionRecordTypes.SelectMany(it => Option.AllDeclaredByRecord(it))];
 
     private bool IsSandbox => _values.GetValueOrDefault(nameof(StartOptions.Sandbox)) is true;
 
@@ -67,8 +67,8 @@ internal sealed class OptionReader
         OptionReader reader = new();
         reader.ReadSwitches(arguments);
         var hasSandboxSwitch = reader.IsSandbox;
-        reader.ReadLowerPrioritySource(() => reader.ReadEnvironment(environment));
-        reader.ReadLowerPrioritySource(reader.ReadSettings);
+        reader.ReadSourceFilteredForSandbox(() => reader.ReadEnvironment(environment));
+        reader.ReadSourceFilteredForSandbox(reader.ReadSettings);
 
         // A service or container that is set up as a sandbox, with a folder of its own, keeps the usual port.
         var isBesideInstallation =
@@ -80,7 +80,7 @@ internal sealed class OptionReader
             : (start, reader.ApplyValuesTo(new GatewayOptions()).WithIssuers());
     }
 
-    private void ReadLowerPrioritySource(Action read)
+    private void ReadSourceFilteredForSandbox(Action read)
     {
         string[] ignored = IsSandbox ? [.. ofInstallation.Except(_values.Keys)] : [];
         read();
@@ -187,7 +187,7 @@ internal sealed class OptionReader
 
     private T ApplyValuesTo<T>(T options)
     {
-        foreach (var option in Option.AllOfRecord(typeof(T)).Where(it => _values.ContainsKey(it.Name)))
+        foreach (var option in Option.AllDeclaredByRecord(typeof(T)).Where(it => _values.ContainsKey(it.Name)))
         {
             option.Property.SetValue(options, _values[option.Name]);
         }

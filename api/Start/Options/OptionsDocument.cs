@@ -65,11 +65,11 @@ internal static class OptionsDocument
             .Descendants("member")
             .ToImmutableDictionary(
                 it => it.Attribute("name")!.Value,
-                it => OnOneLine(it.Element("summary")?.Value ?? "")
+                it => CollapseWhitespace(it.Element("summary")?.Value ?? "")
             );
         return from record in OptionReader.OptionRecordTypes
             let defaults = Activator.CreateInstance(record)
-            from option in Option.AllOfRecord(record)
+            from option in Option.AllDeclaredByRecord(record)
             select (
                 option,
                 comments[$"P:{record.FullName}.{option.Name}"],
@@ -87,6 +87,6 @@ internal static class OptionsDocument
             _ => value.ToString()!,
         };
 
-    private static string OnOneLine(string text) =>
+    private static string CollapseWhitespace(string text) =>
         string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

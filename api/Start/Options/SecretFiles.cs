@@ -15,13 +15,13 @@ internal static class SecretFiles
     public static StartOptions WithSecrets(this StartOptions options) =>
         options with
         {
-            Database = ResolveSecret("--database", options.Database, options.DatabaseFile),
-            JournalKey = ResolveSecret("--journal-key", options.JournalKey, options.JournalKeyFile),
-            Smtp = ResolveSecret("--smtp", options.Smtp, options.SmtpFile),
-            KeysSecret = ResolveSecret("--keys-secret", options.KeysSecret, options.KeysSecretFile),
+            Database = ResolveSecretValueOrFile("--database", options.Database, options.DatabaseFile),
+            JournalKey = ResolveSecretValueOrFile("--journal-key", options.JournalKey, options.JournalKeyFile),
+            Smtp = ResolveSecretValueOrFile("--smtp", options.Smtp, options.SmtpFile),
+            KeysSecret = ResolveSecretValueOrFile("--keys-secret", options.KeysSecret, options.KeysSecretFile),
         };
 
-    private static string? ResolveSecret(string name, string? given, string? file) =>
+    private static string? ResolveSecretValueOrFile(string name, string? given, string? file) =>
         (given, file) switch
         {
             (_, null) => given,

@@ -61,7 +61,7 @@ internal sealed partial class ServerCertificate
     /// <summary>
     /// The expiry of the certificate for the next connection, in UTC. Reads the files, like a connection does.
     /// </summary>
-    public DateTime ExpiresAt(ILogger log) => CurrentContext(log).TargetCertificate.NotAfter.ToUniversalTime();
+    public DateTime ExpiresAt(ILogger log) => ReloadAndGetContext(log).TargetCertificate.NotAfter.ToUniversalTime();
 
     /// <summary>Enables TLS on an endpoint, without plain HTTP.</summary>
     public void EnableTls(ListenOptions listen)
@@ -71,12 +71,12 @@ internal sealed partial class ServerCertificate
             new TlsHandshakeCallbackOptions
             {
                 OnConnection = _ =>
-                    new(new SslServerAuthenticationOptions { ServerCertificateContext = CurrentContext(log) }),
+                    new(new SslServerAuthenticationOptions { ServerCertificateContext = ReloadAndGetContext(log) }),
             }
         );
     }
 
-    private SslStreamCertificateContext CurrentContext(ILogger log)
+    private SslStreamCertificateContext ReloadAndGetContext(ILogger log)
     {
         if (TimeProvider.System.GetElapsedTime(Volatile.Read(ref _lastCheck)) >= between && _checking.TryEnter())
         {

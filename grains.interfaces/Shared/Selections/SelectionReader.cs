@@ -42,7 +42,7 @@ public sealed class SelectionReader
             Centres = ReadIds<OrganisationId>("centre"),
             Members = ReadIds<OrganisationId>("member"),
             Networks = ReadIds<NetworkId>("network"),
-            Regions = ReadRepeated("region", Longest),
+            Regions = ReadRepeatableParameter("region", Longest),
             Place = ReadSingle("place"),
             Counties = ReadCommaSeparated("county"),
             ForWhom = ReadChoices("forWhom", Enum.GetValues<ForWhom>()),
@@ -52,8 +52,8 @@ public sealed class SelectionReader
             WithPlaceholder = ReadFlag("placeholder") is true,
             WithoutActivities = ReadFlag("withActivities") is false,
             Topics = ReadTopics(),
-            Tags = ReadRepeated("tag", LongestTag),
-            Kinds = Known("kind", ReadCommaSeparated("kind"), rules.Kinds),
+            Tags = ReadRepeatableParameter("tag", LongestTag),
+            Kinds = ValidateAgainstAllowed("kind", ReadCommaSeparated("kind"), rules.Kinds),
             Words = ReadSearchWords(),
             From = ReadPeriodBound("from", daysLater: 0),
             To = ReadPeriodBound("to", daysLater: 1),
@@ -94,7 +94,7 @@ public sealed class SelectionReader
         var topics = ReadCommaSeparated("topic");
         return rules.TakesUnknownTopic && topics.Length == 1
             ? topics
-            : Known("topic", topics, [.. RecoveryTopic.All.Select(it => it.Key)]);
+            : ValidateAgainstAllowed("topic", topics, [.. RecoveryTopic.All.Select(it => it.Key)]);
     }
 
     private ImmutableArray<T> ReadChoices<T>(string name, IReadOnlyList<T> choices)
@@ -106,12 +106,13 @@ public sealed class SelectionReader
             return [];
         }
 
-        var known = Known(name, given, [.. choices.Select(SelectionRules.NameOf)]);
+        var known = ValidateAgainstAllowed(name, given, [.. choices.Select(SelectionRules.NameOf)]);
         return [.. choices.Where(it => known.Contains(SelectionRules.NameOf(it)))];
     }
 
     private bool? ReadFlag(string name) =>
-        ReadSingle(name) is { } text && Known(name, [text.ToLowerInvariant()], ["true", "false"]) is [var value]
+        ReadSingle(name) is { } text
+        && ValidateAgainstAllowed(name, [text.ToLowerInvariant()], ["true", "false"]) is [var value]
             ? value == "true"
             : null;
 
@@ -129,7 +130,9 @@ public sealed class SelectionReader
 
     private string? ReadLanguage() =>
         ReadSingle("lang") is { } language
-            ? Languages.Tag(Known("lang", [language.ToLowerInvariant()], [.. Languages.Known]).FirstOrDefault())
+            ? Languages.Tag(
+                ValidateAgainstAllowed("lang", [language.ToLowerInvariant()], [.. Languages.Known]).FirstOrDefault()
+            )
             : null;
 
     /// <summary>A time, or for a date the midnight in Norway so many days after its start.</summary>
@@ -164,7 +167,11 @@ public sealed class SelectionReader
         return null;
     }
 
-    private ImmutableArray<string> Known(string name, ImmutableArray<string> values, ImmutableArray<string> known)
+    private ImmutableArray<string> ValidateAgainstAllowed(
+        string name,
+        ImmutableArray<string> values,
+        ImmutableArray<string> known
+    )
     {
         var hint =
             name == "topic" && rules.Parameters.Contains("tag") ? "; other subjects are selected with `tag`" : "";
@@ -190,7 +197,7 @@ public sealed class SelectionReader
     private IEnumerable<string> SplitAtCommas(string name) =>
         query(name).SelectMany(it => (it ?? "").Split(',', StringSplitOptions.TrimEntries));
 
-    private ImmutableArray<string> ReadRepeated(string name, int longest)
+    private ImmutableArray<string> ReadRepeatableParameter(string name, int longest)
     {
         var values = ValidateValues(name, query(name).Select(it => it ?? ""), longest);
         parts.UnionWith(values.Select(it => $"{name}={Uri.EscapeDataString(it)}"));
@@ -199,7 +206,9 @@ public sealed class SelectionReader
 
     private string? ReadSingle(string name) =>
         (
-            query(name).Count() > 1 ? RecordError<string>(name, "must not be repeated") : ReadRepeated(name, Longest)
+            query(name).Count() > 1
+                ? RecordError<string>(name, "must not be repeated")
+                : ReadRepeatableParameter(name, Longest)
         ).FirstOrDefault();
 
     private ImmutableArray<string> ValidateValues(string name, IEnumerable<string> given, int longest)

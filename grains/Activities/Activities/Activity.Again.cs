@@ -21,8 +21,8 @@ internal sealed partial record Activity
             return (null, refusal);
         }
 
-        var (starts, startRefusal) = Oslo.InstantOf(again.Starts);
-        var (ends, endRefusal) = again.Ends is { } given ? Oslo.InstantOf(given) : (null, null);
+        var (starts, startRefusal) = Oslo.InstantOrRefusalOf(again.Starts);
+        var (ends, endRefusal) = again.Ends is { } given ? Oslo.InstantOrRefusalOf(given) : (null, null);
         var timeRefusal = startRefusal ?? endRefusal;
         if (timeRefusal is not null)
         {
@@ -61,7 +61,7 @@ internal sealed partial record Activity
             new ActivityTime(new Moment(starts, Local: null), new Moment(end, Local: null), Period: null),
             ProgrammeMovedTo(starts!.Value),
             Organisers: [],
-            new SeatPlan(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital), null),
+            new SeatPlan(PoolPlanWithoutShares(Seats.Physical), PoolPlanWithoutShares(Seats.Digital), null),
             Rules
         )
         {

@@ -10,7 +10,7 @@ internal sealed partial record Activity
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Redactions { get; init; }
 
-    private ActivityShape FormatOrHalt =>
+    private ActivityShape CurrentShape =>
         (Halt, Format) switch
         {
             (ActivityHaltState.Cancelled, _) => ActivityShape.Cancelled,
@@ -30,7 +30,7 @@ internal sealed partial record Activity
     /// <summary>True if a change says how things are, with a reason that may be new.</summary>
     private bool ChangesOnlyReason(ShapeChange change) =>
         ReasonHash is not null
-        && change.To == FormatOrHalt
+        && change.To == CurrentShape
         && change is { Physical: null, Digital: null, Starts: null, Ends: null, Days.IsEmpty: true }
         && !string.IsNullOrWhiteSpace(change.Reason);
 

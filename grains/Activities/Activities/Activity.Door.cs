@@ -62,7 +62,7 @@ internal sealed partial record Activity
     public DateTimeOffset? DoorLinkExpiresAt =>
         Halt == ActivityHaltState.None
         && (Times.Ends ?? (Period.TryParse(Times.Period, out var period) ? period.Ends : null)) is { } ends
-            ? Oslo.EndOfDay(Oslo.DayOf(ends.AddTicks(-1)).AddDays(1))
+            ? Oslo.StartOfNextDay(Oslo.DayOf(ends.AddTicks(-1)).AddDays(1))
             : null;
 
     /// <summary>True while people arrive. Only then a link shows names.</summary>
@@ -73,7 +73,7 @@ internal sealed partial record Activity
     {
         var refusal = CheckIsOrganiser(by)
             ?? (DoorLinkExpiresAt <= now ? ActivityRefusals.IsOver : null)
-            ?? new ParticipantAccess(this, by).NamesRefusal;
+            ?? new ParticipantAccess(this, by).SeeNamesRefusal;
         if (refusal is not null)
         {
             return refusal;

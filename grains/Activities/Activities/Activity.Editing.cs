@@ -8,7 +8,8 @@ namespace NetworkBackend.Activities;
 internal sealed partial record Activity
 {
     /// <summary>
-    /// An organiser's edit. <see cref="CheckReferences"/> comes before, and <see cref="OrganiserCommandChecks"/> after.
+    /// An organiser's edit. <see cref="CheckPictureAndOfferingExist"/> comes before, and
+    /// <see cref="OrganiserCommandChecks"/> after.
     /// </summary>
     public Decision<ActivityEvent> Edit(
         Caller by,
@@ -19,9 +20,9 @@ internal sealed partial record Activity
     )
     {
         var decision = ChangeFactsSeatsAndRules(by, basedOn, change, context, now)
-            .UnlessRefused(CheckVenueExists(context.IsVenueMissing))
+            .WithFallbackRefusal(CheckVenueExists(context.IsVenueMissing))
             .Then(events => InviteMembers(events, change.InviteMembers, context));
-        return context.PictureAltTextChange.AddTo(decision, now);
+        return context.PictureAltTextChange.ValidateAndAddToDecision(decision, now);
     }
 
     /// <summary>
@@ -42,10 +43,10 @@ internal sealed partial record Activity
         var saved = EditAndReshape(by, basedOn, change, shape, reasonHash, context, now);
         var withNotices = checks.EnforceAndAddNotifications(this, saved, now).Events;
         var decision = saved
-            .UnlessRefused(CheckReasonIsGiven(withNotices, shape.Reason))
-            .UnlessRefused(CheckVenueExists(context.IsVenueMissing))
+            .WithFallbackRefusal(CheckReasonIsGiven(withNotices, shape.Reason))
+            .WithFallbackRefusal(CheckVenueExists(context.IsVenueMissing))
             .Then(events => InviteMembers(events, change.InviteMembers, context));
-        return (context.PictureAltTextChange.AddTo(decision, now), withNotices);
+        return (context.PictureAltTextChange.ValidateAndAddToDecision(decision, now), withNotices);
     }
 
     /// <summary>Changes facts, seats and rules: the step that edits, previews and changes of shape share.</summary>
@@ -243,7 +244,7 @@ internal sealed partial record Activity
         {
             events.Add(new ActivityChanged(facts, rules, now));
             events.AddRange(
-                ToChangeEvents(Seats, With(events).WithOffersUntilNextDay(SeatAllocation.Unchanged(Seats), now))
+                ToChangeEvents(Seats, With(events).CapOffersAtNextDayStart(SeatAllocation.Unchanged(Seats), now))
             );
         }
 

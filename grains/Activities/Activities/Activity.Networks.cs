@@ -46,7 +46,7 @@ internal sealed partial record Activity
         };
 
     /// <summary>Its removals. An unread reason is a text of its event, so it has an empty hash here.</summary>
-    public ImmutableArray<RemovedNetwork> RemovalsForTasks() =>
+    public ImmutableArray<RemovedNetwork> NetworkRemovalsForTasks() =>
         [
             .. Removals.Select(removal => new RemovedNetwork(
                 removal.Network,
@@ -78,7 +78,7 @@ internal sealed partial record Activity
             return NetworkRefusals.Removed;
         }
 
-        return decision.UnlessRefused(
+        return decision.WithFallbackRefusal(
             after.IsOfMember ? CheckNetworkForMember(after, by, open) : CheckNetworkForCentre(after, by, open)
         );
     }

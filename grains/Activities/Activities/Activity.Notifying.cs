@@ -63,8 +63,8 @@ internal sealed partial record Activity
             return Decision.AlreadySo;
         }
 
-        var earlier = current.WithOneSideOfChange(change, change.Before);
-        var later = current.WithOneSideOfChange(change, change.After);
+        var earlier = current.WithFactsBeforeOrAfterChange(change, change.Before);
+        var later = current.WithFactsBeforeOrAfterChange(change, change.After);
         var before = ToPlacedActivity(earlier);
         List<ActivityEvent> events = [];
         if (
@@ -133,7 +133,7 @@ internal sealed partial record Activity
     }
 
     /// <summary>The follow-ups that still matter. A duplicate needs two registrations that both go on.</summary>
-    public ImmutableArray<ParticipantFollowUp> OpenFollowUps(
+    public ImmutableArray<ParticipantFollowUp> FilterOpenFollowUps(
         IEnumerable<ParticipantFollowUp> stored,
         DateTimeOffset now
     )
@@ -167,7 +167,7 @@ internal sealed partial record Activity
         };
 
     private PlacedActivity ToPlacedActivity(VenueLookup surroundings) =>
-        surroundings.Locate(ActivityViews.Of(id: default, this, reason: null, Caller.Public));
+        surroundings.ResolvePlace(ActivityViews.Of(id: default, this, reason: null, Caller.Public));
 
     private ActivityEvent[] MoveToVenue(OrganisationId house, string? place, DateTimeOffset now)
     {

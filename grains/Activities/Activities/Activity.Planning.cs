@@ -14,7 +14,7 @@ internal sealed partial record Activity
     /// <summary>
     /// The first rules of a proposal or an edit. They also refuse a repeated command, so they precede the decision.
     /// </summary>
-    public static Refusal? CheckReferences(ActivityReferenceLookups references) =>
+    public static Refusal? CheckPictureAndOfferingExist(ActivityReferenceLookups references) =>
         references switch
         {
             { IsPictureMissing: true } => ActivityRefusals.NoSuchPicture,
@@ -23,8 +23,8 @@ internal sealed partial record Activity
         };
 
     /// <summary>
-    /// Creates the activity. <see cref="CheckReferences"/> comes before, and <see cref="OrganiserCommandChecks"/>
-    /// after.
+    /// Creates the activity. <see cref="CheckPictureAndOfferingExist"/> comes before, and
+    /// <see cref="OrganiserCommandChecks"/> after.
     /// </summary>
     public Decision<ActivityEvent> Propose(Caller by, NewActivity activity, ActivityContext context, DateTimeOffset now)
     {
@@ -77,7 +77,7 @@ internal sealed partial record Activity
             seats,
             activity.Rules,
             now,
-            context.IsOfMember ? true : null
+            context.IsOwnerMemberOrganisation ? true : null
         );
         Decision<ActivityEvent> decision = proposed;
         if (!activity.Organisers.IsEmpty)
@@ -86,11 +86,11 @@ internal sealed partial record Activity
         }
 
         decision = decision
-            .UnlessRefused(CheckTextLimits(facts))
+            .WithFallbackRefusal(CheckTextLimits(facts))
             .Then(events => With(events).AdvancePhase(by, activity.Then, now))
-            .UnlessRefused(CheckVenueExists(context.IsVenueMissing))
+            .WithFallbackRefusal(CheckVenueExists(context.IsVenueMissing))
             .Then(events => InviteMembers(events, activity.InviteMembers, context));
-        return context.PictureAltTextChange.AddTo(decision, now);
+        return context.PictureAltTextChange.ValidateAndAddToDecision(decision, now);
     }
 
     private static Refusal? CheckVenueExists(bool isMissing) => isMissing ? ActivityRefusals.NoSuchHouse : null;
@@ -161,7 +161,7 @@ internal sealed partial record Activity
         }
 
         var answer = agrees ? AcceptCoOrganising(by, organisation) : DeclineOrWithdraw(by, organisation);
-        return OrganiserList.ToMemberAnswer(answer, organisation, now).Then(AsPartnerOrHost);
+        return OrganiserList.ConvertToMemberAnswerEvent(answer, organisation, now).Then(AsPartnerOrHost);
 
         Decision<ActivityEvent> AsPartnerOrHost(ImmutableArray<ActivityEvent> events)
         {
@@ -311,11 +311,15 @@ internal sealed partial record Activity
             (not ActivityStep.None, ActivityPhase.Proposed) => Confirm(by, basedOn: null, now)
                 .Then(events => With(events).AdvancePhase(by, step, now)),
             (ActivityStep.Open, _) => OpenRegistration(by, basedOn: null, now),
-            (ActivityStep.Publish, _) when OpensWhenPublished(now) => OpenRegistration(by, basedOn: null, now),
+            (ActivityStep.Publish, _) when ShouldOpenRegistrationOnPublish(now) => OpenRegistration(
+                by,
+                basedOn: null,
+                now
+            ),
             _ => Decision.AlreadySo,
         };
 
-    private bool OpensWhenPublished(DateTimeOffset now)
+    private bool ShouldOpenRegistrationOnPublish(DateTimeOffset now)
     {
         var isSignUpHere = Facts!.Profile is { Access: null or OfferingAccess.SignUp, SignUpUrl: null };
         return isSignUpHere && Times.Starts is not null && Schedule.NextDayStart(now) is not null;

@@ -12,8 +12,8 @@ internal sealed partial record Activity
             : Decision.AlreadySo;
 
     /// <summary>Repeats that a centre or a member left, or declined.</summary>
-    public Decision<ActivityEvent> RepeatLeaving(OrganisationId organiser, DateTimeOffset now) =>
-        OrganiserList.ToMemberAnswer(DeclineOrWithdraw(Caller.System, organiser), organiser, now);
+    public Decision<ActivityEvent> RepeatOrganiserWithdrawal(OrganisationId organiser, DateTimeOffset now) =>
+        OrganiserList.ConvertToMemberAnswerEvent(DeclineOrWithdraw(Caller.System, organiser), organiser, now);
 
     /// <summary>
     /// Drops a day of a course. Participants were notified the first time, so they are asked nothing.
@@ -41,7 +41,9 @@ internal sealed partial record Activity
 
         var given = SeatAllocation.Unchanged(Seats);
         foreach (
-            var who in Seats.ExpiredBy(resumed).Where(it => !renewed.Contains((it.Id, it.OfferUntil ?? it.ChooseUntil)))
+            var who in Seats
+                .OffersAndChoicesExpiredBy(resumed)
+                .Where(it => !renewed.Contains((it.Id, it.OfferUntil ?? it.ChooseUntil)))
         )
         {
             given = given.WithChangedRegistration(
@@ -62,7 +64,9 @@ internal sealed partial record Activity
     /// <summary>Begins the offers again that run out before their e-mail has left.</summary>
     public Decision<ActivityEvent> RestartUnsentOffers(IReadOnlyCollection<RegistrationId> unsent, DateTimeOffset now)
     {
-        var expiring = Seats.ExpiredBy(now).Where(it => it.OfferUntil is null || !unsent.Contains(it.Id));
+        var expiring = Seats
+            .OffersAndChoicesExpiredBy(now)
+            .Where(it => it.OfferUntil is null || !unsent.Contains(it.Id));
         return RestartAnswerDeadlines(now, [.. expiring.Select(it => (it.Id, it.OfferUntil ?? it.ChooseUntil))], now);
     }
 

@@ -16,7 +16,7 @@ internal sealed partial record Activity
         {
             IsGoingAhead ? Seats.NextEnd : null,
             Halt == ActivityHaltState.None && Phase < ActivityPhase.Held ? SharesUntil : null,
-            RegistrantsErasedAt,
+            RegistrantsErasureDueAt,
             IsForgotten ? null : Seats.NextForgotten,
             HasRepeatsToConvert && Phase < ActivityPhase.Held ? Created : null,
         }.Min();
@@ -26,7 +26,7 @@ internal sealed partial record Activity
     /// date, the period counts from the postponement if that is later than the end.
     /// </summary>
     [JsonIgnore]
-    public DateTimeOffset? RegistrantsErasedAt =>
+    public DateTimeOffset? RegistrantsErasureDueAt =>
         IsForgotten || Seats.All.IsEmpty || Times.Ends is not { } ends
             ? null
             : (Halt == ActivityHaltState.Postponed && Changed > ends ? Changed : ends).AddDays(Rules.RetentionDays);
@@ -41,8 +41,8 @@ internal sealed partial record Activity
             return null;
         }
 
-        var forEverybody = RegistrantsErasedAt;
-        return who.ErasedAt is { } own && (forEverybody is null || own <= forEverybody) ? own : forEverybody;
+        var forEverybody = RegistrantsErasureDueAt;
+        return who.ErasureDueAt is { } own && (forEverybody is null || own <= forEverybody) ? own : forEverybody;
     }
 
     /// <summary>
@@ -362,12 +362,12 @@ internal sealed partial record Activity
             Add(activity.ExpireOffersAndChoices(now));
         }
 
-        if (RegistrantsErasedAt <= now)
+        if (RegistrantsErasureDueAt <= now)
         {
             Add(
                 Halt == ActivityHaltState.None
                     ? []
-                    : ToChangeEvents(activity.Seats, CancelAllAsErased(SeatAllocation.Unchanged(activity.Seats)))
+                    : ToChangeEvents(activity.Seats, CancelRemainingAsErased(SeatAllocation.Unchanged(activity.Seats)))
             );
             Add([new RegistrantsForgotten()]);
         }
@@ -417,7 +417,7 @@ internal sealed partial record Activity
         who.IsNeitherCancelledNorAttended
         || (who.State == RegistrationState.Attended && !DaysIfMultiDay.IsEmpty && !HasTakenPlace(now));
 
-    private SeatAllocation WithOffersUntilNextDay(SeatAllocation allocation, DateTimeOffset now)
+    private SeatAllocation CapOffersAtNextDayStart(SeatAllocation allocation, DateTimeOffset now)
     {
         var next = Schedule.NextDayStart(now);
         var late = allocation.ResultingSeats.All.Values.Where(it =>
@@ -456,7 +456,7 @@ internal sealed partial record Activity
         var allocation = SeatAllocation.Unchanged(Seats);
         foreach (
             var who in Seats
-                .ExpiredBy(now)
+                .OffersAndChoicesExpiredBy(now)
                 .Select(it => allocation.ResultingSeats.FindRegistration(it.Id)!)
                 .Where(it => it.IsNeitherCancelledNorAttended)
         )
@@ -481,7 +481,7 @@ internal sealed partial record Activity
     /// <summary>
     /// Cancels the registrations whose registrant is no longer known, because they can neither attend nor be notified.
     /// </summary>
-    private static SeatAllocation CancelAllAsErased(SeatAllocation allocation) =>
+    private static SeatAllocation CancelRemainingAsErased(SeatAllocation allocation) =>
         allocation
             .ResultingSeats.All.Values.Where(it => it.IsNeitherCancelledNorAttended)
             .Aggregate(allocation, (current, who) => current.WithChangedRegistration(CancelAsErased(who)));

@@ -45,7 +45,7 @@ internal sealed partial record Activity
             return refused;
         }
 
-        change = WithKeptFormat(change);
+        change = ResolveKeptFormat(change);
         var profile = Facts!.Profile with
         {
             Place = change.Place is "" ? null : change.Place ?? Facts.Profile.Place,
@@ -65,7 +65,7 @@ internal sealed partial record Activity
                 : edited.Then(events => With(events).ChangeShapeWithReason(by, change, reasonHash, hasOtherPlace, now));
         return reshaped
             .Then(_ => ConfirmScheduleAfterRestore(HasTimeAndPlace(change), now))
-            .UnlessRefused(CheckVenueExists(isHouseMissing));
+            .WithFallbackRefusal(CheckVenueExists(isHouseMissing));
     }
 
     /// <summary>An edit together with the format, state and schedule: all of it is recorded, or nothing.</summary>
@@ -85,7 +85,7 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        shape = WithKeptFormat(shape);
+        shape = ResolveKeptFormat(shape);
         if (shape.Location is not null)
         {
             // Staff have said which centre is the venue, so that is not inferred from the address.
@@ -109,7 +109,7 @@ internal sealed partial record Activity
             return ActivityRefusals.InvalidShares;
         }
 
-        var needsComingDay = Phase == ActivityPhase.Open && shape.To != FormatOrHalt;
+        var needsComingDay = Phase == ActivityPhase.Open && shape.To != CurrentShape;
         var schedule = ScheduleAfterChange(shape, change.Time is null ? change.Programme : null, needsComingDay, now);
         var hasOtherDays =
             schedule.Value is { } facts
@@ -119,7 +119,7 @@ internal sealed partial record Activity
         var setsTimes = shape is not { Starts: null, Ends: null, Days.IsEmpty: true, AddedDay: null };
         var programmeMovesTimes = change.Programme is not null && schedule.Value?.Times != Times;
         var reshapes =
-            shape.To != FormatOrHalt || setsTimes || programmeMovesTimes || TakesSeatsAway() || isExplainedMove;
+            shape.To != CurrentShape || setsTimes || programmeMovesTimes || TakesSeatsAway() || isExplainedMove;
         if (!reshapes)
         {
             var edited = ChangeFactsSeatsAndRules(by, basedOn, change, context, now).Then(FollowAccess);
@@ -129,7 +129,7 @@ internal sealed partial record Activity
 
         shape = shape with { Physical = change.Pools?.Physical, Digital = change.Pools?.Digital };
         return DecideReshapeEvents(by, shape, schedule, reasonHash, hasOtherPlace, now, seats?.SharesUntil)
-            .Then(events => With(events).ChangeAfterShape(by, change, context, now))
+            .Then(events => With(events).ApplyRemainingEditAfterReshape(by, change, context, now))
             .Then(events => With(events).ConfirmScheduleAfterRestore(HasTimeAndPlace(shape), now))
             .Then(events =>
                 change.RemovesReason ? With(events).CorrectReshapeReason(reasonHash, now) : Decision.AlreadySo
@@ -145,8 +145,8 @@ internal sealed partial record Activity
         }
     }
 
-    private ShapeChange WithKeptFormat(ShapeChange change) =>
-        change.KeepsFormat ? change with { To = FormatOrHalt } : change;
+    private ShapeChange ResolveKeptFormat(ShapeChange change) =>
+        change.KeepsFormat ? change with { To = CurrentShape } : change;
 
     private Refusal? CheckShapeInput(ShapeChange change)
     {
@@ -172,7 +172,7 @@ internal sealed partial record Activity
         return Phase == ActivityPhase.Open && !isNeeded ? new RegistrationClosed(now) : Decision.AlreadySo;
     }
 
-    private Decision<ActivityEvent> ChangeAfterShape(
+    private Decision<ActivityEvent> ApplyRemainingEditAfterReshape(
         Caller by,
         ActivityChange change,
         ActivityContext context,
@@ -321,14 +321,13 @@ internal sealed partial record Activity
         return SeatEventsAfterReshape(With(reshaped), seats!, moved, now).Prepend(reshaped).ToImmutableArray();
     }
 
-    private Activity WithOrganisersTold(ImmutableArray<OrganisationId> told, TaskEventKind kind, OrganisationId? by) =>
-        this with
-        {
-            Unaware = [.. Unaware.Union(told)],
-            Notices = Notices.With(told, kind, by),
-        };
+    private Activity WithOrganisersNotified(
+        ImmutableArray<OrganisationId> told,
+        TaskEventKind kind,
+        OrganisationId? by
+    ) => this with { Unaware = [.. Unaware.Union(told)], Notices = Notices.WithNotice(told, kind, by) };
 
-    private Activity WithOrganisersTold(OrganisersTold told)
+    private Activity WithOrganisersNotified(OrganisersTold told)
     {
         var kind = told switch
         {
@@ -336,10 +335,10 @@ internal sealed partial record Activity
             { By: null } => TaskEventKind.Changed,
             _ => TaskEventKind.Declined,
         };
-        return WithOrganisersTold(told.Organisers, kind, told.By);
+        return WithOrganisersNotified(told.Organisers, kind, told.By);
     }
 
-    private Activity WithOrganisersTold(ActivityReshaped reshaped)
+    private Activity WithOrganisersNotified(ActivityReshaped reshaped)
     {
         if (reshaped.Told is not { } told)
         {
@@ -349,18 +348,18 @@ internal sealed partial record Activity
         var declines = Notices.WithOnlyDeclines();
         var before = this with { Unaware = [.. declines.Recipients().Distinct()], Notices = declines };
         var kind = reshaped.To == ActivityShape.Cancelled ? TaskEventKind.Cancelled : TaskEventKind.Changed;
-        return before.WithOrganisersTold(told, kind, reshaped.By);
+        return before.WithOrganisersNotified(told, kind, reshaped.By);
     }
 
     private Activity WithChangesSeenBy(OrganisationId organiser) =>
         this with
         {
             Unaware = Unaware.Remove(organiser),
-            Notices = Notices.WithoutThoseTo(organiser),
+            Notices = Notices.WithoutNoticesTo(organiser),
         };
 
-    /// <summary>A no that was taken back before the owner saw it needs no notice.</summary>
-    private Activity WithoutDeclineOf(OrganisationId organisation)
+    /// <summary>A decline that was taken back before the owner saw it needs no notice.</summary>
+    private Activity WithoutDeclineNoticeFrom(OrganisationId organisation)
     {
         var rest = Notices.WithoutDeclineOf(organisation);
         var wasOnlyNotice = rest.UnseenBy(Owner).IsEmpty && !Notices.UnseenBy(Owner).IsEmpty;
@@ -390,7 +389,7 @@ internal sealed partial record Activity
         // An activity that was not postponed in time has kept its seats for the attendance counts. They are released
         // once it is resumed.
         var known = reshaped.IsForgotten
-            ? CancelAllAsErased(SeatAllocation.Unchanged(reshaped.Seats))
+            ? CancelRemainingAsErased(SeatAllocation.Unchanged(reshaped.Seats))
             : SeatAllocation.Unchanged(reshaped.Seats);
         var asksAgain = Unanswered == Unanswered.Keep && reshaped.Unanswered == Unanswered.Release;
         var isHalted = reshaped.Halt != ActivityHaltState.None;
@@ -482,13 +481,15 @@ internal sealed partial record Activity
             .ChangedRegistrations[allocation.ChangedRegistrations.Length..]
             .Aggregate(displaced, (current, who) => current.WithChangedRegistration(who with { ChooseUntil = until }));
         var reminded =
-            moved || asksAgain ? AskToChoose(asked, until, it => moved || it.ChooseUntil is not null) : asked;
-        reminded = WithOffersUntilNextDay(reminded, now);
+            moved || asksAgain
+                ? AskToChooseAttendanceMode(asked, until, it => moved || it.ChooseUntil is not null)
+                : asked;
+        reminded = CapOffersAtNextDayStart(reminded, now);
         return IsAllocatingSeats(now) ? allocator.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
     }
 
     /// <summary>Asks the matching registrants to choose until the given time.</summary>
-    private static SeatAllocation AskToChoose(
+    private static SeatAllocation AskToChooseAttendanceMode(
         SeatAllocation allocation,
         DateTimeOffset until,
         Func<Registration, bool> isIncluded

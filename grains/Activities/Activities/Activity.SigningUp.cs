@@ -34,7 +34,7 @@ internal sealed partial record Activity
             SeatCause.Free
         );
         var refusal = CheckVisible(by)
-            ?? CheckWhoRegisters(by, registration)
+            ?? CheckCallerMayRegisterPerson(by, registration)
             ?? CheckNotRegistered(earlier, now)
             ?? CheckSignUpIsOpen(by, now)
             ?? CheckModeIsKnown(registration)
@@ -64,7 +64,7 @@ internal sealed partial record Activity
     private static Refusal? CheckRegistrantTextLimits(RegistrantDetails? details) =>
         details is null ? null : RegistrantDetailsFields.All.Check(details);
 
-    private Refusal? CheckWhoRegisters(Caller by, NewRegistration registration)
+    private Refusal? CheckCallerMayRegisterPerson(Caller by, NewRegistration registration)
     {
         var isForCaller = registration.Person is null;
         if (isForCaller)
@@ -89,7 +89,7 @@ internal sealed partial record Activity
     {
         if (EditsForOrganiser(by))
         {
-            return CheckListIsOpen(now);
+            return CheckOrganiserCanAddParticipants(now);
         }
 
         var mustSignUpElsewhere = Facts!.Profile.SignUpUrl is not null && !IsCoOrganiser(by);
@@ -97,7 +97,7 @@ internal sealed partial record Activity
     }
 
     /// <summary>Organisers can add people who call or come, whether or not the public can sign up.</summary>
-    private Refusal? CheckListIsOpen(DateTimeOffset now)
+    private Refusal? CheckOrganiserCanAddParticipants(DateTimeOffset now)
     {
         if (!IsPublic || Halt != ActivityHaltState.None)
         {

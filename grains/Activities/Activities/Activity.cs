@@ -264,7 +264,7 @@ internal sealed partial record Activity
         };
 
     /// <summary>Records that an organiser sees a seat link, each time.</summary>
-    public Decision<ActivityEvent> ShowPrivateLink(Caller by, RegistrationId id) =>
+    public Decision<ActivityEvent> RecordSeatLinkShown(Caller by, RegistrationId id) =>
         CheckIsOrganiser(by) is { } refusal ? refusal : new PrivateLinkShown(id);
 
     public Activity With(ActivityEvent change) =>
@@ -312,18 +312,18 @@ internal sealed partial record Activity
                 Revision = Revision + 1,
             },
             MemberAnswered { Consent: ConsentState.Accepted } answered => ApplyEvent(answered)
-                .WithoutDeclineOf(answered.Member),
+                .WithoutDeclineNoticeFrom(answered.Member),
             MemberAnswered answered => ApplyEvent(answered),
             OrganisationsNamed named => this with
             {
                 Mentions = Mentions.WithNotified(named.Organisations, named.Change),
             },
-            OrganisersTold told => WithOrganisersTold(told),
+            OrganisersTold told => WithOrganisersNotified(told),
             MentionAnswered answered => ApplyEvent(answered),
             ActivityNetworkRemoved removed => ApplyEvent(removed),
             RemovalSeen => this with { HasUnreadRemoval = false },
             OrganiserAccepted accepted => WithOrganiserAnswer(accepted.Centre, ConsentState.Accepted)
-                .WithoutDeclineOf(accepted.Centre),
+                .WithoutDeclineNoticeFrom(accepted.Centre),
             OrganiserDeclined declined => WithOrganiserAnswer(declined.Centre, ConsentState.Declined),
             OrganiserWithdrew withdrew => WithOrganiserAnswer(withdrew.Centre, ConsentState.Withdrawn),
             DatesOffered offered => this with { Dates = ApplyEvent(offered), Revision = Revision + 1 },
@@ -368,7 +368,7 @@ internal sealed partial record Activity
             ScheduleConfirmed confirmed => WithNextRevision(confirmed.At, Doubts with { IsScheduleLost = false }),
             ActivityReported reported => WithNextRevision(reported.At) with { Phase = ActivityPhase.Reported },
             ActivityReshaped reshaped => (
-                WithOrganisersTold(reshaped).WithNextRevision(reshaped.At) with
+                WithOrganisersNotified(reshaped).WithNextRevision(reshaped.At) with
                 {
                     Halt = reshaped.To switch
                     {
@@ -420,7 +420,10 @@ internal sealed partial record Activity
             },
             SharesReleased => this with
             {
-                Seats = Seats.WithPoolPlans(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital)),
+                Seats = Seats.WithPoolPlans(
+                    PoolPlanWithoutShares(Seats.Physical),
+                    PoolPlanWithoutShares(Seats.Digital)
+                ),
                 SharesUntil = null,
                 Revision = Revision + 1,
             },
@@ -450,7 +453,7 @@ internal sealed partial record Activity
                 ),
             },
             SeatsChanged changed => this with { Seats = changed.Changes.Aggregate(Seats, ApplyEvent) },
-            ScheduleChanged changed => WithOrganisersTold(changed.Told, TaskEventKind.Changed, changed.By) with
+            ScheduleChanged changed => WithOrganisersNotified(changed.Told, TaskEventKind.Changed, changed.By) with
             {
                 Revision = changed.Revision,
                 Sequence = changed.Sequence,
@@ -517,7 +520,8 @@ internal sealed partial record Activity
         );
     }
 
-    private static PoolPlan? WithoutShares(SeatPool? pool) => pool is null ? null : pool.Plan with { Shares = [] };
+    private static PoolPlan? PoolPlanWithoutShares(SeatPool? pool) =>
+        pool is null ? null : pool.Plan with { Shares = [] };
 
     private bool ChangesTimeOrPlace(ActivityFacts facts) =>
         facts.Times != Times || facts.Profile.Place != Facts!.Profile.Place;

@@ -81,7 +81,7 @@ internal static partial class ActivityAnnouncement
         ];
         return new(
             profile.Language,
-            WrittenText.TruncateTitle(heading),
+            StoredTextFactory.TruncateTitle(heading),
             $"{string.Join("\n\n", paragraphs.Where(it => !string.IsNullOrEmpty(it)))}\n"
         );
     }

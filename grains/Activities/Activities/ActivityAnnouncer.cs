@@ -42,7 +42,7 @@ internal sealed class ActivityAnnouncer(
         var reason = new AnnouncementWords(text.Language).IsUnlisted;
         foreach (var earlier in ActivityAnnouncement.IdsFor(id, activity).SkipLast(1))
         {
-            await SendToUpdate(
+            await SendAnnouncementToUpdate(
                 id,
                 earlier,
                 $"{version}",
@@ -57,12 +57,21 @@ internal sealed class ActivityAnnouncer(
 
         if (activity.IsListed)
         {
-            await SendToUpdate(id, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), $"{version}", wanted);
+            await SendAnnouncementToUpdate(
+                id,
+                ActivityAnnouncement.IdFor(id, activity.TimesUnlisted),
+                $"{version}",
+                wanted
+            );
         }
     }
 
     /// <summary>Renews only the text. An edit stays, unless changed days mean that people have to ring first.</summary>
-    public async Task RefreshText(ActivityId id, IJournal<Activity, ActivityEvent> journal, bool haveDaysChanged)
+    public async Task RefreshAnnouncementText(
+        ActivityId id,
+        IJournal<Activity, ActivityEvent> journal,
+        bool haveDaysChanged
+    )
     {
         var activity = journal.LastCommit.State;
         if (!activity.IsAnnounced || !activity.IsListed)
@@ -77,7 +86,12 @@ internal sealed class ActivityAnnouncer(
         };
 
         // Names change without a new version of the activity, and a repetition changes nothing.
-        await SendToUpdate(id, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), $"{Guid.NewGuid():N}", wanted);
+        await SendAnnouncementToUpdate(
+            id,
+            ActivityAnnouncement.IdFor(id, activity.TimesUnlisted),
+            $"{Guid.NewGuid():N}",
+            wanted
+        );
     }
 
     private static async Task<SourceLabels> LoadDroppedLabels(IJournal<Activity, ActivityEvent> journal)
@@ -91,7 +105,7 @@ internal sealed class ActivityAnnouncer(
         return labels.Except(AnnounceActivityMessage.LabelsOf(journal.LastCommit.State));
     }
 
-    private Task SendToUpdate(ActivityId id, UpdateId update, string occasion, Announcement wanted)
+    private Task SendAnnouncementToUpdate(ActivityId id, UpdateId update, string occasion, Announcement wanted)
     {
         var command = AnnouncementLog.CommandForSource(id.Value, $"{occasion}:{update}");
         return grains.Update(update).Follow(command, wanted, CancellationToken.None);
@@ -133,7 +147,7 @@ internal sealed class ActivityAnnouncer(
     private async Task<DateOnly[]> DaysInDoubt(ActivityId id, Activity activity)
     {
         var sources = await agenda.CurrentDirectory(CancellationToken.None);
-        var placed = sources.Locate(ActivityViews.Of(id, activity, reason: null, Caller.Public));
+        var placed = sources.ResolvePlace(ActivityViews.Of(id, activity, reason: null, Caller.Public));
         return [.. ActivityOccurrences.DaysInDoubt(placed, clock.Now()).Select(it => it.Day)];
     }
 

@@ -19,7 +19,7 @@ internal sealed record ActivityContext(
         new(OrganisersThatAreNotCentres: [], UnknownPartnersAndSpeakers: [], NamedNetworkExists: true);
 
     /// <summary>True if the owner of a new activity is a member organisation.</summary>
-    public bool IsOfMember { get; init; }
+    public bool IsOwnerMemberOrganisation { get; init; }
 
     /// <summary>The member organisations among those that the command names.</summary>
     public ImmutableArray<OrganisationId> NamedMemberOrganisations { get; init; } = [];

@@ -22,7 +22,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
 
     public Activity InitialState => Activity.None;
 
-    public ImmutableArray<string> Tables { get; } =
+    public ImmutableArray<string> ReadModelTableNames { get; } =
     [
         "activity_row",
         "activity_label",
@@ -46,7 +46,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     /// events are replayed.
     /// </summary>
     public EventTexts TextLocations { get; } =
-        EventTexts.AtPaths([
+        EventTexts.FromJsonPaths([
             .. NewActivityFields.All.ErasablePaths("facts"),
             .. ShownSessionFields.All.ErasablePaths("facts.programme"),
             .. ShownSessionFields.All.ErasablePaths("programme"),
@@ -66,12 +66,12 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ActivityProposed proposed => $"proposed the activity {id} for {proposed.Owner}",
             ActivityChanged => $"changed the details of the activity {id}",
             OrganisersInvited invited =>
-                $"invited {Actor.JoinWithAnd(invited.Centres)} to co-organise the activity {id}",
+                $"invited {AuditActorText.JoinWithAnd(invited.Centres)} to co-organise the activity {id}",
             OrganiserAccepted accepted => $"accepted for {accepted.Centre} to co-organise the activity {id}",
             OrganiserDeclined declined => $"declined for {declined.Centre} to co-organise the activity {id}",
             OrganiserWithdrew withdrew => $"withdrew {withdrew.Centre} as organiser of the activity {id}",
             MembersInvited invited =>
-                $"invited {Actor.JoinWithAnd(invited.Members)} to co-organise the activity {id} as partners",
+                $"invited {AuditActorText.JoinWithAnd(invited.Members)} to co-organise the activity {id} as partners",
             MemberAnswered { Consent: ConsentState.Accepted } answered => AuditSentence(
                 id,
                 new OrganiserAccepted(answered.Member)
@@ -83,11 +83,12 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             MemberAnswered answered => $"withdrew {answered.Member} as partner of the activity {id}",
             ActivityNetworkRemoved removed => $"removed the activity {id} from the network {removed.Network}",
             RemovalSeen => $"read why the activity {id} was removed from its network",
-            OrganisersTold told => $"told {Actor.JoinWithAnd(told.Organisers)} of a change to the activity {id}",
+            OrganisersTold told =>
+                $"told {AuditActorText.JoinWithAnd(told.Organisers)} of a change to the activity {id}",
             OrganisationsNamed { Change: not null } named =>
-                $"told {Actor.JoinWithAnd(named.Organisations)} of a change to the activity {id} in its house",
+                $"told {AuditActorText.JoinWithAnd(named.Organisations)} of a change to the activity {id} in its house",
             OrganisationsNamed named =>
-                $"named {Actor.JoinWithAnd(named.Organisations)} as partner or host of the activity {id}",
+                $"named {AuditActorText.JoinWithAnd(named.Organisations)} as partner or host of the activity {id}",
             MentionAnswered { Agrees: true } answered =>
                 $"agreed for {answered.Organisation} to be named by the activity {id}",
             MentionAnswered answered => $"declined for {answered.Organisation} to be named by the activity {id}",
@@ -187,7 +188,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             .. ActivityRows.NoticeStatements(happened),
             .. AttendanceRows.StatementsFor(happened),
             .. happened
-                .After.RemovalsForTasks()
+                .After.NetworkRemovalsForTasks()
                 .OwnerTaskRows($"activity/a:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
             .. FollowUpRows.Of(happened),
             .. ActivityNotices.StatementsFor(happened),
@@ -198,7 +199,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
                 PictureAndAudienceOf(happened.Before),
                 PictureAndAudienceOf(happened.After)
             ),
-            .. SearchDocument.RowsForChange(
+            .. SearchDocument.IndexStatementsForChange(
                 $"activity/a:{happened.Id}",
                 happened.Id,
                 SearchDocumentOf(happened.Before),
@@ -212,7 +213,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         ];
 
     /// <summary>Sign-ups come by the thousand, and must not depend on other gateways.</summary>
-    public bool WaitsForGateways(Caller by, ImmutableArray<ActivityEvent> changes)
+    public bool ShouldWaitForGatewayCaches(Caller by, ImmutableArray<ActivityEvent> changes)
     {
         var changesSeatsOnly = !changes.IsEmpty && changes.All(it => it is Registered or SeatsChanged);
         return by.Role != Role.None && !changesSeatsOnly;
@@ -260,7 +261,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         {
             return
             [
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     "activity.changed",
                     "activity",
                     applied.Id,
@@ -293,7 +294,16 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         };
         return type is null || !applied.After.IsListed
             ? []
-            : [PublicChanges.InsertPublic(type, "activity", applied.Id, applied.After.Revision, applied.At)];
+            :
+            [
+                PublicChanges.InsertPublicChangeStatement(
+                    type,
+                    "activity",
+                    applied.Id,
+                    applied.After.Revision,
+                    applied.At
+                ),
+            ];
     }
 
     private static (PictureId?, PictureAudience) PictureAndAudienceOf(Activity activity) =>

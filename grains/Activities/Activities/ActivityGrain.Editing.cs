@@ -13,7 +13,7 @@ internal sealed partial class ActivityGrain
         ActivityChange change,
         CancellationToken cancellation
     ) =>
-        RecordEdit(
+        LookUpAndRecordEdit(
             command,
             change,
             (it, edit, context, _) => it.Edit(command.By, basedOn, edit, context, Clock.Now()),
@@ -35,13 +35,13 @@ internal sealed partial class ActivityGrain
             return refusal!;
         }
 
-        var reason = WrittenText.FromBody(written.Text.Trim());
+        var reason = StoredTextFactory.FromBody(written.Text.Trim());
         shape = shape with { Reason = reason.Body };
 
         // An empty reason is not stored, so it reads as none.
         var extras = reason.Body.Length == 0 ? AppendExtras.None : AppendExtras.None with { Texts = [reason] };
         ImmutableArray<ActivityEvent> recorded = [];
-        var saved = await RecordEdit(command, change, Decide, extras, cancellation);
+        var saved = await LookUpAndRecordEdit(command, change, Decide, extras, cancellation);
         return await saved.Then(async it => it with { Told = await AffectedParticipants(recorded, cancellation) });
 
         Decision<ActivityEvent> Decide(
@@ -66,7 +66,7 @@ internal sealed partial class ActivityGrain
     }
 
     /// <summary>Looks up what an edit names, and records it with its invitations, picture and erasure.</summary>
-    private async Task<Outcome<ActivityView>> RecordEdit(
+    private async Task<Outcome<ActivityView>> LookUpAndRecordEdit(
         Command command,
         ActivityChange change,
         Func<Activity, ActivityChange, ActivityContext, OrganiserCommandChecks, Decision<ActivityEvent>> decide,
@@ -77,7 +77,7 @@ internal sealed partial class ActivityGrain
         var picture = change.Fields?.Picture ?? change.Profile?.Picture;
         var offering = change.Fields?.Offering ?? change.Profile?.Offering;
         var references = await LookUpPictureAndOffering(command.By, picture, offering, cancellation);
-        if (Activity.CheckReferences(references) is { } refusal)
+        if (Activity.CheckPictureAndOfferingExist(references) is { } refusal)
         {
             return refusal;
         }
@@ -96,12 +96,12 @@ internal sealed partial class ActivityGrain
         var (context, checks) = await LoadEditContext(command.By, change, stored, cancellation);
         var outcome = change.ErasesEarlier
             ? await EraseEarlierTexts(command, checks, Decide, ErasedTexts.AfterCorrection, cancellation, extras.Texts)
-            : await DispatchAndView(
+            : await DispatchOutboxAndBuildView(
                 await RecordWithCommandChecks(command, checks, Decide, extras, cancellation),
                 command.By,
                 cancellation
             );
-        await context.PictureAltTextChange.AnnounceIfSaved(outcome.Succeeded);
+        await context.PictureAltTextChange.InvalidateCachesIfSaved(outcome.Succeeded);
         return outcome;
 
         Decision<ActivityEvent> Decide(Activity activity) => decide(activity, change, context, checks);
@@ -123,7 +123,7 @@ internal sealed partial class ActivityGrain
             OrganisersThatAreNotCentres = context.OrganisersThatAreNotCentres.RemoveAll(it =>
                 it == owner && members.Contains(it)
             ),
-            IsOfMember = members.Contains(owner),
+            IsOwnerMemberOrganisation = members.Contains(owner),
             NamedMemberOrganisations = members,
             PictureAltTextChange = await AltTextChange.Prepare(
                 GrainFactory,
@@ -135,7 +135,7 @@ internal sealed partial class ActivityGrain
             IsVenueMissing = await IsVenueMissing(profile.Location, cancellation),
         };
         var partners = profile.Partners.Select(it => it.Id);
-        var checks = await LoadChecks(by, [owner, .. activity.Organisers, .. partners], cancellation);
+        var checks = await LoadOrganiserCommandChecks(by, [owner, .. activity.Organisers, .. partners], cancellation);
         return (context, checks with { NetworksCallerMayName = openNetworks });
     }
 
@@ -149,7 +149,7 @@ internal sealed partial class ActivityGrain
         var profile = change.ProfileFrom(stored);
         var context = await LoadContext(profile, change.Organisers ?? [], change.Programme ?? [], cancellation);
         var partners = (profile?.Partners ?? []).Select(it => it.Id);
-        var checks = await LoadChecks(by, [.. change.Organisers ?? [], .. partners], cancellation);
+        var checks = await LoadOrganiserCommandChecks(by, [.. change.Organisers ?? [], .. partners], cancellation);
         var picture = (profile ?? stored)?.Picture;
         context = context with
         {

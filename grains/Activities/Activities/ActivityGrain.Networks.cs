@@ -27,7 +27,7 @@ internal sealed partial class ActivityGrain
         var outcome = await Record(
             command,
             it => it.AcknowledgeNetworkRemoval(command.By, network, hashes),
-            ErasedTexts.ExtrasForErasure(Journal.Stream, hashes),
+            ErasedTexts.ErasureAppendExtras(Journal.Stream, hashes),
             cancellation
         );
         return outcome.Refusal;

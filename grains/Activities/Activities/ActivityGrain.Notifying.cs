@@ -13,7 +13,10 @@ internal sealed partial class ActivityGrain
     )
     {
         DeactivateSoonIfUnknown();
-        var checks = await LoadChecks(by, [], cancellation) with { IsPlaceCorrection = change.IsPlaceCorrection };
+        var checks = await LoadOrganiserCommandChecks(by, [], cancellation) with
+        {
+            IsPlaceCorrection = change.IsPlaceCorrection,
+        };
         var activity = Committed;
         var context = ActivityContext.Empty with { Venues = checks.Venues };
         var edit = shape is null
@@ -89,5 +92,5 @@ internal sealed partial class ActivityGrain
     }
 
     /// <summary>If this call is lost, the mailer's next round sends it.</summary>
-    private void SendMailSoon() => GrainFactory.Mailer.LookNow(CancellationToken.None).Ignore();
+    private void WakeMailer() => GrainFactory.Mailer.LookNow(CancellationToken.None).Ignore();
 }

@@ -181,7 +181,7 @@ internal sealed partial class ActivityGrain
         GetOrCreateParticipants().CheckIn.FindCurrentLink(by, cancellation);
 
     public Task<Outcome<DoorView>> Door(string code, CancellationToken cancellation) =>
-        GetOrCreateParticipants().CheckIn.OpenCheckInList(code, cancellation);
+        GetOrCreateParticipants().CheckIn.GetCheckInViewByCode(code, cancellation);
 
     public Task<Refusal?> TickOff(
         Command command,
@@ -201,17 +201,17 @@ internal sealed partial class ActivityGrain
     ) => GetOrCreateParticipants().Links.ReplaceLinks(command, id, cancellation);
 
     public Task<string?> PrivateLinkMadeBy(Command command, CancellationToken cancellation) =>
-        GetOrCreateParticipants().Links.FindCodeMadeBy(command, cancellation);
+        GetOrCreateParticipants().Links.FindLinkCodeCreatedByCommand(command, cancellation);
 
     public async Task ResendLink(string email, CancellationToken cancellation)
     {
         await GetOrCreateParticipants().Links.QueueMailWithLinks(email, cancellation);
-        SendMailSoon();
+        WakeMailer();
     }
 
     public async Task<Outcome<ActivityStanding>> Standing(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
         if (Committed.CheckVisible(by) is { } hidden)
         {
@@ -227,7 +227,7 @@ internal sealed partial class ActivityGrain
         RegistrationId id,
         Func<Activity, Decision<ActivityEvent>> decide,
         CancellationToken cancellation
-    ) => (await Record(command, decide, cancellation)).Select(it => it.View(id));
+    ) => (await Record(command, decide, cancellation)).Select(it => it.ToView(id));
 
     /// <summary>Also lets the grain of an invented id go, because many of these calls record nothing.</summary>
     private ParticipantComponents GetOrCreateParticipants()

@@ -47,7 +47,7 @@ internal sealed partial class ActivityGrain
 
             // Other changes of a seat send their own notice.
             var asked = changes.Where(it => it.State != RegistrationState.Offered || it.Cause == SeatCause.Reshaped);
-            var mail = ParticipantMail.QueueForParticipants(
+            var mail = ParticipantMail.QueueForParticipantsStatements(
                 asked.Select(it => it.Registration),
                 ParticipantMail.Reshaped,
                 Clock.Now()
@@ -58,7 +58,7 @@ internal sealed partial class ActivityGrain
 
     private async Task RenewUnsentOffers(DateTimeOffset now, CancellationToken cancellation)
     {
-        var offers = Committed.Seats.ExpiredBy(now).Where(it => it.State == RegistrationState.Offered);
+        var offers = Committed.Seats.OffersAndChoicesExpiredBy(now).Where(it => it.State == RegistrationState.Offered);
         if (!offers.Any())
         {
             return;

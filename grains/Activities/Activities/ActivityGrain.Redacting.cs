@@ -8,7 +8,7 @@ internal sealed partial class ActivityGrain
     public async Task<Outcome<ActivityView>> Redact(Command command, string reason, CancellationToken cancellation) =>
         await EraseEarlierTexts(
             command,
-            await LoadChecks(command.By, [], cancellation),
+            await LoadOrganiserCommandChecks(command.By, [], cancellation),
             it => it.AuthoriseRedaction(command.By, reason),
             reason,
             cancellation
@@ -30,7 +30,7 @@ internal sealed partial class ActivityGrain
             it => it.Revision,
             cancellation
         );
-        return await DispatchAndView(outcome, command.By, cancellation);
+        return await DispatchOutboxAndBuildView(outcome, command.By, cancellation);
 
         async Task<ErasurePlan<ActivityEvent>> Plan(Activity before, ImmutableArray<ActivityEvent> events)
         {
@@ -47,10 +47,11 @@ internal sealed partial class ActivityGrain
             var currentReason = before.With(events).ReasonHash;
             var earlier = reasons.Union(messages).Where(it => it != currentReason);
             var loose = await store.ReadTexts(Journal.Stream, [.. earlier], cancellation);
-            var extras = ErasedTexts.ExtrasForErasure(Journal.Stream, replaced) with { Texts = newTexts };
+            var extras = ErasedTexts.ErasureAppendExtras(Journal.Stream, replaced) with { Texts = newTexts };
 
             // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
-            var hasNothingToErase = replaced.IsEmpty && loose.IsEmpty && !await outbox.HasEarlierTexts(Id, before);
+            var hasNothingToErase =
+                replaced.IsEmpty && loose.IsEmpty && !await outbox.HasOutdatedAnnouncementTexts(Id, before);
             extras = extras with
             {
                 ExtraStatements = [.. extras.ExtraStatements, .. loose.Keys.Select(DeleteUnlessQueued)],

@@ -13,10 +13,10 @@ internal sealed partial class ActivityGrain
             return refusal!;
         }
 
-        var message = WrittenText.FromBody(written.Text.Trim());
+        var message = StoredTextFactory.FromBody(written.Text.Trim());
         AppendExtras extras = new(
             [message],
-            ParticipantMail.QueueForParticipants(
+            ParticipantMail.QueueForParticipantsStatements(
                 ParticipantsInStates(RegistrationState.Registered, RegistrationState.Attended),
                 ParticipantMail.MessageTypeFor(message.Hash),
                 Clock.Now()
@@ -24,12 +24,12 @@ internal sealed partial class ActivityGrain
         );
         var outcome = await RecordWithCommandChecks(
             command,
-            await LoadChecks(command.By, [], cancellation),
+            await LoadOrganiserCommandChecks(command.By, [], cancellation),
             it => it.SendMessageToParticipants(command.By, message.Body, message.Hash, Clock.Now(), rawText: text),
             extras,
             cancellation
         );
-        return await DispatchAndView(outcome, command.By, cancellation);
+        return await DispatchOutboxAndBuildView(outcome, command.By, cancellation);
     }
 
     private IEnumerable<RegistrationId> ParticipantsInStates(params RegistrationState[] states) =>

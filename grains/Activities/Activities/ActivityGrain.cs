@@ -40,7 +40,7 @@ internal sealed partial class ActivityGrain(
     {
         var profile = activity.Profile;
         var references = await LookUpPictureAndOffering(command.By, profile.Picture, profile.Offering, cancellation);
-        if (Activity.CheckReferences(references) is { } refusal)
+        if (Activity.CheckPictureAndOfferingExist(references) is { } refusal)
         {
             return refusal;
         }
@@ -54,13 +54,13 @@ internal sealed partial class ActivityGrain(
             it => it.Propose(command.By, activity, context, Clock.Now()),
             cancellation
         );
-        await context.PictureAltTextChange.AnnounceIfSaved(outcome.Succeeded);
+        await context.PictureAltTextChange.InvalidateCachesIfSaved(outcome.Succeeded);
         return outcome;
     }
 
     public async Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
         var activity = Committed;
         return activity.CheckVisible(by) is { } hidden
@@ -91,7 +91,7 @@ internal sealed partial class ActivityGrain(
     }
 
     public Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        RecordAnswer(command, centre, agrees: true, cancellation);
+        RecordAcceptanceOrDecline(command, centre, agrees: true, cancellation);
 
     public Task<Outcome<ActivityView>> Acknowledge(
         Command command,
@@ -117,7 +117,7 @@ internal sealed partial class ActivityGrain(
     ) => RecordOrganiserCommand(command, it => it.RecordSuitableDates(command.By, centre, suiting), cancellation);
 
     public Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        RecordAnswer(command, centre, agrees: false, cancellation);
+        RecordAcceptanceOrDecline(command, centre, agrees: false, cancellation);
 
     public async Task<Refusal?> AnswerMention(
         Command command,
@@ -154,7 +154,7 @@ internal sealed partial class ActivityGrain(
         CancellationToken cancellation
     )
     {
-        var checks = await LoadChecks(command.By, [], cancellation);
+        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
         return await RecordOrganiserCommand(
             command,
             checks,
@@ -202,8 +202,8 @@ internal sealed partial class ActivityGrain(
             return refusal!;
         }
 
-        var reason = WrittenText.FromBody(written.Text.Trim());
-        var checks = await LoadChecks(command.By, [], cancellation);
+        var reason = StoredTextFactory.FromBody(written.Text.Trim());
+        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
         var isHouseMissing = await IsVenueMissing(change.Location, cancellation);
         var before = Committed;
         change = change with { Reason = reason.Body };
@@ -293,17 +293,13 @@ internal sealed partial class ActivityGrain(
             AppendExtras.SkipIfNoEvents,
             cancellation
         );
-        await store.Write(
-            Registrants.ResetDeadlineAfterRelease(Journal.Stream, NextDeadline),
-            Clock.Now(),
-            cancellation
-        );
+        await store.Write(Registrants.ResetDeadlineStatements(Journal.Stream, NextDeadline), Clock.Now(), cancellation);
     }
 
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
     public Task<bool> RefreshAnnouncement(CancellationToken cancellation) =>
-        outbox.RefreshAnnouncementCall(Id, Journal, cancellation);
+        outbox.RefreshAnnouncementText(Id, Journal, cancellation);
 
     public Task<ImmutableArray<UpdateView>> Announcements(Caller by, CancellationToken cancellation) =>
         outbox.LoadAnnouncements(Id, Committed, by, cancellation);
@@ -332,14 +328,14 @@ internal sealed partial class ActivityGrain(
             new(after.Id, before.State, before.Mode, after.State, after.Mode, after.ChooseUntil is not null);
     }
 
-    private async Task<Outcome<ActivityView>> RecordAnswer(
+    private async Task<Outcome<ActivityView>> RecordAcceptanceOrDecline(
         Command command,
         OrganisationId organisation,
         bool agrees,
         CancellationToken cancellation
     )
     {
-        var checks = await LoadChecks(command.By, [], cancellation);
+        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
         return await RecordOrganiserCommand(
             command,
             checks,
@@ -353,7 +349,13 @@ internal sealed partial class ActivityGrain(
         Command command,
         Func<Activity, Decision<ActivityEvent>> decide,
         CancellationToken cancellation
-    ) => await RecordOrganiserCommand(command, await LoadChecks(command.By, [], cancellation), decide, cancellation);
+    ) =>
+        await RecordOrganiserCommand(
+            command,
+            await LoadOrganiserCommandChecks(command.By, [], cancellation),
+            decide,
+            cancellation
+        );
 
     private async Task<Outcome<ActivityView>> RecordOrganiserCommand(
         Command command,
@@ -363,7 +365,7 @@ internal sealed partial class ActivityGrain(
     )
     {
         var outcome = await RecordWithCommandChecks(command, checks, decide, AppendExtras.None, cancellation);
-        return await DispatchAndView(outcome, command.By, cancellation);
+        return await DispatchOutboxAndBuildView(outcome, command.By, cancellation);
     }
 
     private Task<Outcome<Versioned<Activity>>> RecordWithCommandChecks(
@@ -375,7 +377,7 @@ internal sealed partial class ActivityGrain(
     ) => Record(command, it => checks.EnforceAndAddNotifications(it, decide(it), Clock.Now()), extras, cancellation);
 
     /// <summary>Reads what the checks need of other grains, also about organisations that a command names.</summary>
-    private async Task<OrganiserCommandChecks> LoadChecks(
+    private async Task<OrganiserCommandChecks> LoadOrganiserCommandChecks(
         Caller by,
         OrganisationId[] named,
         CancellationToken cancellation
@@ -387,7 +389,7 @@ internal sealed partial class ActivityGrain(
         return new(by, closed, await OpenNetworks(by, cancellation), await LoadVenueLookup(cancellation));
     }
 
-    private async Task<Outcome<ActivityView>> DispatchAndView(
+    private async Task<Outcome<ActivityView>> DispatchOutboxAndBuildView(
         Outcome<Versioned<Activity>> outcome,
         Caller by,
         CancellationToken cancellation
@@ -405,7 +407,7 @@ internal sealed partial class ActivityGrain(
     {
         if (outcome is { Succeeded: true, Value.State.Seats.All.IsEmpty: false })
         {
-            SendMailSoon();
+            WakeMailer();
         }
 
         return outcome.Succeeded ? outbox.DispatchWithBriefWait(Id, Journal, cancellation) : Task.CompletedTask;

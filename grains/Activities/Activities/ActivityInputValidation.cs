@@ -33,8 +33,8 @@ internal static class ActivityInputValidation
     {
         if (time is { Starts: { } starts, Ends: { } ends, Period: null })
         {
-            var (from, startRefusal) = Oslo.InstantOf(starts);
-            var (to, endRefusal) = Oslo.InstantOf(ends);
+            var (from, startRefusal) = Oslo.InstantOrRefusalOf(starts);
+            var (to, endRefusal) = Oslo.InstantOrRefusalOf(ends);
             var refusal = startRefusal ?? endRefusal;
             if (refusal is not null)
             {
@@ -56,7 +56,7 @@ internal static class ActivityInputValidation
 
     public static (PlannedSeats? Seats, Refusal? Refusal) ParseSeats(SeatPlan plan)
     {
-        var (until, refusal) = plan.SharesUntil is { } moment ? Oslo.InstantOf(moment) : (null, null);
+        var (until, refusal) = plan.SharesUntil is { } moment ? Oslo.InstantOrRefusalOf(moment) : (null, null);
         return refusal is null ? (new(plan.Physical, plan.Digital, until), null) : (null, refusal);
     }
 
@@ -225,8 +225,8 @@ internal static class ActivityInputValidation
         var sessions = ImmutableArray.CreateBuilder<ShownSession>();
         foreach (var session in programme)
         {
-            var (from, startRefusal) = Oslo.InstantOf(session.Starts);
-            var (to, endRefusal) = Oslo.InstantOf(session.Ends);
+            var (from, startRefusal) = Oslo.InstantOrRefusalOf(session.Starts);
+            var (to, endRefusal) = Oslo.InstantOrRefusalOf(session.Ends);
             string?[] lines = [session.Title, session.Track, session.Room, .. session.Speakers.Select(who => who.Role)];
             var refusal = startRefusal ?? endRefusal;
             if (refusal is not null)

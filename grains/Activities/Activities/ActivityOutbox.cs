@@ -62,7 +62,7 @@ internal sealed partial class ActivityOutbox(
         _dispatcher.DispatchAll(journal, CreateMessageDeliverer(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>True if an announcement of the activity has texts that it no longer shows.</summary>
-    public async Task<bool> HasEarlierTexts(ActivityId id, Activity activity)
+    public async Task<bool> HasOutdatedAnnouncementTexts(ActivityId id, Activity activity)
     {
         foreach (var update in ActivityAnnouncement.IdsFor(id, activity))
         {
@@ -83,13 +83,14 @@ internal sealed partial class ActivityOutbox(
     }
 
     /// <inheritdoc cref="IActivityGrain.RefreshAnnouncement"/>
-    public async Task<bool> RefreshAnnouncementCall(
+    public async Task<bool> RefreshAnnouncementText(
         ActivityId id,
         IJournal<Activity, ActivityEvent> journal,
         CancellationToken cancellation
     )
     {
-        await RunOneAtATime(() => announcer.RefreshText(id, journal, haveDaysChanged: false)).WaitAsync(cancellation);
+        await RunOneAtATime(() => announcer.RefreshAnnouncementText(id, journal, haveDaysChanged: false))
+            .WaitAsync(cancellation);
         return true;
     }
 
@@ -125,7 +126,9 @@ internal sealed partial class ActivityOutbox(
             message switch
             {
                 AskParticipants => OpenEvaluation(id, journal.LastCommit.State),
-                DaysChanged => RunOneAtATime(() => announcer.RefreshText(id, journal, haveDaysChanged: true)),
+                DaysChanged => RunOneAtATime(() =>
+                    announcer.RefreshAnnouncementText(id, journal, haveDaysChanged: true)
+                ),
                 _ => RunOneAtATime(() =>
                     announcer.DeliverAnnouncement(
                         id,

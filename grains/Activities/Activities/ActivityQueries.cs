@@ -23,11 +23,11 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             before,
             limit
         );
-        return await readModel.Query(query.Statement, row => ReadView(row, by), cancellation);
+        return await readModel.Query(query.SelectStatement, row => ReadView(row, by), cancellation);
     }
 
     public Task<ImmutableArray<AttendanceCount>> Attendance(AttendanceFilter filter, CancellationToken cancellation) =>
-        readModel.Query(new AttendanceQuery(filter).Statement, AttendanceQuery.ReadCount, cancellation);
+        readModel.Query(new AttendanceQuery(filter).CountStatement, AttendanceQuery.ReadCount, cancellation);
 
     public static ActivityView ReadView(IRow row, Caller by)
     {
@@ -48,7 +48,7 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             Ends: facts.Times.Ends,
             Period: facts.Times.Period,
             Programme: facts.Programme,
-            Organisers: others.VisibleWithOwner(owner, isFull),
+            Organisers: others.VisibleConsentsIncludingOwner(owner, isFull),
             Pools: JournalJson.Read<ImmutableArray<PoolView>>(row.Text("pools")),
             Rules: JournalJson.Read<SeatRules>(row.Text("rules")),
             Reason: row.TextOrNull("reason"),
@@ -100,7 +100,7 @@ internal sealed class ActivityListQuery
     public ActivityListQuery(
         Caller by,
         ActivityFilter filter,
-        ImmutableArray<Criterion> selected,
+        ImmutableArray<LabelCriterion> selected,
         ActivityCursor? beyond,
         int limit
     )
@@ -110,26 +110,29 @@ internal sealed class ActivityListQuery
             ? [centre]
             : filter.Selection.Centres.AddRange(filter.Selection.Members);
         var seesMore = by.IsOperator || (!centres.IsEmpty && centres.All(by.MayReadFor));
-        Criterion[] labels =
+        LabelCriterion[] labels =
         [
-            .. Criterion.FromLabels(
+            .. LabelCriterion.FromLabels(
                 ("offering", filter.Offering?.Value),
                 ("series", filter.Series),
                 ("network", filter.Network?.Value),
                 ("centre", filter.Centre?.Value)
             ),
             .. selected,
-            .. Criterion.FromLabels(("state", filter.State?.LowerCaseName()), ("kind", filter.Kind?.LowerCaseName())),
+            .. LabelCriterion.FromLabels(
+                ("state", filter.State?.LowerCaseName()),
+                ("kind", filter.Kind?.LowerCaseName())
+            ),
             .. filter.States.IsDefaultOrEmpty
                 ? []
-                : new Criterion[] { new("state", [.. filter.States.Select(it => it.LowerCaseName())]) },
+                : new LabelCriterion[] { new("state", [.. filter.States.Select(it => it.LowerCaseName())]) },
         ];
         Conditions where = new();
-        foreach (var (i, label) in labels.DefaultIfEmpty(new Criterion("all", "")).Index())
+        foreach (var (i, label) in labels.DefaultIfEmpty(new LabelCriterion("all", "")).Index())
         {
             var kind = (seesMore, label.LabelKind) switch
             {
-                (true, Criterion.Centre or Criterion.Member) => "any.party",
+                (true, LabelCriterion.Centre or LabelCriterion.Member) => "any.party",
                 (true, _) => $"any.{label.LabelKind}",
                 _ => label.LabelKind,
             };
@@ -146,7 +149,7 @@ internal sealed class ActivityListQuery
         if (!seesMore && !labels.Any(it => it.AdmitsMemberOnlyItems))
         {
             where.Add(
-                $"(SELECT 1 FROM activity_label m WHERE m.activity = l.activity AND m.kind = '{Criterion.Centre}' LIMIT 1) IS NOT NULL"
+                $"(SELECT 1 FROM activity_label m WHERE m.activity = l.activity AND m.kind = '{LabelCriterion.Centre}' LIMIT 1) IS NOT NULL"
             );
         }
 
@@ -156,7 +159,7 @@ internal sealed class ActivityListQuery
 
         // An activity can have several values of the first label.
         var distinct = labels is [{ LabelValues.Length: > 1 }, ..] ? "DISTINCT " : "";
-        Statement = where.ToStatement(
+        SelectStatement = where.ToStatement(
             $"""
             SELECT {Columns}
             FROM (SELECT {distinct}l.dated, l.activity FROM activity_label l WHERE {where}
@@ -168,5 +171,5 @@ internal sealed class ActivityListQuery
         );
     }
 
-    public Statement Statement { get; }
+    public Statement SelectStatement { get; }
 }

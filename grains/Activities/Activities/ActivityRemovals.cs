@@ -81,11 +81,11 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         ];
     }
 
-    public Decision<ActivityEvent> RepeatRemoval(Activity state, Removal removal, RemovalContext context)
+    public Decision<ActivityEvent> DecideRepeatedRemoval(Activity state, Removal removal, RemovalContext context)
     {
         var facts = state.Facts!;
-        var partners = facts.Profile.Partners.RemoveAll(it => PartnerKey(it) == removal.Subject);
-        return removal.Kind switch
+        var partners = facts.Profile.Partners.RemoveAll(it => PartnerKey(it) == removal.AffectedIdsOrDates);
+        return removal.ActionCode switch
         {
             Cancelled when state.Halt != ActivityHaltState.Cancelled => RepeatCancelOrPostpone(
                 state,
@@ -97,8 +97,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 ActivityShape.Postponed,
                 context.Now
             ),
-            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.Subject)) =>
-                new MentionAnswered(new OrganisationId(removal.Subject), Agrees: false, context.Now),
+            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
+                new MentionAnswered(new OrganisationId(removal.AffectedIdsOrDates), Agrees: false, context.Now),
             Moved => state.MarkScheduleLost(context.Now),
             ClosingApplies => state.OverruleClosing(
                 Caller.System,
@@ -109,19 +109,22 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             ),
             Unlisted => Write(facts with { IsUnlisted = true }),
             PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
-            OrganiserLeft => state.RepeatLeaving(new OrganisationId(removal.Subject), context.Now),
+            OrganiserLeft => state.RepeatOrganiserWithdrawal(
+                new OrganisationId(removal.AffectedIdsOrDates),
+                context.Now
+            ),
             DayCancelled => state.RepeatDayCancellation(ParseRemovedDay(removal), context.Now),
-            NetworkRemoved when NetworkIds(facts).Contains(removal.Subject) => Write(
+            NetworkRemoved when NetworkIds(facts).Contains(removal.AffectedIdsOrDates) => Write(
                 facts with
                 {
                     Profile = facts.Profile with { Network = null },
                 }
             ),
             RemovedNetworks.Step => state.RemoveNetwork(
-                new NetworkRemoval(new NetworkId(removal.Subject), RemovalContext.PlaceholderReason.Body),
+                new NetworkRemoval(new NetworkId(removal.AffectedIdsOrDates), RemovalContext.PlaceholderReason.Body),
                 context.Now
             ),
-            DoorLinkEnded when state.Door?.Id == removal.Subject => new DoorLinkWithdrawn(),
+            DoorLinkEnded when state.Door?.Id == removal.AffectedIdsOrDates => new DoorLinkWithdrawn(),
             RegistrationCancelled => state.RepeatCancellation(
                 new RegistrationId(removal.SubjectParts[0]),
                 Enum.Parse<SeatCause>(removal.SubjectParts[1], true),
@@ -134,7 +137,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             changed == facts ? Decision.AlreadySo : new ActivityChanged(changed, state.Rules, context.Now);
     }
 
-    public OrganisationId? OwnerOfErased(Activity state, ImmutableArray<string> hashes, string id) =>
+    public OrganisationId? OrganisationThatMustRewrite(Activity state, ImmutableArray<string> hashes, string id) =>
         state.Facts is { Profile.Title: "" } ? state.Owner : null;
 
     /// <summary>True if people who trust the earlier plan come at the wrong time, or to the wrong place.</summary>
@@ -151,11 +154,11 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         var hasOtherPlace = change.Events.Any(it =>
             it is ActivityReshaped { HasOtherPlace: true } or ScheduleChanged { HasOtherPlace: true }
         );
-        return losesMode || hasOtherPlace || after.Schedule.IsMovedFrom(before.Schedule);
+        return losesMode || hasOtherPlace || after.Schedule.HasNewTimesComparedTo(before.Schedule);
     }
 
     private static DateOnly ParseRemovedDay(Removal removal) =>
-        DateOnly.Parse(removal.Subject, CultureInfo.InvariantCulture);
+        DateOnly.Parse(removal.AffectedIdsOrDates, CultureInfo.InvariantCulture);
 
     private static IEnumerable<string> OverruledClosingDayKeys(Activity activity) =>
         activity.Doubts.Overruled.Select(it => $"{it.Day:O}");

@@ -18,8 +18,8 @@ internal static class ActivityRows
     public static IEnumerable<Statement> StatementsFor(AppliedEvent<Activity, ActivityEvent> happened) =>
         [
             ActivityRowStatement(happened),
-            .. MemberStatements(happened),
-            .. DoubtStatements(happened),
+            .. MemberConsentStatements(happened),
+            .. UpdateDoubtsStatements(happened),
             .. MentionStatements(happened),
             .. LabelStatements(happened),
         ];
@@ -152,8 +152,8 @@ internal static class ActivityRows
             ("kind", activity.Facts!.Profile.Kind.LowerCaseName()),
             ("state", activity.State.LowerCaseName()),
             .. activity.Facts.Profile.Network is { } network ? new[] { ("network", network.Value) } : [],
-            .. activity.Facts.Profile.Topics.Select(it => (Criterion.Topic, it)),
-            .. (activity.Facts.Profile.Tags ?? []).Select(it => (Criterion.Tag, SuggestedTag.KeyOf(it))),
+            .. activity.Facts.Profile.Topics.Select(it => (LabelCriterion.Topic, it)),
+            .. (activity.Facts.Profile.Tags ?? []).Select(it => (LabelCriterion.Tag, SuggestedTag.KeyOf(it))),
             .. activity.Facts.Profile.Series is { } series ? new[] { ("series", series) } : [],
             .. activity.Facts.Profile.Offering is { } offering ? new[] { ("offering", offering.Value) } : [],
         ];
@@ -173,7 +173,7 @@ internal static class ActivityRows
             .. activity.Facts.Profile.Location?.Centre is { } house ? new[] { (HouseLabel, house.Value, dated) } : [],
             .. activity.IsListed
                 ? activity.MemberConsentsIncludingOwner.ParticipatingMemberIds.Select(it =>
-                    (Criterion.Member, it.Value, dated)
+                    (LabelCriterion.Member, it.Value, dated)
                 )
                 : [],
             .. activity
@@ -199,11 +199,11 @@ internal static class ActivityRows
 
         var declined = after.Mentions.Declined.IsEmpty ? null : JournalJson.Write(after.Mentions.Declined);
         return after
-            .Mentions.ReplaceRows(happened.Id, after.Owner, after.MentionedOrganisations)
+            .Mentions.ReplaceRowsStatements(happened.Id, after.Owner, after.MentionedOrganisations)
             .Append(Statement.Of($"UPDATE activity_row SET declined = {declined} WHERE id = {happened.Id}"));
     }
 
-    private static IEnumerable<Statement> DoubtStatements(AppliedEvent<Activity, ActivityEvent> happened)
+    private static IEnumerable<Statement> UpdateDoubtsStatements(AppliedEvent<Activity, ActivityEvent> happened)
     {
         if (happened.Before.Doubts != happened.After.Doubts)
         {
@@ -212,7 +212,7 @@ internal static class ActivityRows
         }
     }
 
-    private static IEnumerable<Statement> MemberStatements(AppliedEvent<Activity, ActivityEvent> happened)
+    private static IEnumerable<Statement> MemberConsentStatements(AppliedEvent<Activity, ActivityEvent> happened)
     {
         if (happened.Before.MemberConsentsIncludingOwner.SequenceEqual(happened.After.MemberConsentsIncludingOwner))
         {

@@ -18,7 +18,10 @@ internal static class ActivityViews
             Ends: activity.Times.Ends,
             Period: activity.Times.Period,
             Programme: activity.Facts.Programme,
-            Organisers: activity.Others.VisibleWithOwner(activity.Owner, activity.IsOrganiserOrInvitee(by)),
+            Organisers: activity.Others.VisibleConsentsIncludingOwner(
+                activity.Owner,
+                activity.IsOrganiserOrInvitee(by)
+            ),
             Pools: PoolViews.Of(activity),
             Rules: activity.Rules,
             Reason: reason,

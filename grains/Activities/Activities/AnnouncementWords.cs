@@ -11,7 +11,7 @@ internal sealed class AnnouncementWords(string language)
         ["ođđajagemánu", "guovvamánu", "njukčamánu", "cuoŋománu", "miessemánu", "geassemánu", "suoidnemánu", "borgemánu", "čakčamánu", "golggotmánu",
             "skábmamánu", "juovlamánu"];
 
-    private readonly Phrases _say = new(language);
+    private readonly PhraseSelector _say = new(language);
 
     public string Cancelled => _say["Avlyst", "Avlyst", "Šluhttejuvvon", "Cancelled"];
     public string Postponed => _say["Utsatt", "Utsett", "Maŋiduvvon", "Postponed"];
@@ -70,7 +70,7 @@ internal sealed class AnnouncementWords(string language)
         _ => _say["Man møtes nå på stedet.", "Ein møtest no på staden.", "Dat lea dál báikki alde.", "It is now in person."],
     };
 
-    public string JoinWithAnd(IReadOnlyList<string> names) => Wording.JoinNames(names, _say["og", "og", "ja", "and"]);
+    public string JoinWithAnd(IReadOnlyList<string> names) => DocumentPhrases.JoinNames(names, _say["og", "og", "ja", "and"]);
 
     public string FormatDays(IEnumerable<DateOnly> days) => string.Join(", ", days.Select(FormatDay));
 
@@ -88,7 +88,7 @@ internal sealed class AnnouncementWords(string language)
 
     private string FormatDayAndTime(DateTimeOffset time) => $"{FormatDay(Oslo.DayOf(time))}{_say[" kl. ", " kl. ", " dii. ", ", "]}{FormatTimeOfDay(time)}";
 
-    private string FormatDay(DateOnly day) => language == "se" ? $"{sámiMonths[day.Month - 1]} {day.Day}. b. {day.Year}" : new Wording(language).FormatDate(day);
+    private string FormatDay(DateOnly day) => language == "se" ? $"{sámiMonths[day.Month - 1]} {day.Day}. b. {day.Year}" : new DocumentPhrases(language).FormatDate(day);
 
-    private string FormatTimeOfDay(DateTimeOffset time) => new Wording(language).FormatTime(Oslo.TimeOf(time));
+    private string FormatTimeOfDay(DateTimeOffset time) => new DocumentPhrases(language).FormatTime(Oslo.TimeOf(time));
 }

@@ -22,15 +22,15 @@ internal sealed class AttendanceQuery
             ("dated <", to)
         );
         foreach (
-            var criterion in Criterion
-                .ExplicitIn(filter.Selection)
-                .Where(it => it.LabelKind is Criterion.Centre or Criterion.OfKind)
+            var criterion in LabelCriterion
+                .DirectCriteriaOf(filter.Selection)
+                .Where(it => it.LabelKind is LabelCriterion.Centre or LabelCriterion.OfKind)
         )
         {
             where.Add(criterion.ColumnInValuesSql(column: criterion.LabelKind, where));
         }
 
-        Statement = where.ToStatement(
+        CountStatement = where.ToStatement(
             $"""
             SELECT e.centre AS centre, c.profile AS profile, e.year AS year, e.kind AS kind, e.activities AS activities, e.joint AS joint, e.counted AS counted,
               e.taken_physical AS taken_physical, e.taken_digital AS taken_digital, e.attended_physical AS attended_physical, e.attended_digital AS attended_digital
@@ -45,7 +45,7 @@ internal sealed class AttendanceQuery
         );
     }
 
-    public Statement Statement { get; }
+    public Statement CountStatement { get; }
 
     public static AttendanceCount ReadCount(IRow row) =>
         new(

@@ -18,7 +18,9 @@ internal static class AttendanceRows
         var earlierOrganisers = applied.Before.Phase >= ActivityPhase.Held ? applied.Before.OrganisingCentres : [];
         if (!organisers.SequenceEqual(earlierOrganisers))
         {
-            var rows = organisers.Select(centre => InsertRow(applied.Id, applied.After, centre, organisers.Length > 1));
+            var rows = organisers.Select(centre =>
+                InsertRowStatement(applied.Id, applied.After, centre, organisers.Length > 1)
+            );
             return [Statement.Of($"DELETE FROM attendance WHERE activity = {applied.Id}"), .. rows];
         }
 
@@ -31,7 +33,7 @@ internal static class AttendanceRows
         return counts == AttendanceFigures.Of(applied.Before) ? [] : [UpdateCountsStatement(applied.Id, counts)];
     }
 
-    private static Statement InsertRow(string id, Activity activity, OrganisationId centre, bool isJoint)
+    private static Statement InsertRowStatement(string id, Activity activity, OrganisationId centre, bool isJoint)
     {
         var dated = ActivityRows.SortDate(activity.Times);
         long year = Oslo.DayOf(dated).Year;

@@ -60,7 +60,7 @@ internal sealed record OrganiserCommandChecks(
             : Decision.AlreadySo;
     }
 
-    /// <summary>A closed centre that is taken off the activity has not said no.</summary>
+    /// <summary>A closed centre that is taken off the activity has not declined.</summary>
     private Decision<ActivityEvent> NotifyOwnerOfDecline(Activity before, ImmutableArray<ActivityEvent> events)
     {
         var declining = events.Select(DecliningOrganisation).OfType<OrganisationId>().Except(ClosedCentreIds);
@@ -118,7 +118,11 @@ internal sealed record OrganiserCommandChecks(
         var attended = activity.Seats.All.Values.Where(it =>
             it is { IsSeatedOrWaiting: true, State: RegistrationState.Attended }
         );
-        var thanks = ParticipantMail.QueueForParticipants(attended.Select(it => it.Id), ParticipantMail.Thanks, now);
+        var thanks = ParticipantMail.QueueForParticipantsStatements(
+            attended.Select(it => it.Id),
+            ParticipantMail.Thanks,
+            now
+        );
         return decision with { ExtraStatements = [.. decision.ExtraStatements ?? [], .. thanks] };
     }
 }

@@ -77,7 +77,7 @@ internal sealed record OrganiserList(
     /// <summary>
     /// A member's answer, by the rules for centres. Any other organisation's decision stays as it is.
     /// </summary>
-    public Decision<ActivityEvent> ToMemberAnswer(
+    public Decision<ActivityEvent> ConvertToMemberAnswerEvent(
         Decision<ActivityEvent> answer,
         OrganisationId member,
         DateTimeOffset now

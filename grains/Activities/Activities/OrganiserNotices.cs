@@ -5,7 +5,7 @@ namespace NetworkBackend.Activities;
 /// <summary>Something that one organiser has not noted yet.</summary>
 internal sealed record OrganiserNotice(OrganisationId Recipient, TaskEvent Event);
 
-/// <summary>Who has changed an activity or said no to it, as far as its organisers have not noted that. Pure.</summary>
+/// <summary>Who has changed an activity or declined it, as far as its organisers have not noted that. Pure.</summary>
 /// <param name="Count">How many events there have been, which numbers the next one.</param>
 /// <param name="Unseen">The notices, oldest first.</param>
 internal sealed record OrganiserNotices(int Count, ImmutableArray<OrganiserNotice> Unseen)
@@ -18,7 +18,11 @@ internal sealed record OrganiserNotices(int Count, ImmutableArray<OrganiserNotic
         [.. Unseen.Where(it => it.Recipient == organiser).Select(it => it.Event)];
 
     /// <summary>Adds an event, which replaces the same organisation's earlier one of its kind.</summary>
-    public OrganiserNotices With(ImmutableArray<OrganisationId> recipients, TaskEventKind kind, OrganisationId? from)
+    public OrganiserNotices WithNotice(
+        ImmutableArray<OrganisationId> recipients,
+        TaskEventKind kind,
+        OrganisationId? from
+    )
     {
         TaskEvent happened = new(kind, from, Count + 1);
         var kept = Unseen.RemoveAll(it =>
@@ -30,13 +34,13 @@ internal sealed record OrganiserNotices(int Count, ImmutableArray<OrganiserNotic
         );
     }
 
-    /// <summary>A new format or state outdates the earlier changes, but not a no.</summary>
+    /// <summary>A new format or state outdates the earlier changes, but not a decline.</summary>
     public OrganiserNotices WithOnlyDeclines() => Without(it => it.Event.Kind != TaskEventKind.Declined);
 
     public OrganiserNotices WithoutDeclineOf(OrganisationId organisation) =>
         Without(it => it.Event.Kind == TaskEventKind.Declined && it.Event.From == organisation);
 
-    public OrganiserNotices WithoutThoseTo(OrganisationId organiser) => Without(it => it.Recipient == organiser);
+    public OrganiserNotices WithoutNoticesTo(OrganisationId organiser) => Without(it => it.Recipient == organiser);
 
     private OrganiserNotices Without(Predicate<OrganiserNotice> isDropped) =>
         this with

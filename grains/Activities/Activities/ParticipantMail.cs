@@ -46,7 +46,7 @@ internal static class ParticipantMail
         );
 
     /// <summary>Queues a message to those of several participants who have an e-mail address.</summary>
-    public static ImmutableArray<Statement> QueueForParticipants(
+    public static ImmutableArray<Statement> QueueForParticipantsStatements(
         IEnumerable<RegistrationId> recipients,
         string type,
         DateTimeOffset now
@@ -70,7 +70,7 @@ internal static class ParticipantMail
     /// <summary>
     /// Queues one message for the sign-ups of a mailbox. Fails if that was done in the last 24 hours.
     /// </summary>
-    public static ImmutableArray<Statement> QueueLinkResend(RegistrationId[] signUps, DateTimeOffset now) =>
+    public static ImmutableArray<Statement> QueueLinkResendStatements(RegistrationId[] signUps, DateTimeOffset now) =>
         [
             .. signUps.Select(recipient =>
                 Statement.Of(
@@ -85,6 +85,6 @@ internal static class ParticipantMail
         ];
 
     /// <summary>Removes all messages to a participant.</summary>
-    public static Statement DeleteQueuedMail(RegistrationId recipient) =>
+    public static Statement DeleteQueuedMailStatement(RegistrationId recipient) =>
         Statement.Of($"DELETE FROM mail WHERE recipient = {recipient.Value}");
 }

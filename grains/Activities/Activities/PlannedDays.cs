@@ -81,7 +81,8 @@ internal static class PlannedDays
 
     /// <summary>True for a weekly course, and false for a conference or a trip.</summary>
     public static bool HasGapsBetweenDays(ImmutableArray<ActivityDay> days) =>
-        days.Zip(days.Skip(1)).Any(it => Oslo.DaysBetween(it.First.Ends, it.Second.Starts) > LongestGapOfStay);
+        days.Zip(days.Skip(1))
+            .Any(it => Oslo.CountMidnightsBetween(it.First.Ends, it.Second.Starts) > LongestGapOfStay);
 
     /// <summary>When each day begins. Without a programme that says so, it is at the same hour as the first.</summary>
     public static IEnumerable<DateTimeOffset?> DayStartTimes(ActivityFacts facts)
@@ -113,7 +114,11 @@ internal static class PlannedDays
         }
 
         var possible = Math.Clamp(day.DayNumber, AgendaSelection.Earliest.DayNumber, AgendaSelection.Latest.DayNumber);
-        return new[] { Oslo.EndOfDay(DateOnly.FromDayNumber(possible)), DayStartTimes(facts).LastOrDefault() }.Min();
+        return new[]
+        {
+            Oslo.StartOfNextDay(DateOnly.FromDayNumber(possible)),
+            DayStartTimes(facts).LastOrDefault(),
+        }.Min();
     }
 
     /// <summary>
@@ -141,6 +146,6 @@ internal static class PlannedDays
         return days;
 
         bool IsRoom(DateTimeOffset from, DateTimeOffset to) =>
-            Oslo.DaysBetween(from, to) > 1 && HasGapsBetweenDays(days);
+            Oslo.CountMidnightsBetween(from, to) > 1 && HasGapsBetweenDays(days);
     }
 }

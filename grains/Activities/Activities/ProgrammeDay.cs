@@ -6,10 +6,10 @@ namespace NetworkBackend.Activities;
 internal sealed record ProgrammeDay(DateTimeOffset Starts, DateTimeOffset Ends, ImmutableArray<ShownSession> Sessions)
 {
     /// <summary>True if one session says when the day begins and ends.</summary>
-    public bool IsOneSession => Sessions.Any(SessionFillsWholeDay);
+    public bool HasSessionFillingDay => Sessions.Any(SessionFillsWholeDay);
 
     /// <summary>The days of an activity whose programme has several.</summary>
-    public static ImmutableArray<ProgrammeDay> AllOf(ActivityFacts facts)
+    public static ImmutableArray<ProgrammeDay> SplitIntoDays(ActivityFacts facts)
     {
         var byDay = facts.Programme.GroupBy(it => PlannedDays.Of(it.Starts, facts.Times.Starts!.Value));
         var days = PlannedDays.CourseDays(facts).Zip(byDay.OrderBy(it => it.Key));

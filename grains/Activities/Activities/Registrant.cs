@@ -24,7 +24,7 @@ internal sealed record Registrant(RegistrationId Registration, PersonId Person, 
     public bool IsEnteredByName { get; init; }
 
     /// <summary>What an organisation last sent about the person; null if none did, or before release 0.4.0.</summary>
-    public SentParticipantDigests? LastSent { get; init; }
+    public SentParticipantDigests? LastSentDigests { get; init; }
 
     /// <summary>True if they signed up on the site, and an organiser's list has added to that.</summary>
     public bool IsSignUpMergedWithList { get; init; }

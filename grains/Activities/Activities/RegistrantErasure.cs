@@ -40,13 +40,13 @@ internal sealed record RegistrantErasure(
     {
         if (ErasesEverybody)
         {
-            return Activities.Registrants.Erase(activity);
+            return Activities.Registrants.EraseStatements(activity);
         }
 
         return
         [
-            .. RegistrantsToErase.Chunk(AtOnce).SelectMany(it => Activities.Registrants.Erase(it)),
-            .. RegistrationsWithNotesToErase.Chunk(AtOnce).Select(Activities.Registrants.EraseNotes),
+            .. RegistrantsToErase.Chunk(AtOnce).SelectMany(it => Activities.Registrants.EraseStatements(it)),
+            .. RegistrationsWithNotesToErase.Chunk(AtOnce).Select(Activities.Registrants.EraseNotesStatement),
         ];
     }
 }

@@ -79,9 +79,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     /// What the own link shows. Anybody can have signed up in the person's name, so it leaves out what an organiser's
     /// list has added.
     /// </summary>
-    public Registrant VisibleThroughOwnLink(Registrant who)
+    public Registrant WithoutOrganiserListDetails(Registrant who)
     {
-        if (who is not { IsSignUpMergedWithList: true, LastSent: { } sent, Details: { } details })
+        if (who is not { IsSignUpMergedWithList: true, LastSentDigests: { } sent, Details: { } details })
         {
             return who;
         }
@@ -97,7 +97,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
 
     /// <summary>True if the person has this name, or had it when the organisation last sent them.</summary>
     public bool HasOrHadName(Registrant who, string name) =>
-        who.LastSent?.Name == NameDigest(name)
+        who.LastSentDigests?.Name == NameDigest(name)
         || (who.Details?.Name is { } currentName && NameDigest(currentName) == NameDigest(name));
 
     /// <summary>The registrations of a participant who cancelled and whose details are erased.</summary>
@@ -211,7 +211,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         string activityStream,
         Registration[] among,
         CancellationToken cancellation
-    ) => EnteredByKey.FilterRegistrations(among, readModel, by, activityStream, cancellation);
+    ) => RegistrationsMadeByKey.FilterMadeByCallerKey(among, readModel, by, activityStream, cancellation);
 
     /// <summary>
     /// The registrant whose seat link a command made; null if it made none, or that link was replaced since.
@@ -271,10 +271,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     }
 
     /// <summary>The organisations of an activity's registrants.</summary>
-    public Task<ImmutableArray<(RegistrationId Registration, OrganisationId? Organisation)>> LoadOrigins(
-        ActivityId activity,
-        CancellationToken cancellation
-    ) =>
+    public Task<
+        ImmutableArray<(RegistrationId Registration, OrganisationId? Organisation)>
+    > LoadRegistrantOrganisations(ActivityId activity, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT registration, organisation FROM registrant WHERE activity = {activity.Value}",
             row => (new RegistrationId(row.Text("registration")), row.IdOrNull<OrganisationId>("organisation")),
@@ -437,7 +436,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     /// Stores the registrant. Fails if the same person's number of registrations for the activity is no longer
     /// <paramref name="times"/>.
     /// </summary>
-    public static Statement Insert(ActivityId activity, Registrant who, int times) =>
+    public static Statement InsertStatement(ActivityId activity, Registrant who, int times) =>
         Statement.Of(
             $"""
             INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, sent,
@@ -445,7 +444,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
             SELECT {who.Registration.Value}, {activity.Value}, {who.Person.Value}, {who.Organisation?.Value}, {who.Details?.Name}, {who.Details?.Email}, {who.Details?.Phone},
               {who.Details?.Note}, {who.Details?.Answers?.Food}, {ToYesOrNo(who.Details?.Answers?.Overnight)},
               {who.Details?.Answers?.Transport}, {who.Details?.ExternalId}, {who.MadeWithKey?.Value ?? ""},
-              {who.LastSent?.ToString()}, {who.Links.OwnLink.LinkPersonId?.Value}, {who.Links.SeatLink.LinkPersonId?.Value},
+              {who.LastSentDigests?.ToString()}, {who.Links.OwnLink.LinkPersonId?.Value}, {who.Links.SeatLink.LinkPersonId?.Value},
               {RegistrantDigests.OfName(who.Details?.Name)}, {RegistrantDigests.OfEmail(who.Details?.Email)},
               {RegistrantDigests.OfPhone(who.Details?.Phone)}, {who.SignUpLanguage}
             WHERE (SELECT COUNT(*) FROM registrant WHERE person = {who.Person.Value} AND activity || '' = {activity.Value}) = {times}
@@ -457,7 +456,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     /// Replaces the details of a registrant without an API key. Fails if the links were replaced since
     /// <paramref name="who"/> was read: a wrong address would come back, and get the new link.
     /// </summary>
-    public static Statement ReplaceDetails(Registrant who, RegistrantDetails to) =>
+    public static Statement ReplaceDetailsStatement(Registrant who, RegistrantDetails to) =>
         Statement.Of(
             $"""
             UPDATE registrant SET name = {to.Name}, email = {to.Email}, phone = {to.Phone}, note = {to.Note},
@@ -475,7 +474,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         };
 
     /// <summary>Remembers what an organisation sent again.</summary>
-    public static Statement UpdateLastSent(
+    public static Statement UpdateLastSentStatement(
         RegistrationId registration,
         OrganisationId? organisation,
         SentParticipantDigests sent
@@ -488,7 +487,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     /// Gives an external id to a registrant without one. The private link stays valid, also where only the person id
     /// stood for it.
     /// </summary>
-    public ImmutableArray<Statement> AssignExternalId(
+    public ImmutableArray<Statement> AssignExternalIdStatements(
         Registrant who,
         PersonId person,
         string externalId,
@@ -505,7 +504,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     /// Erases the registrants of several registrations. Digests stay, so that the same list does not register them
     /// again.
     /// </summary>
-    public static ImmutableArray<Statement> Erase(IReadOnlyCollection<RegistrationId> registrations) =>
+    public static ImmutableArray<Statement> EraseStatements(IReadOnlyCollection<RegistrationId> registrations) =>
         [
             Statements.WithInList(
                 $"INSERT INTO left_registrant (registration, activity, person, name) SELECT registration, activity, person, {SentParticipantDigests.NameDigestSql("sent")} "
@@ -522,7 +521,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         ];
 
     /// <summary>Erases the notes and answers of several registrants, which are often about their health.</summary>
-    public static Statement EraseNotes(IEnumerable<RegistrationId> registrations) =>
+    public static Statement EraseNotesStatement(IEnumerable<RegistrationId> registrations) =>
         Statements.WithInList(
             "UPDATE registrant SET note = NULL, food = NULL, overnight = NULL, transport = NULL WHERE registration IN",
             registrations.Select(it => it.Value)
@@ -532,7 +531,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         };
 
     /// <summary>Erases all registrants of an activity.</summary>
-    public static ImmutableArray<Statement> Erase(ActivityId activity) =>
+    public static ImmutableArray<Statement> EraseStatements(ActivityId activity) =>
         [
             Statement.Of($"DELETE FROM registrant WHERE activity = {activity.Value}") with
             {
@@ -547,7 +546,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     /// <summary>
     /// Erases a person from all registrations, and wakes the activities, which give the seats to others.
     /// </summary>
-    public static ImmutableArray<Statement> Erase(PersonId person) =>
+    public static ImmutableArray<Statement> EraseStatements(PersonId person) =>
         [
             Statement.Of(
                 $"""
@@ -562,7 +561,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
         ];
 
     /// <summary>
-    /// True if a person was erased from the activity since the last <see cref="ResetDeadlineAfterRelease"/>.
+    /// True if a person was erased from the activity since the last <see cref="ResetDeadlineStatements"/>.
     /// </summary>
     public async Task<bool> HasUnreleasedErasure(string activityStream, CancellationToken cancellation)
     {
@@ -575,7 +574,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     }
 
     /// <summary>Restores the activity's own deadline after the seats of erased people are released.</summary>
-    public static ImmutableArray<Statement> ResetDeadlineAfterRelease(string activityStream, DateTimeOffset? nextDue) =>
+    public static ImmutableArray<Statement> ResetDeadlineStatements(string activityStream, DateTimeOffset? nextDue) =>
         Deadlines.RowsForChange(activityStream, erased, nextDue);
 
     /// <summary>The times to answer that began again after downtime, by their ends.</summary>
@@ -613,9 +612,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
             Links = new(
                 OwnLink: new StoredLink(row.IdOrNull<PersonId>("link"), row.Text("link_salt")),
                 SeatLink: new(row.IdOrNull<PersonId>("seat_link"), row.Text("seat_salt")),
-                MailedKind: row.Bool("mails_seat_link") ? PrivateLinkKind.Seat : PrivateLinkKind.Own
+                LinkKindSentByMail: row.Bool("mails_seat_link") ? PrivateLinkKind.Seat : PrivateLinkKind.Own
             ),
-            LastSent = SentParticipantDigests.Parse(row.TextOrNull("sent")),
+            LastSentDigests = SentParticipantDigests.Parse(row.TextOrNull("sent")),
             Details = row.TextOrNull("name") is { } name ? ReadDetails(row, name) : null,
         };
 

@@ -22,7 +22,7 @@ internal sealed record Schedule(
     public ImmutableArray<ActivityDay> MeetingDays => PlannedDays.MeetingDays(Times, Facts.Programme);
 
     /// <summary>True if the days are known, and only the hours are missing. People want to keep them free.</summary>
-    public bool HasDaysWithoutHours => Period.TryParse(Times.Period, out var period) && period.IsFewDays;
+    public bool HasDaysWithoutHours => Period.TryParse(Times.Period, out var period) && period.IsAtMostFourWeeks;
 
     /// <summary>
     /// True while a course gets a new programme. A single day that remains can then move like any other.
@@ -140,8 +140,8 @@ internal sealed record Schedule(
             return isSame ? Facts : ActivityRefusals.DateOfNothing;
         }
 
-        var (starts, startRefusal) = change.Starts is { } start ? Oslo.InstantOf(start) : (null, null);
-        var (ends, endRefusal) = change.Ends is { } end ? Oslo.InstantOf(end) : (null, null);
+        var (starts, startRefusal) = change.Starts is { } start ? Oslo.InstantOrRefusalOf(start) : (null, null);
+        var (ends, endRefusal) = change.Ends is { } end ? Oslo.InstantOrRefusalOf(end) : (null, null);
         var mistimed = startRefusal ?? endRefusal;
         if (mistimed is not null)
         {
@@ -157,7 +157,7 @@ internal sealed record Schedule(
         {
             (null, true) => Facts,
             (null, false) => WithDaysMoved(change.Days, now, change.AddedDay),
-            ({ } next, true) => WithNextStart(next, now),
+            ({ } next, true) => MoveRemainingDaysTo(next, now),
             _ => ActivityRefusals.WrongDays,
         };
         if (moved.Succeeded && starts is null && ends is { } newEnd && MeetingDays.Length > 1)
@@ -214,7 +214,8 @@ internal sealed record Schedule(
 
         bool IsSettled(DayMove move) => written.Count == 0 || move.Starts is null || IsWritten(move.Starts);
 
-        bool IsWritten(Moment start) => Oslo.InstantOf(start).Instant is { } at && written.Contains(Oslo.DayOf(at));
+        bool IsWritten(Moment start) =>
+            Oslo.InstantOrRefusalOf(start).Instant is { } at && written.Contains(Oslo.DayOf(at));
     }
 
     /// <summary>
@@ -244,7 +245,7 @@ internal sealed record Schedule(
         return change.Starts is not null || (!retimed.IsEmpty && MeetingDays.Where(it => it.Starts > now).All(Moves));
 
         bool Moves(ActivityDay day) =>
-            retimed.Any(it => it.Day == day.Day && Oslo.InstantOf(it.Starts!).Instant != day.Starts);
+            retimed.Any(it => it.Day == day.Day && Oslo.InstantOrRefusalOf(it.Starts!).Instant != day.Starts);
     }
 
     /// <summary>The end after the whole activity has moved, by local time.</summary>
@@ -280,7 +281,7 @@ internal sealed record Schedule(
         WithDaysMoved([new(day, Starts: null)], now);
 
     /// <summary>True if it meets at a time that an earlier schedule lacks. Dropping a day moves nothing.</summary>
-    public bool IsMovedFrom(Schedule earlier) =>
+    public bool HasNewTimesComparedTo(Schedule earlier) =>
         Times.Period != earlier.Times.Period || MeetingDays.Except(earlier.MeetingDays).Any();
 
     public static IEnumerable<ShownSession> MoveSessions(
@@ -359,7 +360,7 @@ internal sealed record Schedule(
         DateTimeOffset now
     )
     {
-        var wholeDays = ProgrammeDay.AllOf(Facts).Select(it => it.AsOneSession());
+        var wholeDays = ProgrammeDay.SplitIntoDays(Facts).Select(it => it.AsOneSession());
         var simplified = this with { Facts = Facts with { Programme = [.. wholeDays] } };
         var moved = simplified.FactsAfterRescheduling(change, needsComingDay, now);
         if (!moved.Succeeded)
@@ -372,7 +373,7 @@ internal sealed record Schedule(
     }
 
     /// <summary>Moves all that has not been held.</summary>
-    private Outcome<ActivityFacts> WithNextStart(DateTimeOffset starts, DateTimeOffset now)
+    private Outcome<ActivityFacts> MoveRemainingDaysTo(DateTimeOffset starts, DateTimeOffset now)
     {
         var held = HeldDays(now);
         if (held.IsEmpty)
@@ -396,7 +397,7 @@ internal sealed record Schedule(
         ProgrammeSession? added = null
     )
     {
-        var before = ProgrammeDay.AllOf(Facts);
+        var before = ProgrammeDay.SplitIntoDays(Facts);
         if (before.IsEmpty && IsGettingNewProgramme)
         {
             before = [new(MeetingDays[0].Starts, MeetingDays[0].Ends, Facts.Programme)];
@@ -436,7 +437,7 @@ internal sealed record Schedule(
             facts = facts with { SignUpUntil = SignUpUntilWhenMovedTo(facts.Times.Starts, now) };
         }
 
-        return KeepSpareStartAndEnd(facts);
+        return KeepPaddingAroundProgramme(facts);
     }
 
     /// <summary>
@@ -444,8 +445,8 @@ internal sealed record Schedule(
     /// </summary>
     private (ProgrammeDay? Day, Refusal? Refusal) MoveDay(ProgrammeDay day, DayMove move, DateTimeOffset now)
     {
-        var (starts, startRefusal) = move.Starts is { } start ? Oslo.InstantOf(start) : (null, null);
-        var (ends, endRefusal) = move.Ends is { } end ? Oslo.InstantOf(end) : (null, null);
+        var (starts, startRefusal) = move.Starts is { } start ? Oslo.InstantOrRefusalOf(start) : (null, null);
+        var (ends, endRefusal) = move.Ends is { } end ? Oslo.InstantOrRefusalOf(end) : (null, null);
         var goesOn = starts == day.Starts && ends > now;
         var refusal = (startRefusal ?? endRefusal) switch
         {
@@ -466,7 +467,7 @@ internal sealed record Schedule(
     /// <summary>
     /// A start or an end that only makes room for more sessions stays until the day next to it changes.
     /// </summary>
-    private ActivityFacts KeepSpareStartAndEnd(ActivityFacts facts)
+    private ActivityFacts KeepPaddingAroundProgramme(ActivityFacts facts)
     {
         var starts = facts.Times.Starts == MeetingDays[0].Starts ? Times.Starts : facts.Times.Starts;
         var ends = facts.Times.Ends == MeetingDays[^1].Ends ? Times.Ends : facts.Times.Ends;
@@ -500,7 +501,7 @@ internal sealed record Schedule(
     /// </summary>
     private PlannedTime TimesAroundSessions(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
     {
-        var days = ProgrammeDay.AllOf(Facts);
+        var days = ProgrammeDay.SplitIntoDays(Facts);
         var first = sessions[0].Starts;
         var last = sessions.Max(it => it.Ends);
         var hasBreaks = PlannedDays.HasGapsBetweenDays(MeetingDays);
@@ -509,12 +510,12 @@ internal sealed record Schedule(
             first < Times.Starts
             || (losesDays && first > days[0].Sessions[0].Starts)
             || (hasBreaks && first > days[0].Ends)
-            || (days[0].IsOneSession && first != days[0].Starts);
+            || (days[0].HasSessionFillingDay && first != days[0].Starts);
         var movesEnd =
             last > Times.Ends
             || (losesDays && last < days[^1].Sessions.Max(it => it.Ends))
             || (hasBreaks && last < days[^1].Starts)
-            || (days[^1].IsOneSession && last != days[^1].Ends);
+            || (days[^1].HasSessionFillingDay && last != days[^1].Ends);
         return new(movesStart ? first : Times.Starts, movesEnd ? last : Times.Ends, Period: null);
     }
 }

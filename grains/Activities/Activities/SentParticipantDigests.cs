@@ -77,7 +77,7 @@ internal sealed record SentParticipantDigests(
     /// <summary>Those of the current details that are still as they were sent.</summary>
     /// <param name="details">The current details.</param>
     /// <param name="current">Their digests.</param>
-    public RegistrantDetails UnchangedDetails(RegistrantDetails details, SentParticipantDigests current) =>
+    public RegistrantDetails DetailsStillAsSent(RegistrantDetails details, SentParticipantDigests current) =>
         new(
             Name == current.Name ? details.Name : null,
             Email == current.Email ? details.Email : null,

@@ -247,7 +247,9 @@ internal static class ActivityOccurrences
         }
 
         Period left = new(day.Day < today ? today : day.Day, Oslo.DayOf(day.Ends.AddTicks(-1)));
-        return activity.Precision == TimePrecision.Rough ? null : VenueClosings.FirstDuring(activity.VenueCentre, left);
+        return activity.Precision == TimePrecision.Rough
+            ? null
+            : VenueClosings.FirstClosingDuring(activity.VenueCentre, left);
     }
 
     /// <summary>People just come only if staff have said so. Online they need the link, so they cannot.</summary>

@@ -50,7 +50,7 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
         if (location.Kind == LocationKind.House)
         {
             // Only what the centre has stored about its premises can be contradicted.
-            var isOtherTown = town is not null && house?.Place is not null && town != house.Place;
+            var isOtherTown = town is not null && house?.Location is not null && town != house.Location;
             var isComparable = isOtherTown || house?.Address is not null;
             var leadsAway = isComparable && line is not null && CentrePremisesMatching.NamesOtherPlace(house!, line);
             return leadsAway ? PlaceDoubt.OutsideHouse : PlaceDoubt.None;
@@ -71,12 +71,12 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
         var hasAddress = house is not null && CentrePremisesMatching.MatchesCentreAddress(house, written.Venue);
         var shown = written with
         {
-            Town = house?.Place?.Name,
+            Town = house?.Location?.Name,
             Address = hasAddress ? null : house?.Address,
             IsNamed = hasAddress,
             House = centre,
         };
-        return new(shown, house, house?.Place);
+        return new(shown, house, house?.Location);
     }
 
     /// <summary>A street without a town is in the owner's town. A place that is not recognised is on no map.</summary>
@@ -85,7 +85,7 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
         var named = written.Venue is null ? null : CentrePremisesMatching.LocateOnMap(owner, null, written.Venue);
         var hasStreet = written.Venue is not null && CentrePremisesMatching.HasStreetBesidesRooms(written.Venue);
         var isLocal = hasStreet && !CentrePremisesMatching.EndsWithPossibleTown(written.Venue!);
-        var onMap = isLocal ? named ?? owner?.Place : named;
+        var onMap = isLocal ? named ?? owner?.Location : named;
         return new(
             written with
             {
@@ -116,9 +116,9 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
         }
 
         var host = organisers.FirstOrDefault(it =>
-            CentrePremisesMatching.MatchesCentreAddress(it, line, place.MapPosition ?? owner?.Place)
+            CentrePremisesMatching.MatchesCentreAddress(it, line, place.MapPosition ?? owner?.Location)
         );
-        var onMap = place.MapPosition ?? host?.Place;
+        var onMap = place.MapPosition ?? host?.Location;
         return new(place.Displayed with { Town = onMap?.Name, House = host?.Id }, host, onMap);
     }
 }

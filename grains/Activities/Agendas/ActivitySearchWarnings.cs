@@ -27,7 +27,7 @@ internal sealed class ActivitySearchWarnings(
 
         var sources = await agenda.CurrentDirectory(cancellation);
         var updates = hits.Where(it => it.Kind == ThingKind.Update).Select(it => new UpdateId(it.Id));
-        var announced = await announcements.PublicSourcesOf(updates, cancellation);
+        var announced = await announcements.PublicAnnouncedItemsByUpdate(updates, cancellation);
         return
         [
             .. hits.Select(it => WithActivityFacts(it, sources) with { Days = RemainingDays(it, sources, announced) }),
@@ -41,14 +41,14 @@ internal sealed class ActivitySearchWarnings(
             return hit;
         }
 
-        var snippet = activity.Profile.Series is { } series ? WithoutKey(hit.Snippet, series) : hit.Snippet;
+        var snippet = activity.Profile.Series is { } series ? WithoutSeriesKey(hit.Snippet, series) : hit.Snippet;
         return hit with { Period = activity.Period, Snippet = snippet };
     }
 
     /// <summary>
     /// The key of a series is searched as one of the activity's texts, but it is not written for readers.
     /// </summary>
-    private static MarkedText WithoutKey(MarkedText snippet, string key)
+    private static MarkedText WithoutSeriesKey(MarkedText snippet, string key)
     {
         const string Separator = " · ";
         var parts = snippet.Text.Split(Separator);

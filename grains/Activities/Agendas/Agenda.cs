@@ -58,7 +58,7 @@ internal static class Agenda
                 if (offering.MayBeOn(day))
                 {
                     dates.AddRange(
-                        standIns.RemainingDates(offering.OccurrencesStartingOn(day, today), offering.View.Id, day)
+                        standIns.WithoutReplacedDates(offering.OccurrencesStartingOn(day, today), offering.View.Id, day)
                     );
                 }
             }

@@ -55,7 +55,7 @@ internal sealed class AgendaQueries(
     public async Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation) =>
         await (await GrainFactory.Activity(id).Get(Caller.Public, cancellation)).Then(async it =>
             ActivityOccurrences
-                .Of((await copy.CurrentDirectory(cancellation)).Locate(it), clock.GetUtcNow())
+                .Of((await copy.CurrentDirectory(cancellation)).ResolvePlace(it), clock.GetUtcNow())
                 .ToImmutableArray()
         );
 
@@ -74,7 +74,7 @@ internal sealed class AgendaQueries(
 
         var sources = await copy.CurrentDirectory(cancellation);
         var now = clock.GetUtcNow();
-        return [.. expected.SelectMany(it => ActivityOccurrences.DaysInDoubt(sources.Locate(it), now))];
+        return [.. expected.SelectMany(it => ActivityOccurrences.DaysInDoubt(sources.ResolvePlace(it), now))];
     }
 
     public async Task<ImmutableArray<Occurrence>> OfStaff(
@@ -103,14 +103,14 @@ internal sealed class AgendaQueries(
         var sources = await copy.CurrentDirectory(cancellation);
         PlacedActivity[] activities =
         [
-            .. planned.Select(sources.Locate).Where(it => it.OrganisingCentres.Contains(centre)),
+            .. planned.Select(sources.ResolvePlace).Where(it => it.OrganisingCentres.Contains(centre)),
         ];
         return
         [
             .. Agenda.OccurrencesInPeriod(
-                [.. offerings.Select(sources.Locate)],
+                [.. offerings.Select(sources.ResolvePlace)],
                 activities,
-                sources.StandIns,
+                sources.DatesReplacedByActivities,
                 new Period(from, until),
                 clock.GetUtcNow()
             ),
@@ -136,7 +136,7 @@ internal sealed class AgendaQueries(
         {
             var sources = await copy.CurrentDirectory(cancellation);
             return CalendarSeries.BuildCalendar(
-                sources.Locate(offering),
+                sources.ResolvePlace(offering),
                 sources.ActivitiesByCentre[offering.Owner],
                 clock.GetUtcNow()
             );
@@ -160,7 +160,7 @@ internal sealed class AgendaQueries(
         var sources = await copy.CurrentDirectory(cancellation);
         var own = (await LoadPlannedActivities(by, centre, cancellation))
             .Where(it => it.Owner == centre)
-            .Select(sources.Locate)
+            .Select(sources.ResolvePlace)
             .ToArray();
 
         // A lost date may be still to come, although the one that the restore brought back has passed.
@@ -190,7 +190,7 @@ internal sealed class AgendaQueries(
         CancellationToken cancellation
     )
     {
-        var change = PlannedChanges.ToWatchedChange(
+        var change = PlannedChangePreview.ToWatchedChange(
             planned,
             await copy.CurrentDirectory(cancellation),
             Oslo.DayOf(clock.GetUtcNow())

@@ -81,7 +81,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             : await LoadOfferings(RestrictToIds(PublicOfferings, "o.id", dates.Keys), cancellation);
         return
         [
-            .. offerings.Select(offering => new PlacedOffering(offering, sources.Locate(offering).VenueCentre)
+            .. offerings.Select(offering => new PlacedOffering(offering, sources.ResolvePlace(offering).VenueCentre)
             {
                 DroppedFromSchedule = dates[offering.Id.Value],
             }),

@@ -24,7 +24,7 @@ internal sealed class AgendaSources
         AgendaSources? earlier = null
     )
     {
-        Directory = new(houses, now => WalkIns.ByCentreAt(this, now));
+        Directory = new(houses, now => WalkIns.RemainingTodayByCentre(this, now));
         var knownOfferings = earlier?.Offerings.ToDictionary(it => it.View.Id);
         var knownActivities = earlier?.Activities.ToDictionary(it => it.View.Id);
         bool IsSame(OrganisationId centre) =>
@@ -33,14 +33,14 @@ internal sealed class AgendaSources
         [
             .. from view in offerings
             let known = knownOfferings?.GetValueOrDefault(view.Id)
-            select ReferenceEquals(known?.View, view) && IsSame(VenueCentreOf(view)) ? known : Locate(view),
+            select ReferenceEquals(known?.View, view) && IsSame(VenueCentreOf(view)) ? known : ResolvePlace(view),
         ];
         OfferingsByCentre = Offerings.ToLookup(it => it.View.Owner);
         Activities = [.. activities.Select(ReuseOrPlace)];
         ActivitiesByCentre = Activities
             .SelectMany(it => it.OrganisingCentres, (activity, centre) => (activity, centre))
             .ToLookup(it => it.centre, it => it.activity);
-        StandIns = new(Activities);
+        DatesReplacedByActivities = new(Activities);
         byId = new(() => Activities.ToDictionary(it => it.View.Id));
 
         PlacedActivity ReuseOrPlace(ActivityView view)
@@ -48,11 +48,11 @@ internal sealed class AgendaSources
             var known = knownActivities?.GetValueOrDefault(view.Id);
             if (!ReferenceEquals(known?.View, view) || view.Profile.Offering is not null)
             {
-                return Locate(view);
+                return ResolvePlace(view);
             }
 
             var house = view.Profile.Location?.Centre ?? view.Owner;
-            return IsSame(house) && known.OrganisingCentres.All(IsSame) ? known : Locate(view);
+            return IsSame(house) && known.OrganisingCentres.All(IsSame) ? known : ResolvePlace(view);
         }
     }
 
@@ -69,14 +69,14 @@ internal sealed class AgendaSources
     public ILookup<OrganisationId, PlacedActivity> ActivitiesByCentre { get; }
 
     /// <summary>The dates of offerings that activities take the place of.</summary>
-    public ReplacedOfferingDates StandIns { get; }
+    public ReplacedOfferingDates DatesReplacedByActivities { get; }
 
-    public PlacedOffering Locate(OfferingView offering) =>
+    public PlacedOffering ResolvePlace(OfferingView offering) =>
         new(offering, CentresById.GetValueOrDefault(VenueCentreOf(offering)));
 
     public VenueLookup Venues => new(it => CentresById.GetValueOrDefault(it), FindLinkedOffering);
 
-    public PlacedActivity Locate(ActivityView activity) => Venues.Locate(activity);
+    public PlacedActivity ResolvePlace(ActivityView activity) => Venues.ResolvePlace(activity);
 
     /// <summary>The activities that give seats to dates of an offering.</summary>
     public IEnumerable<PlacedActivity> ActivitiesReplacingDatesOf(OfferingView offering) =>

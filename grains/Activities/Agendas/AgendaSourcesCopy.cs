@@ -67,7 +67,7 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
             }
 
             var changes =
-                known is not null && clock.GetElapsedTime(known.LoadedAt) < longest
+                known is not null && clock.GetElapsedTime(known.FullLoadTimestamp) < longest
                     ? await LoadChangesSince(known, cancellation)
                     : null;
             if (changes is [])
@@ -110,7 +110,7 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
             {
                 var changedIds = changes.ToLookup(it => it.ResourceType, it => it.ResourceId);
                 var sources = await ApplyChanges(known.Sources, changedIds, cancellation);
-                renewed = new(sources, changes[^1].Position, known.LoadedAt);
+                renewed = new(sources, changes[^1].Position, known.FullLoadTimestamp);
             }
 
             Volatile.Write(ref copy, renewed);
@@ -199,6 +199,6 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     private sealed record ChangeLogEntry(long Position, string ResourceType, string ResourceId);
 
     /// <param name="ChangeLogPosition">They include all public changes up to this one.</param>
-    /// <param name="LoadedAt">When they were last read whole, as a timestamp of the clock.</param>
-    private sealed record LoadedSources(AgendaSources Sources, long ChangeLogPosition, long LoadedAt);
+    /// <param name="FullLoadTimestamp">When they were last read whole, as a timestamp of the clock.</param>
+    private sealed record LoadedSources(AgendaSources Sources, long ChangeLogPosition, long FullLoadTimestamp);
 }

@@ -111,7 +111,7 @@ internal static class CalendarSeries
             }
         }
 
-        DateTimeOffset? until = times.Until is null ? null : Oslo.EndOfDay(days[^1]).AddSeconds(-1);
+        DateTimeOffset? until = times.Until is null ? null : Oslo.StartOfNextDay(days[^1]).AddSeconds(-1);
         return new(number, time, dates[0].Starts, dates[0].Ends, until, without.ToImmutable(), differing.ToImmutable());
     }
 
@@ -130,8 +130,8 @@ internal static class CalendarSeries
         if (view.Facts.Checked is { Year: >= FirstPlausibleYear } day)
         {
             trustChanged = offering.IsInDoubt(today)
-                ? Oslo.EndOfDay(day.AddDays(OfferingView.DaysUntilDoubt))
-                : Oslo.EndOfDay(day.AddDays(-1)).AddSeconds(1);
+                ? Oslo.StartOfNextDay(day.AddDays(OfferingView.DaysUntilDoubt))
+                : Oslo.StartOfNextDay(day.AddDays(-1)).AddSeconds(1);
         }
 
         return standIns

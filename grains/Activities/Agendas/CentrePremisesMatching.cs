@@ -22,7 +22,7 @@ internal static partial class CentrePremisesMatching
     /// </summary>
     public static Place? LocateOnMap(CentreWithHours? house, string? town, string? address)
     {
-        if (house?.Place is not { } centre)
+        if (house?.Location is not { } centre)
         {
             return PlaceLocator.Locate(town, address, house?.Profile.Region);
         }
@@ -90,7 +90,7 @@ internal static partial class CentrePremisesMatching
     }
 
     private static bool IsInCentresTown(CentreWithHours house, string town, Place? onMap) =>
-        (onMap, house.Place) is ({ } here, { } there)
+        (onMap, house.Location) is ({ } here, { } there)
             ? here == there || (IsCentresTownName(house, town) && here.DistanceTo(there) < SameTown)
             : IsCentresTownName(house, town);
 
@@ -99,7 +99,7 @@ internal static partial class CentrePremisesMatching
 
     /// <summary>Many towns have a Storgata 1. Where the centre's two stored addresses differ, either counts.</summary>
     public static bool MatchesCentreAddress(CentreWithHours house, string address, Place? onMap) =>
-        !(onMap is not null && house.Place?.DistanceTo(onMap) > SameTown)
+        !(onMap is not null && house.Location?.DistanceTo(onMap) > SameTown)
         && new[] { house.Address, house.Profile.Contact?.Address }
             .OfType<string>()
             .Any(own =>

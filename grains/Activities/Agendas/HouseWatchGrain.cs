@@ -60,7 +60,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
 
         // An earlier move must not pass as a part of this correction.
         await Poll(cancellation);
-        var houses = await rows.LoadStored(WatchedRows.Centre, [planned.Centre.Value], cancellation);
+        var houses = await rows.LoadLastPropagated(WatchedRows.Centre, [planned.Centre.Value], cancellation);
         var before = houses is [var house] ? ParseFacts(house.FactsJson) : null;
         var digest = isCorrection ? AddressChangeDigest(before, profile.Place, profile.Contact?.Address) : "";
         await rows.Save([new(WatchedRows.Correction, planned.Centre.Value, FactsJson: digest)], cancellation);
@@ -74,7 +74,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             if (_passing.IsCompleted)
             {
                 _isAsked = false;
-                _passing = RunComparisonPass(CancellationToken.None);
+                _passing = CompareAndPropagateAll(CancellationToken.None);
             }
 
             await _passing;
@@ -86,9 +86,9 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
 
     /// <summary>Identifies a change of address without keeping the old one, which staff may erase.</summary>
     private static string AddressChangeDigest(WatchedFacts? before, string? town, string? address) =>
-        WrittenText.Hash(before?.Address ?? "", $"{town}\n{address}");
+        StoredTextFactory.Hash(before?.Address ?? "", $"{town}\n{address}");
 
-    private async Task RunComparisonPass(CancellationToken cancellation)
+    private async Task CompareAndPropagateAll(CancellationToken cancellation)
     {
         try
         {
@@ -126,16 +126,16 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
     /// <summary>What there is at the upgrade is no change.</summary>
     private async Task StoreBaseline(CancellationToken cancellation)
     {
-        if (!(await rows.LoadStored(WatchedRows.Centre, ids: null, cancellation)).IsEmpty)
+        if (!(await rows.LoadLastPropagated(WatchedRows.Centre, ids: null, cancellation)).IsEmpty)
         {
             return;
         }
 
-        List<WatchedRow> all = [];
+        List<PropagatedSnapshot> all = [];
         foreach (var resource in resources)
         {
             var current = await rows.LoadCurrentFacts(resource, ids: null, cancellation);
-            all.AddRange(current.Select(it => new WatchedRow(resource, it.Key, FactsJson: it.Value)));
+            all.AddRange(current.Select(it => new PropagatedSnapshot(resource, it.Key, FactsJson: it.Value)));
         }
 
         if (all.Count > 0)
@@ -147,7 +147,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
     /// <summary>Returns false if a change is left for the next pass. It holds up no other.</summary>
     private async Task<bool> CompareAndPropagate(string resource, string[]? ids, CancellationToken cancellation)
     {
-        var stored = (await rows.LoadStored(resource, ids, cancellation)).ToDictionary(it => it.ResourceId);
+        var stored = (await rows.LoadLastPropagated(resource, ids, cancellation)).ToDictionary(it => it.ResourceId);
         var current = await rows.LoadCurrentFacts(resource, ids, cancellation);
         var isComplete = true;
         foreach (var id in stored.Keys.Union(current.Keys))
@@ -211,7 +211,11 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         return isComplete;
     }
 
-    private async Task<WatchedRow> PropagateChange(WatchedRow row, string facts, CancellationToken cancellation)
+    private async Task<PropagatedSnapshot> PropagateChange(
+        PropagatedSnapshot row,
+        string facts,
+        CancellationToken cancellation
+    )
     {
         if (facts == row.FactsJson)
         {
@@ -221,7 +225,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         var before = ParseFacts(row.FactsJson);
         var after = ParseFacts(facts);
         OfferingId? offering = row.ResourceType == WatchedRows.Offering ? new(row.ResourceId) : null;
-        var corrections = await rows.LoadStored(WatchedRows.Correction, [row.ResourceId], cancellation);
+        var corrections = await rows.LoadLastPropagated(WatchedRows.Correction, [row.ResourceId], cancellation);
         var isCorrection = corrections.Any(it =>
             it.FactsJson == AddressChangeDigest(before, after?.Town, after?.Address)
         );
@@ -245,7 +249,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             await GrainFactory.Activity(id).Follow(For(id.Value), change, cancellation);
         }
 
-        WatchedRow passedOn = new(row.ResourceType, row.ResourceId, row.PropagatedChangeCount + 1, facts);
+        PropagatedSnapshot passedOn = new(row.ResourceType, row.ResourceId, row.PropagatedChangeCount + 1, facts);
         await rows.Save([passedOn], cancellation);
         return passedOn;
     }

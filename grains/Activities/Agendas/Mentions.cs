@@ -119,7 +119,11 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
         };
 
     /// <summary>Replaces the rows of an item. Of an organisation's roles, the first counts.</summary>
-    public IEnumerable<Statement> ReplaceRows(string item, OrganisationId owner, IEnumerable<NamedOrganisation> named)
+    public IEnumerable<Statement> ReplaceRowsStatements(
+        string item,
+        OrganisationId owner,
+        IEnumerable<NamedOrganisation> named
+    )
     {
         yield return Statement.Of($"DELETE FROM mention WHERE item = {item}");
         var roles = FormerHosts

@@ -206,7 +206,7 @@ internal static class OfferingOccurrences
             { Cause: OccurrenceCause.CentreClosed } => date.AsRingFirst(closing.Cause, closing.Reason),
             not null when offering.IsAtCentre => date.AsRingFirst(closing.Cause, closing.Reason),
             _ when offering.IsInDoubt(today) => date.AsRingFirst(OccurrenceCause.Unchecked, date.Reason),
-            _ when !week.OnHolidays && OpeningDays.IsUnansweredEve(week, date.Day) => date.AsRingFirst(
+            _ when !week.OnHolidays && OpeningDays.IsHolidayEveWithUnknownHours(week, date.Day) => date.AsRingFirst(
                 OccurrenceCause.Eve,
                 date.Reason
             ),

@@ -13,7 +13,11 @@ internal sealed class ReplacedOfferingDates(IEnumerable<PlacedActivity> activiti
     /// <summary>
     /// The dates of an offering on a day that are left. Of several times, an activity takes the place of the nearest.
     /// </summary>
-    public IEnumerable<Occurrence> RemainingDates(IEnumerable<Occurrence> dates, OfferingId offering, DateOnly day)
+    public IEnumerable<Occurrence> WithoutReplacedDates(
+        IEnumerable<Occurrence> dates,
+        OfferingId offering,
+        DateOnly day
+    )
     {
         if (!starts.Contains((offering, day)))
         {

@@ -114,13 +114,15 @@ internal static class ScheduleComparison
 
         if (earlier.Address is not null && later.Address is not null)
         {
-            return !CentrePremisesMatching.MatchesCentreAddress(later, earlier.Address, earlier.Place);
+            return !CentrePremisesMatching.MatchesCentreAddress(later, earlier.Address, earlier.Location);
         }
 
         // A centre can move in two steps, by removing its address first.
         var hasNewAddress = after.DisplayedPlace.Address is not null;
         var hasOtherTown =
-            later.Place is not null && earlier.Profile.Place != later.Profile.Place && earlier.Place != later.Place;
+            later.Location is not null
+            && earlier.Profile.Place != later.Profile.Place
+            && earlier.Location != later.Location;
         return hasNewAddress || hasOtherTown;
 
         static bool IsKnown(PlacedActivity activity) =>

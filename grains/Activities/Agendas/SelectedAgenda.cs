@@ -18,11 +18,14 @@ internal sealed class SelectedAgenda(
     IEnumerable<OrganisationId>? inFormerRegions = null
 )
 {
-    private static readonly Criterion forRelatives = new(Criterion.ForWhom, SelectionRules.NameOf(ForWhom.Relatives));
+    private static readonly LabelCriterion forRelatives = new(
+        LabelCriterion.ForWhom,
+        SelectionRules.NameOf(ForWhom.Relatives)
+    );
 
-    private readonly ImmutableArray<Criterion> criteria =
+    private readonly ImmutableArray<LabelCriterion> criteria =
     [
-        .. Criterion.ExplicitIn(selection.Selection),
+        .. LabelCriterion.DirectCriteriaOf(selection.Selection),
         .. Selector.RegionCriteria(selection.Selection, sources.CentresById.Values, inFormerRegions ?? []),
     ];
 
@@ -123,7 +126,11 @@ internal sealed class SelectedAgenda(
             fetched[..Math.Min(limit, fetched.Length)],
             fetched.Length > limit ? fetched[limit - 1].Cursor : null,
             access.Area is { } area
-                ? new(area.Name, area.OnlyPlace?.OtherCandidates ?? [], area.AroundPlaces.Any(it => it.IsGuess))
+                ? new(
+                    area.CommaSeparatedNames,
+                    area.OnlyPlace?.OtherCandidates ?? [],
+                    area.AroundPlaces.Any(it => it.IsGuess)
+                )
                 : null,
             AnyTime: []
         );
@@ -249,13 +256,13 @@ internal sealed class SelectedAgenda(
         }
 
         return Agenda
-            .OccurrencesInPeriod(offerings, activities, sources.StandIns, period, now)
+            .OccurrencesInPeriod(offerings, activities, sources.DatesReplacedByActivities, period, now)
             .Where(IsOccurrenceSelected);
     }
 
     private IEnumerable<Occurrence> ActivitiesAfterPeriod(ImmutableArray<PlacedActivity> activities)
     {
-        var ends = Oslo.EndOfDay(selection.Until);
+        var ends = Oslo.StartOfNextDay(selection.Until);
         var later = activities
             .Where(activity =>
                 activity.Starts >= ends
@@ -276,11 +283,11 @@ internal sealed class SelectedAgenda(
         Period period = new(selection.From, selection.Until);
         var dates = offerings.Select(it =>
             Agenda
-                .OccurrencesInPeriod([it], standIns[it.View.Id], sources.StandIns, period, now)
+                .OccurrencesInPeriod([it], standIns[it.View.Id], sources.DatesReplacedByActivities, period, now)
                 .FirstOrDefault(IsOccurrenceSelected)
         );
         var days = Agenda
-            .OccurrencesInPeriod([], activities, sources.StandIns, period, now)
+            .OccurrencesInPeriod([], activities, sources.DatesReplacedByActivities, period, now)
             .Where(IsOccurrenceSelected)
             .DistinctBy(it => it.Activity!.Id);
         return dates
@@ -311,7 +318,7 @@ internal sealed class SelectedAgenda(
     /// <summary>
     /// An activity that gives seats to a date of an offering is also found as that offering, or the date would be lost.
     /// </summary>
-    private static bool MeetsCriterion(PlacedActivity activity, Criterion criterion) =>
+    private static bool MeetsCriterion(PlacedActivity activity, LabelCriterion criterion) =>
         (activity.LinkedOffering is { } offering && criterion.IsMetBy(offering))
         || criterion.IsMetBy(activity.View, activity.OrganisingCentres);
 }

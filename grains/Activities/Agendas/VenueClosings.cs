@@ -45,7 +45,7 @@ internal static class VenueClosings
     }
 
     /// <summary>The first closed day of a period; null if there is none.</summary>
-    public static VenueClosing? FirstDuring(CentreWithHours? house, Period period) =>
+    public static VenueClosing? FirstClosingDuring(CentreWithHours? house, Period period) =>
         (
             from exception in house?.Hours?.Week.Exceptions ?? []
             where exception.IsClosing && exception.Date <= period.LastDay && exception.Last >= period.FirstDay

@@ -14,10 +14,10 @@ internal sealed record VenueLookup(
 {
     public static VenueLookup None { get; } = new(_ => null, _ => null);
 
-    public PlacedActivity Locate(ActivityView activity) => new(activity, FindCentre, FindOffering(activity));
+    public PlacedActivity ResolvePlace(ActivityView activity) => new(activity, FindCentre, FindOffering(activity));
 
     /// <summary>The same lookup with the facts from before or after a change.</summary>
-    public VenueLookup WithOneSideOfChange(WatchedChange change, WatchedFacts? facts)
+    public VenueLookup WithFactsBeforeOrAfterChange(WatchedChange change, WatchedFacts? facts)
     {
         if (change.Offering is not { } offering)
         {

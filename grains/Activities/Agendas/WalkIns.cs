@@ -8,7 +8,7 @@ namespace NetworkBackend.Agendas;
 internal static class WalkIns
 {
     /// <summary>For each centre, the items that are on and not over.</summary>
-    public static ILookup<OrganisationId, WalkInItem> ByCentreAt(AgendaSources sources, DateTimeOffset now)
+    public static ILookup<OrganisationId, WalkInItem> RemainingTodayByCentre(AgendaSources sources, DateTimeOffset now)
     {
         var today = Oslo.DayOf(now);
         var inHouses = sources.Offerings.RemoveAll(it => !it.IsAtCentre || it.View.Way != WayToJoin.WalkIn);
@@ -16,7 +16,7 @@ internal static class WalkIns
             from date in Agenda.OccurrencesInPeriod(
                 inHouses,
                 sources.Activities,
-                sources.StandIns,
+                sources.DatesReplacedByActivities,
                 new Period(today, today),
                 now
             )

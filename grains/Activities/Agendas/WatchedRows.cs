@@ -10,7 +10,7 @@ namespace NetworkBackend.Agendas;
 /// <param name="PropagatedChangeCount">The number of changes that were passed on.</param>
 /// <param name="FactsJson">The <see cref="WatchedFacts"/> as JSON; empty for none.</param>
 /// <param name="PendingFactsJson">The same after a change that is being passed on; null if there is none.</param>
-internal sealed record WatchedRow(
+internal sealed record PropagatedSnapshot(
     string ResourceType,
     string ResourceId,
     long PropagatedChangeCount = 0,
@@ -54,12 +54,16 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
             cancellation
         );
 
-    public Task<ImmutableArray<WatchedRow>> LoadStored(string resource, string[]? ids, CancellationToken cancellation)
+    public Task<ImmutableArray<PropagatedSnapshot>> LoadLastPropagated(
+        string resource,
+        string[]? ids,
+        CancellationToken cancellation
+    )
     {
         const string Query = "SELECT id, version, facts, pending FROM watched WHERE resource = @p0";
         return readModel.Query(
             ids is null ? new(Query, [resource]) : Statements.WithInList($"{Query} AND id IN", ids, resource),
-            row => new WatchedRow(
+            row => new PropagatedSnapshot(
                 resource,
                 row.Text("id"),
                 row.Long("version"),
@@ -89,7 +93,7 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     }
 
     /// <summary>The names of the centres or members that have changed since their name was last passed on.</summary>
-    public Task<ImmutableArray<(WatchedRow Row, bool IsNew)>> LoadChangedNames(
+    public Task<ImmutableArray<(PropagatedSnapshot Row, bool IsNew)>> LoadChangedNames(
         string resource,
         string[]? ids,
         CancellationToken cancellation
@@ -106,7 +110,7 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         return readModel.Query(statement, ReadNameRow, cancellation);
     }
 
-    public Task Save(IEnumerable<WatchedRow> rows, CancellationToken cancellation) =>
+    public Task Save(IEnumerable<PropagatedSnapshot> rows, CancellationToken cancellation) =>
         store.Write([.. rows.Select(UpsertStatement)], clock.Now(), cancellation);
 
     /// <summary>The unfinished activities that a change may touch. Each decides for itself whether it does.</summary>
@@ -148,14 +152,14 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         );
     }
 
-    private static (WatchedRow Row, bool IsNew) ReadNameRow(IRow row)
+    private static (PropagatedSnapshot Row, bool IsNew) ReadNameRow(IRow row)
     {
         using var profile = JsonDocument.Parse(row.Text("profile"));
         var digest = Digest.Of(profile.RootElement.GetProperty("name").ToString());
         return (new(Name, row.Text("id"), row.Long("version"), digest), digest != row.TextOrNull("facts"));
     }
 
-    private static Statement UpsertStatement(WatchedRow row) =>
+    private static Statement UpsertStatement(PropagatedSnapshot row) =>
         Statement.Of(
             $"""
             INSERT INTO watched (resource, id, version, facts, pending) VALUES ({row.ResourceType}, {row.ResourceId}, {row.PropagatedChangeCount}, {row.FactsJson}, {row.PendingFactsJson})

@@ -56,8 +56,8 @@ internal sealed record Evaluation
         [
             .. plan.Questions.Select(it => ToValidQuestion(it, language)).OfType<EvaluationQuestion>(),
         ];
-        var (until, timeRefusal) = Oslo.InstantOf(plan.Until);
-        var refusal = CheckCanBePlanned(standing, basedOn)
+        var (until, timeRefusal) = Oslo.InstantOrRefusalOf(plan.Until);
+        var refusal = CheckCanSetQuestions(standing, basedOn)
             ?? CheckQuestions(plan, questions)
             ?? CheckAnonymityThreshold(standing, plan.HiddenBelow)
             ?? timeRefusal
@@ -85,7 +85,7 @@ internal sealed record Evaluation
             : new EvaluationPlanned(questions, until!.Value, plan.HiddenBelow, standing.IsListed);
     }
 
-    private Refusal? CheckCanBePlanned(ActivityStanding standing, int basedOn) =>
+    private Refusal? CheckCanSetQuestions(ActivityStanding standing, int basedOn) =>
         standing switch
         {
             { NotArranging: { } refusal } => refusal,

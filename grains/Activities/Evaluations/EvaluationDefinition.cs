@@ -12,9 +12,9 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
 
     public Evaluation InitialState => Evaluation.None;
 
-    public ImmutableArray<string> Tables { get; } = ["evaluation_result", "change", Deadlines.Table];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["evaluation_result", "change", Deadlines.Table];
 
-    public EventTexts TextLocations { get; } = EventTexts.AtPaths("reason");
+    public EventTexts TextLocations { get; } = EventTexts.FromJsonPaths("reason");
 
     public int SnapshotFormatVersion => 1;
 
@@ -76,7 +76,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
         {
             EvaluationPlanned { IsPublic: true } =>
             [
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     "evaluation.changed",
                     "evaluation",
                     applied.Id,
@@ -86,7 +86,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
             ],
             EvaluationClosed { IsPublic: true } =>
             [
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     "evaluation.closed",
                     "evaluation",
                     applied.Id,

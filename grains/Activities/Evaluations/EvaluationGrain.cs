@@ -33,7 +33,7 @@ internal sealed class EvaluationGrain(
 
     public async Task<Outcome<EvaluationView>> Get(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var standing = await LoadActivityStatus(by, cancellation);
         if (!standing.Succeeded)
         {
@@ -69,7 +69,9 @@ internal sealed class EvaluationGrain(
         // The hash stays in the event log. Without a salt, it would confirm a guess of a name that was removed.
         StoredText?[] texts =
         [
-            .. answers.Select(it => string.IsNullOrWhiteSpace(it.Text) ? null : WrittenText.ToSalted(it.Text.Trim())),
+            .. answers.Select(it =>
+                string.IsNullOrWhiteSpace(it.Text) ? null : StoredTextFactory.ToSalted(it.Text.Trim())
+            ),
         ];
         ImmutableArray<GivenAnswer> given =
         [
@@ -92,10 +94,10 @@ internal sealed class EvaluationGrain(
         };
         AppendExtras extras = new(
             [.. texts.OfType<StoredText>()],
-            ticket is null ? [] : [EvaluationTickets.MarkUsed(Id, ticket)]
+            ticket is null ? [] : [EvaluationTickets.MarkUsedStatement(Id, ticket)]
         )
         {
-            NeedsNoHistory = true,
+            RepeatMayReturnCurrentState = true,
         };
         var outcome = await Record(
             tickets.AnonymiseCommand(command),
@@ -110,13 +112,13 @@ internal sealed class EvaluationGrain(
         RecordAndView(
             command,
             (it, standing) => it.Close(standing),
-            new AppendExtras([], [EvaluationTickets.EraseAll(Id)]),
+            new AppendExtras([], [EvaluationTickets.EraseAllStatement(Id)]),
             cancellation
         );
 
     public async Task<Outcome<EvaluationResults>> Results(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var standing = await LoadActivityStatus(by, cancellation);
         var evaluation = Committed;
         if (!standing.Succeeded)
@@ -202,9 +204,9 @@ internal sealed class EvaluationGrain(
         CancellationToken cancellation
     )
     {
-        var left = ShortenedAnswer.RemovePhrases(text.Trim(), words);
+        var left = AnswerRedaction.RemovePhrases(text.Trim(), words);
         return left.Succeeded
-            ? await EraseAnswers(command, text, WrittenText.ToSalted(left.Value), reason, cancellation)
+            ? await EraseAnswers(command, text, StoredTextFactory.ToSalted(left.Value), reason, cancellation)
             : left.Refusal;
     }
 
@@ -214,7 +216,7 @@ internal sealed class EvaluationGrain(
         return RecordAndView(
             command,
             (it, standing) => it.CloseIfDue(standing, Clock.Now()),
-            new AppendExtras(Texts: [], [EvaluationTickets.EraseAll(Id)], SkipsEmptyCommand: true),
+            new AppendExtras(Texts: [], [EvaluationTickets.EraseAllStatement(Id)], SkipsEmptyCommand: true),
             cancellation
         );
     }
@@ -272,7 +274,7 @@ internal sealed class EvaluationGrain(
 
         Task<ErasurePlan<EvaluationEvent>> PlanErasure(Evaluation _, ImmutableArray<EvaluationEvent> events)
         {
-            var extras = ErasedTexts.ExtrasForErasure(
+            var extras = ErasedTexts.ErasureAppendExtras(
                 Journal.Stream,
                 events is [EvaluationRedacted redacted] ? redacted.Hashes : []
             );
@@ -285,10 +287,10 @@ internal sealed class EvaluationGrain(
     /// <summary>Finds shown answers by their text. Forms change line ends, and hashes are salted since 0.5.0.</summary>
     private async Task<ImmutableArray<string>> FindHashesByText(string text, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var shown = await ReadTexts([.. Committed.VisibleTextHashes()], cancellation);
         var same = shown.Values.Where(it => it.Body.ReplaceLineEndings() == text.ReplaceLineEndings());
-        return [.. same.Select(it => it.Hash).DefaultIfEmpty(WrittenText.Hash("", text))];
+        return [.. same.Select(it => it.Hash).DefaultIfEmpty(StoredTextFactory.Hash("", text))];
     }
 
     private async Task<ImmutableDictionary<string, StoredText>> ReadTexts(

@@ -22,12 +22,12 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
     /// </summary>
     private static Statement BuildComparisonQuery(ComparisonFilter filter, ActivityCursor? before, int limit)
     {
-        Criterion[] labels =
+        LabelCriterion[] labels =
         [
-            .. Criterion.FromLabels(("series", filter.Series)),
-            .. Criterion.ExplicitIn(filter.Selection),
+            .. LabelCriterion.FromLabels(("series", filter.Series)),
+            .. LabelCriterion.DirectCriteriaOf(filter.Selection),
         ];
-        var isNarrow = labels is [{ LabelKind: not Criterion.OfKind, LabelValues.Length: 1 }, ..];
+        var isNarrow = labels is [{ LabelKind: not LabelCriterion.OfKind, LabelValues.Length: 1 }, ..];
         labels = labels.Length == 0 ? [new("all", "")] : labels; // unlisted activities have no such label
         Conditions where = new();
         var sorted = isNarrow ? "l" : "r";

@@ -92,14 +92,14 @@ internal sealed class EvaluationTickets(IRegistrationsSecret key, Registrants re
     }
 
     /// <summary>Marks a ticket as used. Fails if it already was.</summary>
-    public static Statement MarkUsed(ActivityId activity, string ticket) =>
+    public static Statement MarkUsedStatement(ActivityId activity, string ticket) =>
         Statement.Of(
             $"INSERT INTO evaluation_turn (activity, ticket) VALUES ({activity.Value}, {ticket}) ON CONFLICT (activity, ticket) DO NOTHING",
             "evaluation.answered"
         );
 
     /// <summary>Erases all tickets of an evaluation.</summary>
-    public static Statement EraseAll(ActivityId activity) =>
+    public static Statement EraseAllStatement(ActivityId activity) =>
         Statement.Of($"DELETE FROM evaluation_turn WHERE activity = {activity.Value}") with
         {
             IsErasure = true,

@@ -12,7 +12,7 @@ internal static class DroppedDates
 {
     private const int DaysAhead = 366;
 
-    public static ImmutableArray<DroppedDate> AfterChange(Offering before, Offering after, DateTimeOffset at)
+    public static ImmutableArray<DroppedDate> RecalculateAfterChange(Offering before, Offering after, DateTimeOffset at)
     {
         var yesterday = Oslo.DayOf(at).AddDays(-1);
         var next = Enumerable

@@ -25,7 +25,7 @@ internal sealed partial record Offering
 
     public Decision<OfferingEvent> AcknowledgeNetworkRemoval(Caller by, NetworkId network, string stream) =>
         CheckIsEditor(by)
-        ?? RemovedFrom.AcknowledgeReason<OfferingEvent>(network, stream, new OfferingRemovalSeen(network));
+        ?? RemovedFrom.AcknowledgeAndEraseReason<OfferingEvent>(network, stream, new OfferingRemovalSeen(network));
 
     private Refusal? CheckNotRemovedFromNetworks(OfferingFacts facts) =>
         (facts.ShownIn ?? []).Any(it => RemovedFrom.HasNetwork(it)) ? NetworkRefusals.Removed : null;

@@ -75,7 +75,7 @@ internal sealed partial record Offering
     /// <summary>
     /// The first rules of creating and publishing. They also refuse a repeated command, so they precede the decision.
     /// </summary>
-    public static Refusal? CheckOwner(OfferingOwnerContext owner) =>
+    public static Refusal? CheckOwnerIsActiveCentre(OfferingOwnerContext owner) =>
         owner switch
         {
             { IsCentre: false } => CentreRefusals.NotFound,
@@ -120,8 +120,8 @@ internal sealed partial record Offering
     }
 
     /// <summary>
-    /// Creates the offering, after <see cref="CheckOwner"/> and <see cref="ValidateAndCompleteFacts"/>. It counts as
-    /// checked today.
+    /// Creates the offering, after <see cref="CheckOwnerIsActiveCentre"/> and <see cref="ValidateAndCompleteFacts"/>.
+    /// It counts as checked today.
     /// </summary>
     public Decision<OfferingEvent> Create(
         Caller by,
@@ -168,7 +168,7 @@ internal sealed partial record Offering
     /// Changes one date, after <see cref="CheckDateCanBeCancelled"/> and <see cref="ValidateAndCompleteFacts"/>.
     /// </summary>
     public Decision<OfferingEvent> ChangeSingleDate(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
-        ReplaceFacts(by, prepared.HashedFacts, now).UnlessRefused(prepared.CheckTextLimits());
+        ReplaceFacts(by, prepared.HashedFacts, now).WithFallbackRefusal(prepared.CheckTextLimits());
 
     /// <summary>
     /// Changes any facts, after <see cref="ValidateAndCompleteFacts"/>. Dates with times of their own follow a changed
@@ -176,13 +176,16 @@ internal sealed partial record Offering
     /// </summary>
     public Decision<OfferingEvent> ChangeSeries(Caller by, PreparedOffering prepared, DateTimeOffset now)
     {
-        var times = prepared.HashedFacts.Times.AfterSeriesChange(Facts?.Times ?? WeeklyTimes.None, Oslo.DayOf(now));
+        var times = prepared.HashedFacts.Times.WithOrphanedDatesDisabled(
+            Facts?.Times ?? WeeklyTimes.None,
+            Oslo.DayOf(now)
+        );
         return ReplaceFacts(by, prepared.HashedFacts with { Times = times }, now)
-            .UnlessRefused(prepared.CheckTextLimits());
+            .WithFallbackRefusal(prepared.CheckTextLimits());
     }
 
     /// <summary>
-    /// Changes and publishes, after <see cref="CheckOwner"/> and <see cref="ValidateAndCompleteFacts"/>.
+    /// Changes and publishes, after <see cref="CheckOwnerIsActiveCentre"/> and <see cref="ValidateAndCompleteFacts"/>.
     /// </summary>
     public Decision<OfferingEvent> ChangeAndPublish(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
         ChangeSeries(by, prepared, now).Then(events => With(events).ChangeState(by, OfferingState.Published, now));
@@ -220,7 +223,7 @@ internal sealed partial record Offering
     /// <summary>
     /// Moves it to another state. What has ended stays so, because its page has announced that to everybody.
     /// </summary>
-    /// <remarks><see cref="CheckOwner"/> comes before publishing.</remarks>
+    /// <remarks><see cref="CheckOwnerIsActiveCentre"/> comes before publishing.</remarks>
     public Decision<OfferingEvent> ChangeState(Caller by, OfferingState to, DateTimeOffset now)
     {
         if (State == to && Facts is not null && by.MayEditFor(Owner))
@@ -240,7 +243,7 @@ internal sealed partial record Offering
         };
     }
 
-    public Decision<OfferingEvent> MarkAsChecked(Caller by, DateOnly today)
+    public Decision<OfferingEvent> MarkAsStillCurrent(Caller by, DateOnly today)
     {
         if (CheckEditable(by) is { } refusal)
         {
@@ -252,9 +255,14 @@ internal sealed partial record Offering
 
     /// <summary>Lets a day be as in other weeks again, and forgets how many came.</summary>
     /// <param name="prepared">The facts without the exception.</param>
-    public Decision<OfferingEvent> RestoreDate(Caller by, PreparedOffering prepared, DateOnly day, DateTimeOffset now)
+    public Decision<OfferingEvent> ResetDateAndHeadCount(
+        Caller by,
+        PreparedOffering prepared,
+        DateOnly day,
+        DateTimeOffset now
+    )
     {
-        var changed = ReplaceFacts(by, prepared.HashedFacts, now).UnlessRefused(prepared.CheckTextLimits());
+        var changed = ReplaceFacts(by, prepared.HashedFacts, now).WithFallbackRefusal(prepared.CheckTextLimits());
         var isCounted = Counts.Any(it => it.Day == day);
         return isCounted ? changed.Then(_ => new OfferingCounted(day, People: null)) : changed;
     }
@@ -348,7 +356,7 @@ internal sealed partial record Offering
     public Offering With(OfferingEvent change) =>
         change switch
         {
-            OfferingWritten written => TrackDroppedDatesAndPublicity(
+            OfferingWritten written => WithDroppedDatesAndPublicHistory(
                 this with
                 {
                     Owner = written.Owner,
@@ -356,7 +364,7 @@ internal sealed partial record Offering
                     Changed = written.At,
                 }
             ),
-            OfferingMoved moved => TrackDroppedDatesAndPublicity(this with { State = moved.To, Changed = moved.At }),
+            OfferingMoved moved => WithDroppedDatesAndPublicHistory(this with { State = moved.To, Changed = moved.At }),
             OfferingChecked offeringChecked => this with { Facts = Facts! with { Checked = offeringChecked.On } },
             OfferingCounted counted => this with
             {
@@ -379,7 +387,7 @@ internal sealed partial record Offering
                 Facts = Facts! with { Times = Facts.Times.WithoutExpiredExceptions(tidied.On) },
             },
             OfferingNetworkRemoved removed => ApplyEvent(removed),
-            OfferingRemovalSeen seen => this with { RemovedFrom = RemovedFrom.WithoutReason(seen.Network) },
+            OfferingRemovalSeen seen => this with { RemovedFrom = RemovedFrom.WithReasonErasedFor(seen.Network) },
             _ => this,
         };
 
@@ -389,10 +397,10 @@ internal sealed partial record Offering
     private ImmutableArray<HostedDay> HostedDaysFrom(DateTimeOffset now) =>
         State == OfferingState.Published ? HostedDays.OfOffering(Facts!.Times, now) : [];
 
-    private Offering TrackDroppedDatesAndPublicity(Offering after) =>
+    private Offering WithDroppedDatesAndPublicHistory(Offering after) =>
         after with
         {
-            Dropped = DroppedDates.AfterChange(this, after, after.Changed),
+            Dropped = DroppedDates.RecalculateAfterChange(this, after, after.Changed),
             HasBeenPublic = HasBeenPublic || after.IsPublic,
         };
 

@@ -17,7 +17,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
     public Offering InitialState => Offering.None;
 
-    public ImmutableArray<string> Tables { get; } =
+    public ImmutableArray<string> ReadModelTableNames { get; } =
     [
         "offering_row",
         Mentions.Table,
@@ -69,7 +69,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             Statement.Of(
                 $"""
                 INSERT INTO offering_row (id, version, owner, state, members_of, facts, counts, changed, dropped, dropped_until)
-                VALUES ({id}, {applied.Version}, {after.Owner.Value}, {after.State.ToString()}, {MemberNetworksText(
+                VALUES ({id}, {applied.Version}, {after.Owner.Value}, {after.State.ToString()}, {MemberNetworkIdsAsCsv(
                     after
                 )},
                   {JournalJson.Write(after.Facts)}, {JournalJson.Write(after.Counts)}, {after.Changed},
@@ -81,7 +81,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             .. PublicChangeStatements(applied),
             .. HostStatements(applied),
             .. after.RemovedFrom.OwnerTaskRows($"offering/v:{id}", id, after.Owner, after.Owner),
-            .. SearchDocument.RowsForChange(
+            .. SearchDocument.IndexStatementsForChange(
                 $"offering/v:{id}",
                 id,
                 SearchDocumentOf(applied.Before),
@@ -89,8 +89,8 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             ),
             .. Deadlines.RowsForChange(
                 $"offering/v:{id}",
-                applied.Before.Facts?.Times.NextForgetTime,
-                after.Facts!.Times.NextForgetTime
+                applied.Before.Facts?.Times.NextExpiryTime,
+                after.Facts!.Times.NextExpiryTime
             ),
         ];
     }
@@ -109,12 +109,12 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
         var declined = after.DeclinedHost?.Value;
         return after
-            .Mentions.ReplaceRows(happened.Id, after.Owner, after.MentionedOrganisations)
+            .Mentions.ReplaceRowsStatements(happened.Id, after.Owner, after.MentionedOrganisations)
             .Append(Statement.Of($"UPDATE offering_row SET declined_house = {declined} WHERE id = {happened.Id}"));
     }
 
     /// <summary>The networks as one text, in which a query finds each; empty for everybody.</summary>
-    private static string MemberNetworksText(Offering offering) =>
+    private static string MemberNetworkIdsAsCsv(Offering offering) =>
         offering.MembersOf.IsEmpty ? "" : $",{string.Join(',', offering.MembersOf.Select(it => it.Value))},";
 
     /// <summary>
@@ -139,7 +139,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                 false => "offering.published",
             };
             yield return network is { } members
-                ? PublicChanges.InsertForMembers(
+                ? PublicChanges.InsertMembersOnlyChangeStatement(
                     members.Value,
                     type,
                     "offering",
@@ -148,7 +148,14 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                     applied.At,
                     isGone
                 )
-                : PublicChanges.InsertPublic(type, "offering", applied.Id, applied.Version, applied.At, isGone);
+                : PublicChanges.InsertPublicChangeStatement(
+                    type,
+                    "offering",
+                    applied.Id,
+                    applied.Version,
+                    applied.At,
+                    isGone
+                );
         }
     }
 
@@ -171,11 +178,11 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             Topics = facts.Topics,
             Tags = facts.Tags ?? [],
             Readers = offering.IsPublic
-                ? [SearchLabels.Public]
+                ? [SearchLabelTerms.Public]
                 :
                 [
-                    .. offering.MembersOf.Select(SearchLabels.NetworkMembersOnlyTerm),
-                    SearchLabels.CentreStaffOnlyTerm(offering.Owner),
+                    .. offering.MembersOf.Select(SearchLabelTerms.NetworkMembersOnlyTerm),
+                    SearchLabelTerms.CentreStaffOnlyTerm(offering.Owner),
                 ],
         };
     }

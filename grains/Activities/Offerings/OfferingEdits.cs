@@ -10,8 +10,8 @@ internal sealed class OfferingEdits : IEditedTexts<Offering, OfferingEvent>
 {
     private static readonly ImmutableArray<TextField<OfferingFacts>> erasable = OfferingFactsFields.All.Erasable();
 
-    public Statement AddEmptiedFieldTask(Offering state, RemovalContext context, string field) =>
-        RemovalRows.AddStaffTask(state.Owner, RestoreTaskTypes.Texts, context.Stream, field);
+    public Statement EmptiedFieldTaskStatement(Offering state, RemovalContext context, string field) =>
+        RemovalRows.StaffTaskStatement(state.Owner, RestoreTaskTypes.Texts, context.Stream, field);
 
     public IEnumerable<string> TextHashesOf(Offering state) =>
         state.Facts is { } facts ? OfferingTexts.HashesIn(facts) : [];
@@ -26,13 +26,13 @@ internal sealed class OfferingEdits : IEditedTexts<Offering, OfferingEvent>
         var rest = facts with { Texts = [], Times = WeeklyTimes.None };
         return
         [
-            .. FieldText.ListFrom(facts.Texts),
-            .. FieldText.ListFrom(facts.Times.WithoutExpiredExceptions(today)),
-            .. FieldText.ListFrom(erasable, rest),
+            .. FieldText.ExtractFieldTexts(facts.Texts),
+            .. FieldText.ExtractFieldTexts(facts.Times.WithoutExpiredExceptions(today)),
+            .. FieldText.ExtractFieldTexts(erasable, rest),
         ];
     }
 
-    public (OfferingEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
+    public (OfferingEvent Change, ImmutableArray<StoredText> Texts) EmptyingEventAndTexts(
         Offering state,
         ImmutableDictionary<string, StoredText> texts,
         string field,

@@ -37,6 +37,6 @@ internal sealed partial class OfferingGrain
     }
 
     /// <summary>Erases all texts but these, and the reasons of coordinators that the owner has not read.</summary>
-    private Statement EraseTextsExcept(IEnumerable<string> kept) =>
-        ErasedTexts.EraseAllExcept(Journal.Stream, kept.Concat(Committed.RemovedFrom.ReasonHashes()));
+    private Statement EraseOtherTextsStatement(IEnumerable<string> kept) =>
+        ErasedTexts.DeleteAllExceptStatement(Journal.Stream, kept.Concat(Committed.RemovedFrom.ReasonHashes()));
 }

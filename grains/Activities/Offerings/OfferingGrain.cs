@@ -17,7 +17,7 @@ internal sealed partial class OfferingGrain(
     TimeProvider clock
 ) : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
-    protected override DateTimeOffset? NextDeadline => Committed.Facts?.Times.NextForgetTime;
+    protected override DateTimeOffset? NextDeadline => Committed.Facts?.Times.NextExpiryTime;
 
     private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
 
@@ -31,7 +31,10 @@ internal sealed partial class OfferingGrain(
     {
         var notCentres = await GrainFactory.CentreQueries.Missing([owner], cancellation);
         var isClosed = notCentres.IsEmpty && await GrainFactory.IsClosed(owner, cancellation);
-        if (Offering.CheckOwner(new OfferingOwnerContext(IsCentre: notCentres.IsEmpty, isClosed)) is { } refusal)
+        if (
+            Offering.CheckOwnerIsActiveCentre(new OfferingOwnerContext(IsCentre: notCentres.IsEmpty, isClosed)) is
+            { } refusal
+        )
         {
             return refusal;
         }
@@ -113,7 +116,7 @@ internal sealed partial class OfferingGrain(
 
         var owner = Committed.Owner;
         var now = Clock.GetUtcNow();
-        if (Offering.CheckOwner(await LoadOwner(cancellation)) is { } refusal)
+        if (Offering.CheckOwnerIsActiveCentre(await LoadOwnerContext(cancellation)) is { } refusal)
         {
             return refusal;
         }
@@ -137,7 +140,7 @@ internal sealed partial class OfferingGrain(
 
         var erased = OfferingFactsFields.All.Erase(facts) with { Texts = [new("nb", ErasedTexts.Untitled, reason)] };
         var hashed = OfferingTexts.ReplaceWithHashes(erased);
-        return await RecordWithTexts(
+        return await RecordAndEraseEarlierTexts(
             command,
             erased,
             it => it.RedactTextsAfterEnd(command.By, hashed, reason, Clock.GetUtcNow()),
@@ -151,7 +154,12 @@ internal sealed partial class OfferingGrain(
         {
             var facts = OfferingTexts.MarkUncheckedIfTextsLost(Committed.Facts!, left);
             var hashed = OfferingTexts.ReplaceWithHashes(facts);
-            await RecordWithTexts(command, facts, it => it.EraseTexts(hashed, Clock.GetUtcNow()), cancellation);
+            await RecordAndEraseEarlierTexts(
+                command,
+                facts,
+                it => it.EraseTexts(hashed, Clock.GetUtcNow()),
+                cancellation
+            );
         }
     }
 
@@ -173,7 +181,7 @@ internal sealed partial class OfferingGrain(
     public async Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation)
     {
         var publishes = to == OfferingState.Published && Committed.Facts is not null;
-        if (publishes && Offering.CheckOwner(await LoadOwner(cancellation)) is { } refusal)
+        if (publishes && Offering.CheckOwnerIsActiveCentre(await LoadOwnerContext(cancellation)) is { } refusal)
         {
             return refusal;
         }
@@ -251,13 +259,13 @@ internal sealed partial class OfferingGrain(
             command,
             Committed.Owner,
             restored,
-            (it, prepared) => it.RestoreDate(command.By, prepared, date, Clock.GetUtcNow()),
+            (it, prepared) => it.ResetDateAndHeadCount(command.By, prepared, date, Clock.GetUtcNow()),
             cancellation
         );
     }
 
     public async Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation) =>
-        await RecordAndView(command, it => it.MarkAsChecked(command.By, Today), cancellation);
+        await RecordAndView(command, it => it.MarkAsStillCurrent(command.By, Today), cancellation);
 
     public async Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation)
     {
@@ -306,7 +314,7 @@ internal sealed partial class OfferingGrain(
         {
             var moved = facts with { Place = place };
             var hashed = OfferingTexts.ReplaceWithHashes(moved);
-            await RecordWithTexts(
+            await RecordAndEraseEarlierTexts(
                 command,
                 moved,
                 it => it.ReplaceFacts(command.By, hashed, Clock.GetUtcNow()),
@@ -329,7 +337,7 @@ internal sealed partial class OfferingGrain(
         var today = Today;
         var kept = OfferingTexts.HashesIn(facts with { Times = facts.Times.WithoutExpiredExceptions(today) });
         Command command = new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version);
-        var extras = AppendExtras.None with { ExtraStatements = [EraseTextsExcept(kept)] };
+        var extras = AppendExtras.None with { ExtraStatements = [EraseOtherTextsStatement(kept)] };
         await Record(command, it => it.RemoveOldExceptions(today), extras, cancellation);
     }
 
@@ -348,13 +356,18 @@ internal sealed partial class OfferingGrain(
         }
 
         var context = await LoadContext(command.By, owner, facts, cancellation);
-        var prepared = Offering.ValidateAndCompleteFacts(facts, context, Oslo.DayOf(ClockWatch.TrustedNow));
+        var prepared = Offering.ValidateAndCompleteFacts(facts, context, Oslo.DayOf(ClockWatch.NowOrLastTrustedTime));
         if (!prepared.Succeeded)
         {
             return prepared.Refusal;
         }
 
-        return await RecordWithTexts(command, prepared.Value.Facts, it => decide(it, prepared.Value), cancellation);
+        return await RecordAndEraseEarlierTexts(
+            command,
+            prepared.Value.Facts,
+            it => decide(it, prepared.Value),
+            cancellation
+        );
     }
 
     private async Task<OfferingContext> LoadContext(
@@ -379,11 +392,11 @@ internal sealed partial class OfferingGrain(
     }
 
     /// <summary>The owner of an existing offering, which is always a centre.</summary>
-    private async Task<OfferingOwnerContext> LoadOwner(CancellationToken cancellation) =>
+    private async Task<OfferingOwnerContext> LoadOwnerContext(CancellationToken cancellation) =>
         new(IsCentre: true, await GrainFactory.IsClosed(Committed.Owner, cancellation));
 
     /// <summary>Records facts with their texts, and erases all earlier texts.</summary>
-    private async Task<Outcome<OfferingView>> RecordWithTexts(
+    private async Task<Outcome<OfferingView>> RecordAndEraseEarlierTexts(
         Command command,
         OfferingFacts facts,
         Func<Offering, Decision<OfferingEvent>> decide,
@@ -394,7 +407,7 @@ internal sealed partial class OfferingGrain(
         AppendExtras extras = AppendExtras.None with
         {
             Texts = texts,
-            ExtraStatements = [EraseTextsExcept(texts.Select(it => it.Hash))],
+            ExtraStatements = [EraseOtherTextsStatement(texts.Select(it => it.Hash))],
         };
         var outcome = await Record(command, it => it.WithHostNotice(decide(it)), extras, cancellation);
         return await outcome.Then(it => LoadView(it, command.By, cancellation));

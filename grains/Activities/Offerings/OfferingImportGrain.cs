@@ -20,14 +20,14 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         ImmutableArray<ListedOffering> list,
         bool publish,
         CancellationToken cancellation
-    ) => CreateMissing(command.By, list, publish, id => command.Step(id.Value));
+    ) => CreateMissingOfferings(command.By, list, publish, id => command.Step(id.Value));
 
     public async Task<Outcome<OfferingView>> Add(
         Command command,
         ListedOffering offering,
         bool publish,
         CancellationToken cancellation
-    ) => (await CreateMissing(command.By, [offering], publish, _ => command))[0];
+    ) => (await CreateMissingOfferings(command.By, [offering], publish, _ => command))[0];
 
     public async Task<ImmutableArray<OfferingMatch>> Compare(
         Caller by,
@@ -36,7 +36,7 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
     ) => FindDuplicates(list, await LoadStoredOfferings(by, cancellation));
 
     /// <summary>Cannot be cancelled: a browser that leaves must not leave half a list behind.</summary>
-    private async Task<ImmutableArray<Outcome<OfferingView>>> CreateMissing(
+    private async Task<ImmutableArray<Outcome<OfferingView>>> CreateMissingOfferings(
         Caller by,
         ImmutableArray<ListedOffering> list,
         bool publish,

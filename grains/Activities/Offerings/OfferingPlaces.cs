@@ -70,7 +70,7 @@ internal static class OfferingPlaces
     private static OfferingPlace WithCentreAddress(CentreWithHours house, OfferingPlace place) =>
         place with
         {
-            Town = new[] { house.Place?.Name, place.Town }.FirstOrDefault(it =>
+            Town = new[] { house.Location?.Name, place.Town }.FirstOrDefault(it =>
                 it is not null && !PlaceNames.FindByNameOrPostcode(it).IsEmpty
             ),
             Address = place.Address is null ? null : house.Address ?? place.Address,

@@ -97,9 +97,9 @@ internal sealed class OfferingQueries(
         var dates = offerings.SelectMany(offering =>
             Agenda
                 .OccurrencesInPeriod(
-                    [sources.Locate(offering)],
+                    [sources.ResolvePlace(offering)],
                     sources.ActivitiesReplacingDatesOf(offering),
-                    sources.StandIns,
+                    sources.DatesReplacedByActivities,
                     new Period(first, first.AddDays(days)),
                     now
                 )

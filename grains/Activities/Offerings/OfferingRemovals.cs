@@ -23,31 +23,31 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
             .. Mentions.RemovalsBetween(before.Mentions, after.Mentions),
             .. Removal.ForFlagChange(Ended, before.State == OfferingState.Ended, after.State == OfferingState.Ended),
             .. Removal.ForFlagChange(Paused, before.State == OfferingState.Paused, after.State == OfferingState.Paused),
-            .. Removal.DifferenceBetween(MembersOnlyRemovals(before), MembersOnlyRemovals(after)),
+            .. Removal.RemovalsAndReversalsBetween(MembersOnlyRemovals(before), MembersOnlyRemovals(after)),
             .. ClosedDayRemovals.RemovalsBetween(before.Facts!.Times, after.Facts!.Times, change.Today),
             .. Removal.ForListChange(NetworkRemoved, before.Facts.ShownIn ?? [], after.Facts.ShownIn ?? []),
         ];
     }
 
-    public Decision<OfferingEvent> RepeatRemoval(Offering state, Removal removal, RemovalContext context)
+    public Decision<OfferingEvent> DecideRepeatedRemoval(Offering state, Removal removal, RemovalContext context)
     {
         var facts = state.Facts!;
-        return removal.Kind switch
+        return removal.ActionCode switch
         {
             Ended => state.ChangeState(Caller.System, OfferingState.Ended, context.Now),
-            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.Subject)) =>
-                new OfferingHostAnswered(new OrganisationId(removal.Subject), Agrees: false, context.Now),
+            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.AffectedIdsOrDates)) =>
+                new OfferingHostAnswered(new OrganisationId(removal.AffectedIdsOrDates), Agrees: false, context.Now),
             Paused => state.ChangeState(Caller.System, OfferingState.Paused, context.Now),
             MembersOnly => Write(facts with { MembersOf = [.. removal.SubjectParts.Select(it => new NetworkId(it))] }),
             ClosedDayRemovals.Kind => Write(
                 facts with
                 {
-                    Times = ClosedDayRemovals.RepeatClosing(facts.Times, removal, context.Today),
+                    Times = ClosedDayRemovals.WithDaysClosedAgain(facts.Times, removal, context.Today),
                 }
             ),
-            RemovedNetworks.Step when !state.RemovedFrom.HasNetwork(new NetworkId(removal.Subject)) =>
-                new OfferingNetworkRemoved(new(removal.Subject), ReasonHash: null, context.Now),
-            NetworkRemoved => Write(WithoutNetwork(facts, new NetworkId(removal.Subject))),
+            RemovedNetworks.Step when !state.RemovedFrom.HasNetwork(new NetworkId(removal.AffectedIdsOrDates)) =>
+                new OfferingNetworkRemoved(new(removal.AffectedIdsOrDates), ReasonHash: null, context.Now),
+            NetworkRemoved => Write(WithoutNetwork(facts, new NetworkId(removal.AffectedIdsOrDates))),
             _ => Decision.AlreadySo,
         };
 

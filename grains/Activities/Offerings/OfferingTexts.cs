@@ -22,8 +22,8 @@ internal static class OfferingTexts
     public static ImmutableArray<StoredText> ToStoredTexts(OfferingFacts facts) =>
         [
             .. facts
-                .Texts.Select(it => WrittenText.ToSearchable(it.Title, it.Body))
-                .Concat(lines.Values(facts).Select(it => WrittenText.FromBody(it)))
+                .Texts.Select(it => StoredTextFactory.ToSearchable(it.Title, it.Body))
+                .Concat(lines.Values(facts).Select(it => StoredTextFactory.FromBody(it)))
                 .DistinctBy(it => it.Hash),
         ];
 
@@ -32,12 +32,12 @@ internal static class OfferingTexts
     /// </summary>
     public static OfferingFacts ReplaceWithHashes(OfferingFacts facts)
     {
-        var texts = facts.Texts.Select(it => it with { Title = WrittenText.Hash(it.Title, it.Body), Body = "" });
-        return lines.Map(facts with { Texts = [.. texts] }, it => WrittenText.Hash("", it));
+        var texts = facts.Texts.Select(it => it with { Title = StoredTextFactory.Hash(it.Title, it.Body), Body = "" });
+        return lines.Map(facts with { Texts = [.. texts] }, it => StoredTextFactory.Hash("", it));
     }
 
     public static WeeklyException ReplaceWithHashes(WeeklyException date) =>
-        date.Reason is { } reason ? date with { Reason = WrittenText.Hash("", reason) } : date;
+        date.Reason is { } reason ? date with { Reason = StoredTextFactory.Hash("", reason) } : date;
 
     /// <summary>The hashes in facts from an event.</summary>
     public static IEnumerable<string> HashesIn(OfferingFacts hashed) =>

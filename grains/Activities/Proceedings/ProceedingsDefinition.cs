@@ -13,7 +13,7 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
 
     public ActivityProceedings InitialState => ActivityProceedings.None;
 
-    public ImmutableArray<string> Tables { get; } = ["proceedings_part", "change"];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["proceedings_part", "change"];
 
     public int SnapshotFormatVersion => 3;
 
@@ -99,7 +99,7 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
         if (isListed)
         {
             rows.Add(
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     "proceedings.changed",
                     "proceedings",
                     happened.Id,

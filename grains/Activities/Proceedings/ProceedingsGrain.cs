@@ -134,7 +134,7 @@ internal sealed class ProceedingsGrain(
 
     public async Task<Outcome<ImmutableArray<PartSummary>>> GroupWork(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var standing = await LoadActivityStatus(by, cancellation);
         if (!standing.Succeeded)
         {
@@ -148,7 +148,7 @@ internal sealed class ProceedingsGrain(
 
     public async Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var standing = await LoadActivityStatus(by, cancellation);
         if (!standing.Succeeded)
         {
@@ -302,7 +302,7 @@ internal sealed class ProceedingsGrain(
             ImmutableArray<ProceedingsEvent> events
         )
         {
-            var reason = WrittenText.FromBody(redaction.Reason);
+            var reason = StoredTextFactory.FromBody(redaction.Reason);
             var versions = redaction.Version is { } one
                 ?
                 [
@@ -319,7 +319,7 @@ internal sealed class ProceedingsGrain(
                 decision,
                 new AppendExtras(
                     [.. texts, reason],
-                    ErasedTexts.ExtrasForErasure(Journal.Stream, RedactedHashes(decision)).ExtraStatements
+                    ErasedTexts.ErasureAppendExtras(Journal.Stream, RedactedHashes(decision)).ExtraStatements
                 )
             );
         }

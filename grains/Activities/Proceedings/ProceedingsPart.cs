@@ -63,7 +63,7 @@ internal sealed record ProceedingsPart(
         }
 
         var title = written.Title.NormalizeLeniently().Trim();
-        var stored = WrittenText.ToStored(title, text.Text);
+        var stored = StoredTextFactory.ToStored(title, text.Text);
         var bytes = Encoding.UTF8.GetByteCount(text.Text);
         return bytes > MostBytes
             ? (null, null, ProceedingsRefusals.TooLong)

@@ -56,7 +56,7 @@ internal sealed class ClusterCensus(
             return null;
         }
 
-        var (_, statistics) = await probes.Probe(
+        var (_, statistics) = await probes.ProbeWithTimeLimit(
             token => grains.GetGrain<IManagementGrain>(0).GetSimpleGrainStatistics([silo.SiloAddress], token),
             cancellation
         );

@@ -14,7 +14,7 @@ internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store,
     public const string BackupsElsewhere = "backups-elsewhere";
 
     public async Task<Outcome<bool>> ConfirmClock(Caller by, DateTimeOffset seen, CancellationToken cancellation) =>
-        by.IsOperator ? await clockWatch.ConfirmClock(seen, cancellation) : StatusRefusals.NotAnOperator;
+        by.IsOperator ? await clockWatch.AcceptOperatorConfirmedTime(seen, cancellation) : StatusRefusals.NotAnOperator;
 
     public async Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation)
     {

@@ -14,7 +14,7 @@ internal static class SiloLabel
     /// <summary>
     /// A new name for a silo of this release. Its random end tells silos apart that start in the same second.
     /// </summary>
-    public static string Generate(DateTimeOffset started) =>
+    public static string GenerateName(DateTimeOffset started) =>
         string.Join(
             '_',
             typeof(SiloLabel).Assembly.GetName().Version!.ToString(3),

@@ -13,7 +13,7 @@ internal sealed record StatusTimeLimit(TimeSpan PerProbe)
 internal sealed class StatusProbes(StatusTimeLimit limit, TimeProvider clock) : ISingleton
 {
     /// <summary>An outage is a result here. Other exceptions are bugs, and pass.</summary>
-    public async Task<(bool HasResponded, T? Value)> Probe<T>(
+    public async Task<(bool HasResponded, T? Value)> ProbeWithTimeLimit<T>(
         Func<CancellationToken, Task<T>> ask,
         CancellationToken cancellation
     )

@@ -39,8 +39,8 @@ internal sealed class StatusQueries(
     private async Task<InstallationStatus> CollectStatus(CancellationToken cancellation)
     {
         var askedSilos = census.CountSilosAndGrains(cancellation);
-        var askedDatabase = probes.Probe(database.ReadDatabaseFacts, cancellation);
-        var askedClock = probes.Probe(clockWatch.ReadStatus, cancellation);
+        var askedDatabase = probes.ProbeWithTimeLimit(database.ReadDatabaseFacts, cancellation);
+        var askedClock = probes.ProbeWithTimeLimit(clockWatch.ReadStatus, cancellation);
         var askedMailer = ProbeMailState(cancellation);
         var askedHearings = ProbeHearingFailures(cancellation);
         var (silos, grains) = await askedSilos;
@@ -65,12 +65,15 @@ internal sealed class StatusQueries(
 
     private async Task<ImmutableArray<HearingFailure>> ProbeHearingFailures(CancellationToken cancellation)
     {
-        if (hearingLists.Addresses.IsEmpty)
+        if (hearingLists.ListUrls.IsEmpty)
         {
             return [];
         }
 
-        var (hasResponded, failures) = await probes.Probe(GrainFactory.HearingWatch.Failures, cancellation);
+        var (hasResponded, failures) = await probes.ProbeWithTimeLimit(
+            GrainFactory.HearingWatch.Failures,
+            cancellation
+        );
         return hasResponded ? failures : [];
     }
 
@@ -81,7 +84,7 @@ internal sealed class StatusQueries(
             return (MailState.Off, null);
         }
 
-        var (hasResponded, mail) = await probes.Probe(ReadMailerState, cancellation);
+        var (hasResponded, mail) = await probes.ProbeWithTimeLimit(ReadMailerState, cancellation);
         return hasResponded ? mail : (MailState.Unknown, null);
     }
 

@@ -33,7 +33,7 @@ internal sealed class KnownContacts(IEnumerable<string> texts, IEnumerable<strin
     );
 
     private readonly HashSet<string> _known = new(
-        texts.SelectMany(PersonalDataCheck.FindContactDetails),
+        texts.SelectMany(PersonalDataCheck.FindCanonicalContactDetails),
         StringComparer.Ordinal
     );
 

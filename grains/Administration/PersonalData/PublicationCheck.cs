@@ -24,13 +24,13 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
     {
         var secret = HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes($"{texts.Publisher}/publication"));
         var alreadyPublic = texts
-            .Public.SelectMany(text => PersonalDataCheck.FindPassages(text, isNews: true))
-            .Concat(texts.FindsNames ? texts.Public.SelectMany(PersonalDataCheck.FindNames) : [])
+            .Public.SelectMany(text => PersonalDataCheck.FindPersonalDataPassages(text, isNews: true))
+            .Concat(texts.FindsNames ? texts.Public.SelectMany(PersonalDataCheck.FindNamesInMinutes) : [])
             .Select(it => it.What)
             .ToHashSet(StringComparer.Ordinal);
         var found = (
             from text in texts.Texts.Index()
-            from passage in PersonalDataCheck.FindPassages(text.Item, isNews: true, texts.FindsNames)
+            from passage in PersonalDataCheck.FindPersonalDataPassages(text.Item, isNews: true, texts.FindsNames)
             where !alreadyPublic.Contains(passage.What)
             let span = passage.Passage
             let id = PersonalDataCheck.FindingIdOf(passage.What, secret)

@@ -10,7 +10,7 @@ internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, Re
 
     public RequestLog InitialState => RequestLog.Empty;
 
-    public ImmutableArray<string> Tables => [];
+    public ImmutableArray<string> ReadModelTableNames => [];
 
     public int SnapshotFormatVersion => 1;
 

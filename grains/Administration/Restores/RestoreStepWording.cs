@@ -5,7 +5,7 @@ namespace NetworkBackend.Restores;
 /// <summary>The headings in the operators' list of what a restore has repeated.</summary>
 internal static class RestoreStepWording
 {
-    public static string HeadingFor(string concept, string kind, Phrases say) =>
+    public static string HeadingFor(string concept, string kind, PhraseSelector say) =>
         kind switch
         {
             "revoked" => say[

@@ -8,11 +8,11 @@ namespace NetworkBackend.Restores;
 internal static class RestoreWording
 {
     /// <summary>A task has one title for both Bokmål and Nynorsk.</summary>
-    public static string LostPeriodTitle(LostPeriod period, Phrases say) =>
+    public static string LostPeriodTitle(LostPeriod period, PhraseSelector say) =>
         $"{say["Tapt", "Lost"]}: {MailDates.FormatTime(period.From, say)} – {MailDates.FormatTime(period.Until, say)}";
 
     /// <summary>Null for an item that its name describes, such as the centre or its opening hours.</summary>
-    public static string? KindBeforeDate(string grainType, Phrases say) =>
+    public static string? DatedItemLabel(string grainType, PhraseSelector say) =>
         grainType switch
         {
             "update" => say["Sak datert", "Update dated"],
@@ -23,7 +23,7 @@ internal static class RestoreWording
         };
 
     /// <summary>The name of a <see cref="FieldText.FieldKey"/>.</summary>
-    public static string FieldName(string field, Phrases say) =>
+    public static string FieldName(string field, PhraseSelector say) =>
         field.Split(',') switch
         {
             [FieldText.Title, var language] => say["tittel", "title"] + LanguageSuffix("nb", language),

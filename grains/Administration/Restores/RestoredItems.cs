@@ -22,7 +22,7 @@ internal sealed record RestoredItem(
 )
 {
     /// <summary>The day by which people know it, if that is not the day of its creation.</summary>
-    public DateTimeOffset? Date { get; init; }
+    public DateTimeOffset? IdentifyingDate { get; init; }
 }
 
 /// <summary>
@@ -31,7 +31,7 @@ internal sealed record RestoredItem(
 internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) : ISingleton
 {
     /// <summary>Null if the item is gone, or hidden from the caller.</summary>
-    public async Task<RestoredItem?> Find(Caller by, string stream, Phrases say, CancellationToken cancellation)
+    public async Task<RestoredItem?> Find(Caller by, string stream, PhraseSelector say, CancellationToken cancellation)
     {
         var id = GrainAccess.IdOfStream(stream);
         return stream.Split('/')[0] switch
@@ -73,8 +73,12 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
     /// <summary>
     /// What a step is about within its item; null if that means nothing to people. Participants are never named.
     /// </summary>
-    public async Task<string?> DescribeRemovalSubject(Removal step, Phrases say, CancellationToken cancellation) =>
-        step.Kind switch
+    public async Task<string?> DescribeRemovalSubject(
+        Removal step,
+        PhraseSelector say,
+        CancellationToken cancellation
+    ) =>
+        step.ActionCode switch
         {
             "role-removed"
             or "door-links-ended"
@@ -88,13 +92,13 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             or "signature-withdrawn"
             or "succeeded-by"
             or "mention-declined" => await LoadOrganisationName(new OrganisationId(step.SubjectParts[0]), cancellation),
-            "network-removed" or "removed-by-network" => await LoadNetworkName(step.Subject, cancellation),
+            "network-removed" or "removed-by-network" => await LoadNetworkName(step.AffectedIdsOrDates, cancellation),
             "days-closed" or "day-cancelled" or "closing-applies" => string.Join(
                 " – ",
                 step.SubjectParts.Distinct().Select(it => FormatDay(it, say))
             ),
             "delayed" => MailDates.FormatTime(step.TimeInSubjectPart(0), say),
-            "words-removed" => RestoreWording.FieldName(step.Subject, say),
+            "words-removed" => RestoreWording.FieldName(step.AffectedIdsOrDates, say),
             _ => null,
         };
 
@@ -102,9 +106,14 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
     /// Names an item by its kind and date, because its title can be what a restore has emptied. The title follows if
     /// it is still there.
     /// </summary>
-    public async Task<string> Describe(RestoredItem item, string stream, Phrases say, CancellationToken cancellation)
+    public async Task<string> DescribeByKindAndDate(
+        RestoredItem item,
+        string stream,
+        PhraseSelector say,
+        CancellationToken cancellation
+    )
     {
-        if (RestoreWording.KindBeforeDate(stream.Split('/')[0], say) is not { } kind)
+        if (RestoreWording.DatedItemLabel(stream.Split('/')[0], say) is not { } kind)
         {
             return item.Title;
         }
@@ -114,7 +123,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             row => row.Time("at"),
             cancellation
         );
-        var dated = $"{kind} {MailDates.FormatDay(item.Date ?? created.Single(), say)}";
+        var dated = $"{kind} {MailDates.FormatDay(item.IdentifyingDate ?? created.Single(), say)}";
         return item.Title is "" or ErasedTexts.Untitled ? dated : $"{dated}, {item.Title}";
     }
 
@@ -129,7 +138,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
         return centre?.Profile.Name ?? (await grains.Member(id).Get(cancellation)).Value?.Profile.Name;
     }
 
-    private static string FormatDay(string date, Phrases say) =>
+    private static string FormatDay(string date, PhraseSelector say) =>
         MailDates.FormatDay(Oslo.InstantOfLocalTime(DateTime.Parse(date, CultureInfo.InvariantCulture)), say);
 
     private async Task<string> LoadNetworkName(string id, CancellationToken cancellation) =>
@@ -146,7 +155,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             ?? ErasedTexts.Untitled;
         return new(title, update.Owner, $"saker/{id}", HasEnded: update.State == UpdateState.Withdrawn)
         {
-            Date = update.Published,
+            IdentifyingDate = update.Published,
         };
     }
 
@@ -155,7 +164,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
         var activity = (await grains.Activity(new(id)).Get(by, cancellation)).Value;
         return activity is null
             ? null
-            : new(activity.Profile.Title, activity.Owner, $"aktiviteter/{id}") { Date = activity.Starts };
+            : new(activity.Profile.Title, activity.Owner, $"aktiviteter/{id}") { IdentifyingDate = activity.Starts };
     }
 
     private async Task<RestoredItem?> FindOffering(string id, CancellationToken cancellation)

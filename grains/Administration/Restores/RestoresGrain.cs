@@ -28,13 +28,13 @@ internal sealed class RestoresGrain(
             return [];
         }
 
-        var shared = await OwnerOfSiteTasks(organisation, cancellation);
+        var shared = await RestoreTaskOwnerKey(organisation, cancellation);
         var rows = await readModel.Query(
             $"SELECT type, stream, detail FROM restore_task WHERE organisation IN ({organisation.Value}, {shared}) ORDER BY stream, detail",
             row => (Type: row.Text("type"), Stream: row.Text("stream"), Detail: row.Text("detail")),
             cancellation
         );
-        Phrases say = new(language);
+        PhraseSelector say = new(language);
         List<RestoreNote?> notes = [];
         foreach (var (type, stream, detail) in rows)
         {
@@ -47,7 +47,7 @@ internal sealed class RestoresGrain(
                         RestoreTaskTypes.Page
                     ),
                     RestoreTaskTypes.Texts => await EmptiedFieldNote(by, stream, detail, say, cancellation),
-                    _ => await ParticipantNote(
+                    _ => await CreateContactParticipantNote(
                         by,
                         new ActivityId(GrainAccess.IdOfStream(stream)),
                         new RegistrationId(detail),
@@ -72,7 +72,7 @@ internal sealed class RestoresGrain(
             return CommonRefusals.NotAnEditor;
         }
 
-        var shared = await OwnerOfSiteTasks(organisation, cancellation);
+        var shared = await RestoreTaskOwnerKey(organisation, cancellation);
         var done = Statement.Of(
             $"DELETE FROM restore_task WHERE type = {type} AND organisation IN ({organisation.Value}, {shared})"
         );
@@ -87,7 +87,7 @@ internal sealed class RestoresGrain(
             return [];
         }
 
-        Phrases say = new(language);
+        PhraseSelector say = new(language);
         List<RepeatedStep> steps = [];
         foreach (var (stream, removal) in await RemovalRows.ReadRepeatedRemovals(readModel, cancellation))
         {
@@ -98,7 +98,7 @@ internal sealed class RestoresGrain(
             var page = item is { Owner: not null, DeskPath: not null } ? $"{item.Owner}/{item.DeskPath}" : null;
             steps.Add(
                 new(
-                    RestoreStepWording.HeadingFor(stream.Split('/')[0], removal.Kind, say),
+                    RestoreStepWording.HeadingFor(stream.Split('/')[0], removal.ActionCode, say),
                     item.Title,
                     string.Join(" · ", details),
                     page
@@ -112,13 +112,13 @@ internal sealed class RestoresGrain(
     /// <summary>
     /// The empty owner of the whole site's tasks if the organisation edits that, and otherwise the organisation itself.
     /// </summary>
-    private async Task<string> OwnerOfSiteTasks(OrganisationId organisation, CancellationToken cancellation)
+    private async Task<string> RestoreTaskOwnerKey(OrganisationId organisation, CancellationToken cancellation)
     {
         var editor = Caller.Public with { Organisation = organisation, Role = Role.Editor };
-        return await GrainFactory.MayEditForAll(editor, cancellation) ? "" : organisation.Value;
+        return await GrainFactory.MayEditNationalContent(editor, cancellation) ? "" : organisation.Value;
     }
 
-    private async Task<RestoreNote?> ParticipantNote(
+    private async Task<RestoreNote?> CreateContactParticipantNote(
         Caller by,
         ActivityId id,
         RegistrationId registration,
@@ -136,7 +136,7 @@ internal sealed class RestoresGrain(
         Caller by,
         string stream,
         string field,
-        Phrases say,
+        PhraseSelector say,
         CancellationToken cancellation
     )
     {
@@ -145,7 +145,7 @@ internal sealed class RestoresGrain(
             return null;
         }
 
-        var name = await items.Describe(item, stream, say, cancellation);
+        var name = await items.DescribeByKindAndDate(item, stream, say, cancellation);
         return new RestoreNote(RestoreTaskTypes.Texts, $"{name}: {RestoreWording.FieldName(field, say)}", page);
     }
 }

@@ -38,7 +38,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         }
 
         var written = concepts.Single(it => it.ResourceType == concept);
-        var last = TextHistory.SelectEvents(
+        var last = TextHistory.SelectEventsStatement(
             "at, person, organisation",
             written.StreamOf(id),
             [.. written.EventTypesOfEdits],
@@ -154,7 +154,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         CancellationToken cancellation
     ) =>
         readModel.Query(
-            TextHistory.SelectEvents(
+            TextHistory.SelectEventsStatement(
                 $"type, version, payload, {EventTexts.StoredTextsSql("journal")} AS texts, at, person, organisation",
                 stream,
                 types,
@@ -166,7 +166,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
                     row.Long("version"),
                     row.ReadAuthorship(),
                     row.Text("type"),
-                    EventTexts.WithTexts(row.Text("payload"), row.TextOrNull("texts"))
+                    EventTexts.PayloadWithTextsInserted(row.Text("payload"), row.TextOrNull("texts"))
                 ),
             cancellation
         );

@@ -8,7 +8,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
 {
     private const string AnyReason = "reason";
 
-    public bool IsLead => Response.CheckLead(by) is null;
+    public bool IsCallerLead => Response.CheckIsLead(by) is null;
 
     private JointResponse Response => text.Response;
 
@@ -24,7 +24,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
         Response.Sections.Where(it => Response.CheckCanWrite(CallerWorkContext, it) is null).Select(it => it.Number);
 
     public IEnumerable<int> SectionNumbersAsContributor() =>
-        Response.Sections.Where(it => Response.CheckContributor(by, it) is null).Select(it => it.Number);
+        Response.Sections.Where(it => Response.CheckIsContributor(by, it) is null).Select(it => it.Number);
 
     public bool CanConfirmFinding(PlacedFinding finding) =>
         !Response.Confirmed.Contains(finding.Finding.Id)
@@ -49,7 +49,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
         {
             ResponseAction.WriteSection => WritableSectionNumbers().Any(),
             ResponseAction.AddSection => Response.CheckCanWrite(CallerWorkContext, section: null) is null,
-            ResponseAction.ArrangeSections => Response.CheckCanArrange(CallerWorkContext) is null,
+            ResponseAction.ArrangeSections => Response.CheckCanReorderSections(CallerWorkContext) is null,
             ResponseAction.Discuss => CanDiscuss(CallerWorkContext),
             ResponseAction.DecideAmendment => Response
                 .OpenAmendments.DistinctBy(it => it.Section)
@@ -57,7 +57,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
             ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty
                 && CanDiscuss(CallerWorkContext.WithoutTimeLimits()),
             ResponseAction.ConfirmFinding => Response.FindingsShownTo(by).Any(CanConfirmFinding),
-            ResponseAction.Freeze => HasEffect(Response.Freeze(CallerWorkContext)),
+            ResponseAction.Freeze => HasEffect(Response.FreezeDraft(CallerWorkContext)),
             ResponseAction.BeginSigning => CanBeginSigning(),
             ResponseAction.GiveVerdict => Response.CheckCanGiveVerdict(
                 CallerWorkContext,
@@ -89,7 +89,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
     /// <summary>A person confirms open findings on the way, which a program cannot.</summary>
     private bool CanBeginSigning()
     {
-        var needsPerson = !JointResponse.MayConfirmFindings(by) && Response.CheckTextIsReviewed() is not null;
+        var needsPerson = !JointResponse.MayConfirmFindings(by) && Response.CheckSectionFindingsConfirmed() is not null;
         return !needsPerson && HasEffect(Response.BeginSigning(CallerWorkContext));
     }
 
@@ -105,13 +105,14 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
 
     private bool CanChangePlan()
     {
-        var followsPlan = Response.Rules.HasAutomaticStops && (Response.IsUnderWay || Response.IsStoppedByClock);
+        var followsPlan =
+            Response.Rules.HasAutomaticStops && (Response.IsUnderWay || Response.IsSignOffEndedByDeadline);
         if (!followsPlan || !Response.IsVisibleTo(by))
         {
             return false;
         }
 
-        var anotherRule = text.Rule == PlanRule.Usual ? Planning.ManualRule : PlanRule.Usual;
+        var anotherRule = text.Rule == PlanRule.Usual ? Planning.RuleWithoutAutomaticSteps : PlanRule.Usual;
         var change = ConsultationChange.None with { Rule = anotherRule };
         return HasEffect(text.ChangeAndResumeSignOff(by, basedOn: null, change, now, ConsultationContext.None));
     }

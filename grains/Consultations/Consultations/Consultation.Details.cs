@@ -37,7 +37,7 @@ internal sealed partial record Consultation
             return timeRefusal;
         }
 
-        var details = DetailsOf(request);
+        var details = DetailsOfNewConsultation(request);
         var invalid = CheckDetails(details)
             ?? CheckDeadlineNotPast(by, details.ReadyBy, now)
             ?? context.CheckCanPublishInNetwork();
@@ -66,7 +66,7 @@ internal sealed partial record Consultation
     ) =>
         ChangeDetails(by, basedOn, change, now, context.IsNationalCoordinator)
             .Then(events => With(events).ResumeSignOffIfExtended(EnforcedTimeLimits, now))
-            .UnlessRefused(context.CheckCanPublishInNetwork());
+            .WithFallbackRefusal(context.CheckCanPublishInNetwork());
 
     private Decision<ConsultationEvent> ResumeSignOffIfExtended(ConsultationPlan before, DateTimeOffset now)
     {
@@ -82,7 +82,7 @@ internal sealed partial record Consultation
         bool coordinates
     )
     {
-        if (CheckManager(by, coordinates) is { } accessRefusal)
+        if (CheckIsOwnerOrLead(by, coordinates) is { } accessRefusal)
         {
             return accessRefusal;
         }
@@ -103,7 +103,7 @@ internal sealed partial record Consultation
         {
             { } invalid => invalid,
             _ when movesDate && CheckDeadlineNotPast(by, wanted.ReadyBy, now) is { } inThePast => inThePast,
-            _ when basedOn is not null && basedOn != Revision => ConsultationRefusals.Stale(Revision),
+            _ when basedOn is not null && basedOn != Revision => ConsultationRefusals.StaleRevision(Revision),
             _ when wanted == Details => Decision.AlreadySo,
             _ => ChangeDetailsIfStateAllows(by, wanted, now),
         };
@@ -148,7 +148,7 @@ internal sealed partial record Consultation
         var hasTimeLeft = wanted.ReadyBy > now;
         if (IsOver && hasTimeLeft)
         {
-            return ChangeWithLapsedVerdicts(changed).Add(new ConsultationOpened());
+            return WithVerdictsLapsedIfHeadlineChanged(changed).Add(new ConsultationOpened());
         }
 
         if (IsOver && CheckCanCorrectAfterDeadline(by, now) is { } tooLate)
@@ -157,12 +157,12 @@ internal sealed partial record Consultation
         }
 
         var isImport = !hasTimeLeft && (LeftToOperator || wanted.ReadyBy != ResponseReadyBy);
-        return ChangeWithLapsedVerdicts(changed with { LeftToOperator = isImport });
+        return WithVerdictsLapsedIfHeadlineChanged(changed with { LeftToOperator = isImport });
     }
 
     /// <summary>True if the caller can change any detail now, be it only the network or the deadline.</summary>
     public bool AcceptsChangesFrom(Caller by, bool coordinates) =>
-        CheckManager(by, coordinates) is null
+        CheckIsOwnerOrLead(by, coordinates) is null
         && (Response.State == ResponseState.Submitted || !IsManuallyClosedFor(by));
 
     private ConsultationChanged ProfileChangedEvent(ConsultationProfile profile) =>
@@ -179,7 +179,7 @@ internal sealed partial record Consultation
 
     private bool IsManuallyClosedFor(Caller by) => State == ConsultationState.Closed && !IsOver && !by.IsOperator;
 
-    private ConsultationDetails DetailsOf(NewConsultation request)
+    private ConsultationDetails DetailsOfNewConsultation(NewConsultation request)
     {
         var profile = request.Profile with
         {
@@ -188,7 +188,7 @@ internal sealed partial record Consultation
         };
         var deadline = DeadlineAfterChange(profile.HeldAt, ConsultationDetails.InstantOf(request.Deadline));
         var isUnplannedOpEd = profile.Kind == JointTextKind.OpEd && request.Rule == PlanRule.Usual;
-        return new(profile, deadline, isUnplannedOpEd ? Planning.ManualRule : request.Rule);
+        return new(profile, deadline, isUnplannedOpEd ? Planning.RuleWithoutAutomaticSteps : request.Rule);
     }
 
     /// <summary>A date that would end the current step at once gets a plan that fits the days that are left.</summary>
@@ -231,11 +231,12 @@ internal sealed partial record Consultation
             _ when profile.Documents.Any(it => !HttpUrl.IsValid(it.Url)) => ConsultationRefusals.DocumentNotAnAddress,
             { HeldAt: not null, Kind: not JointTextKind.OralHearing } => ConsultationRefusals.NotOral,
             { NotesDue: not null, Kind: not JointTextKind.OralHearing } => ConsultationRefusals.NotOral,
-            { Kind: JointTextKind.OpEd } when rule != Planning.ManualRule => ConsultationRefusals.NoSchedule,
+            { Kind: JointTextKind.OpEd } when rule != Planning.RuleWithoutAutomaticSteps =>
+                ConsultationRefusals.NoSchedule,
             _ when !profile.Topics.All(RecoveryTopic.Keys.Contains) => ConsultationRefusals.UnknownTopic,
             _ when RemovedFrom.HasNetwork(profile.Network) => NetworkRefusals.Removed,
             _ when !Planning.IsInOrder(rule) => ConsultationRefusals.PlanOutOfOrder,
-            _ when !Planning.AreRemindersInTime(rule) => ConsultationRefusals.RemindersOutOfReach,
+            _ when !Planning.AreRemindersBeforeSignOffStop(rule) => ConsultationRefusals.RemindersOutOfReach,
             _ when ConsultationProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
             _ when deadline > profile.HeldAt => ConsultationRefusals.DeadlineAfterHearing,
             _ => null,

@@ -38,7 +38,7 @@ internal sealed partial record Consultation
             _ when Response.State != ResponseState.Submitted => ConsultationRefusals.TextStillStands,
             _ => EraseTitle(texts.RemoveAll(Response.Redacted.Contains), redaction.Reason),
         };
-        return decision.UnlessRefused(CommandTextFields.RedactionReason.Check(redaction.Reason));
+        return decision.WithFallbackRefusal(CommandTextFields.RedactionReason.Check(redaction.Reason));
     }
 
     /// <summary>
@@ -60,7 +60,7 @@ internal sealed partial record Consultation
     /// <summary>
     /// An event of its own, so that the changes that earlier releases recorded leave their verdicts valid.
     /// </summary>
-    private ImmutableArray<ConsultationEvent> ChangeWithLapsedVerdicts(ConsultationChanged change)
+    private ImmutableArray<ConsultationEvent> WithVerdictsLapsedIfHeadlineChanged(ConsultationChanged change)
     {
         var isAnotherLetter =
             change.Profile.Title != Profile.Title

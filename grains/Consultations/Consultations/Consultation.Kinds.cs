@@ -48,8 +48,9 @@ internal sealed partial record Consultation
     /// <summary>
     /// Decides an outsider's command on a hidden op-ed as if nothing had its id, so that no refusal reveals it.
     /// </summary>
-    public static Decision<ConsultationEvent> RefuseAsUnknown(Func<Consultation, Decision<ConsultationEvent>> decide) =>
-        decide(None).UnlessRefused(ConsultationRefusals.NotFound);
+    public static Decision<ConsultationEvent> DecideAsIfNonexistent(
+        Func<Consultation, Decision<ConsultationEvent>> decide
+    ) => decide(None).WithFallbackRefusal(ConsultationRefusals.NotFound);
 
     /// <summary>The rule for work that begins now.</summary>
     public PlanRule PlanRuleStartingAt(DateTimeOffset now) =>
@@ -65,7 +66,7 @@ internal sealed partial record Consultation
             : Planning.ReminderTimes(ResponseReadyBy, Rule);
 
     /// <summary>Such notes can be published after the hearing too, because they say what the speakers said.</summary>
-    private bool HasAgreedNotes => IsOralHearing && Response.State == ResponseState.Ready;
+    private bool HasAgreedHearingNotes => IsOralHearing && Response.State == ResponseState.Ready;
 
     /// <summary>
     /// A hearing without a deadline of its own has its time as that, and nobody can ask to take part after it.
@@ -104,7 +105,7 @@ internal sealed partial record Consultation
             StoppedIn = ended.At == EnforcedTimeLimits.SignOffStop ? Response.State : null,
         };
 
-    private bool IsPastReadyBy(DateTimeOffset now) => !IsOpEd && now > ResponseReadyBy;
+    private bool IsResponseOverdue(DateTimeOffset now) => !IsOpEd && now > ResponseReadyBy;
 
     /// <summary>
     /// No deadline closes an op-ed. Its owner becomes public now, so that has to be one of those who signed.

@@ -30,8 +30,12 @@ internal sealed partial record Consultation
     }
 
     public Decision<ConsultationEvent> AcknowledgeNetworkRemoval(Caller by, NetworkId network, string stream) =>
-        CheckManager(by)
-        ?? RemovedFrom.AcknowledgeReason<ConsultationEvent>(network, stream, new ConsultationRemovalSeen(network));
+        CheckIsOwnerOrLead(by)
+        ?? RemovedFrom.AcknowledgeAndEraseReason<ConsultationEvent>(
+            network,
+            stream,
+            new ConsultationRemovalSeen(network)
+        );
 
     private Consultation WithNetworkRemoved(ConsultationNetworkRemoved removed) =>
         this with

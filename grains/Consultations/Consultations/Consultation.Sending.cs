@@ -71,7 +71,7 @@ internal sealed partial record Consultation
         Response.FixedFile is not null && !by.IsOperator && by.MayEditFor(Response.Lead) && by.MaySubmitResponses();
 
     private Refusal? CheckCanConfirmSending(Caller by) =>
-        Response.Submission is null ? Response.CheckLead(by) : Response.CheckCanChangeSubmission(by);
+        Response.Submission is null ? Response.CheckIsLead(by) : Response.CheckCanChangeSubmission(by);
 
     private static bool MakesFixedFileOutdated(ConsultationEvent change) =>
         change

@@ -11,9 +11,9 @@ internal sealed partial record Consultation
 
     /// <summary>Records a party's verdict, and confirms the findings that the request names.</summary>
     /// <remarks>
-    /// Three checks come first, and also refuse a repeated command: <see cref="ResponseTexts.PrepareText"/> must accept
-    /// the statement's characters; the consultation must exist and not be hidden (<see cref="IsHiddenFrom"/>); and
-    /// <see cref="CheckVerdictRequest"/> must pass.
+    /// Three checks come first, and also refuse a repeated command: <see cref="ResponseTexts.NormaliseTextForStorage"/>
+    /// must accept the statement's characters; the consultation must exist and not be hidden
+    /// (<see cref="IsHiddenFrom"/>); and <see cref="CheckVerdictRequest"/> must pass.
     /// </remarks>
     /// <param name="given">The request as it will be stored.</param>
     /// <param name="statement">The request's normalised text; null if it has none.</param>
@@ -24,9 +24,9 @@ internal sealed partial record Consultation
         string? statement
     ) =>
         Response
-            .Judge(work, given, statement)
+            .GiveVerdict(work, given, statement)
             .Then(events => With(events).Response.ConfirmFindings(work.By, request.Confirmed))
-            .UnlessRefused(GivenVerdictFields.All.Check(request) ?? CheckHeadlineUnchanged(request))
+            .WithFallbackRefusal(GivenVerdictFields.All.Check(request) ?? CheckHeadlineUnchanged(request))
             .RefuseIfCentreClosed(work.ClosedCentres, _ => IsSignatureGivenNow(request) ? [given.Centre] : []);
 
     public Refusal? CheckVerdictRequest(Caller by, GivenVerdict request, DateTimeOffset now) =>
@@ -61,7 +61,7 @@ internal sealed partial record Consultation
     ) =>
         Response
             .WriteSection(work, basedOn, written, replaced, request.Confirmed)
-            .UnlessRefused(SectionTextFields.All.Check(request));
+            .WithFallbackRefusal(SectionTextFields.All.Check(request));
 
     /// <remarks>
     /// <see cref="ResponseDiscussion.ValidateAmendment"/> has checked the range against the section's text.
@@ -74,13 +74,15 @@ internal sealed partial record Consultation
     )
     {
         OpenAmendment amendment = new(Id: 0, section, request.BasedOn, request.From, request.To, textHash);
-        return Response.Propose(work, amendment).UnlessRefused(ProposedAmendmentFields.All.Check(request));
+        return Response
+            .ProposeAmendment(work, amendment)
+            .WithFallbackRefusal(ProposedAmendmentFields.All.Check(request));
     }
 
     /// <param name="amendments">The parts of the edit that are not proposed yet.</param>
     public Decision<ConsultationEvent> ProposeEdit(ResponseWorkContext work, IEnumerable<OpenAmendment> amendments) =>
         DecideEach(Response.CheckCanDiscuss(work), amendments, (response, amendment) =>
-            response.Propose(work, amendment)
+            response.ProposeAmendment(work, amendment)
         );
 
     /// <param name="stored">The normalised text.</param>
@@ -93,7 +95,7 @@ internal sealed partial record Consultation
     ) =>
         Response
             .Comment(work, section, thread, stored.Body, stored.Hash)
-            .UnlessRefused(CommandTextFields.Comment.Check(text));
+            .WithFallbackRefusal(CommandTextFields.Comment.Check(text));
 
     /// <summary>Adds a last comment to a thread, and resolves it.</summary>
     public Decision<ConsultationEvent> CommentAndResolveThread(
@@ -107,7 +109,7 @@ internal sealed partial record Consultation
             .Then(events => With(events).Response.ResolveThread(work, thread));
 
     public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>
-        Response.BeginSigning(work).UnlessRefused(Response.CheckTextIsReviewed());
+        Response.BeginSigning(work).WithFallbackRefusal(Response.CheckSectionFindingsConfirmed());
 
     /// <summary>Adds parties. The successor of a lead that has closed down also takes over the lead.</summary>
     public Decision<ConsultationEvent> AddParties(
@@ -118,7 +120,7 @@ internal sealed partial record Consultation
     {
         var refusal = Response.CheckCanChangeParties(work.By) ?? work.ClosedRefusal;
         var decision = DecideEach(refusal, parties, (response, party) =>
-            response.AddParty(work, party, context.TellsOnlyAdded)
+            response.AddParty(work, party, context.NotifiesOnlyAddedParties)
         );
         if (context.SuccessorOfLead is { } successor && parties.Contains(successor))
         {
@@ -126,7 +128,7 @@ internal sealed partial record Consultation
         }
 
         return decision
-            .UnlessRefused(new ConsultationContext(context.Unknown).CheckAllAreCentres())
+            .WithFallbackRefusal(new ConsultationContext(context.UnknownOrganisations).CheckAllAreCentres())
             .RefuseIfCentreClosed(work.ClosedCentres, _ => parties);
     }
 

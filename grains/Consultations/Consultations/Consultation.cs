@@ -47,13 +47,13 @@ internal sealed partial record Consultation
     /// </summary>
     public Decision<ConsultationEvent> Open(Caller by, DateTimeOffset now, ConsultationContext context)
     {
-        Decision<ConsultationEvent> decision = (CheckManager(by, context.IsNationalCoordinator), State) switch
+        Decision<ConsultationEvent> decision = (CheckIsOwnerOrLead(by, context.IsNationalCoordinator), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ConsultationState.Open) => Decision.AlreadySo,
-            (_, ConsultationState.Closed) when !Response.IsBegun && !IsPastReadyBy(now) => new ConsultationOpened(),
+            (_, ConsultationState.Closed) when !Response.IsBegun && !IsResponseOverdue(now) => new ConsultationOpened(),
             (_, ConsultationState.Closed) => ConsultationRefusals.IsClosed,
-            _ when IsPastReadyBy(now) && !by.IsOperator => ConsultationRefusals.DeadlinePassed,
+            _ when IsResponseOverdue(now) && !by.IsOperator => ConsultationRefusals.DeadlinePassed,
             _ => new ConsultationOpened(),
         };
         return decision.RefuseIfCentreClosed(context.ClosedCentres, _ => context.ClosedCentres);
@@ -80,13 +80,13 @@ internal sealed partial record Consultation
             .Then(events =>
                 response.Asks ? With(events).Response.BeginSigningAtOnce(by, response, now) : Decision.AlreadySo
             )
-            .UnlessRefused(SectionTextFields.All.CheckEach(response.Sections, []))
-            .UnlessRefused(context.CheckCanPublishInNetwork())
+            .WithFallbackRefusal(SectionTextFields.All.CheckEach(response.Sections, []))
+            .WithFallbackRefusal(context.CheckCanPublishInNetwork())
             .RefuseIfCentreClosed(context.ClosedCentres, _ => context.ClosedCentres);
     }
 
     public Decision<ConsultationEvent> Close(Caller by) =>
-        (CheckManager(by), State) switch
+        (CheckIsOwnerOrLead(by), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ConsultationState.Closed) => Decision.AlreadySo,
@@ -98,7 +98,7 @@ internal sealed partial record Consultation
     /// It stays open, so that calendars show it as cancelled, and so that the issuer can change its mind.
     /// </summary>
     public Decision<ConsultationEvent> SetCancelled(Caller by, bool isCancelled) =>
-        CheckManager(by) switch
+        CheckIsOwnerOrLead(by) switch
         {
             { } refusal => refusal,
             _ when Profile.IsCancelled == isCancelled => Decision.AlreadySo,
@@ -132,11 +132,11 @@ internal sealed partial record Consultation
         ImmutableArray<ConsultationEvent> replanned = needsSchedule
             ? [new ConsultationChanged(Profile, Deadline, PlanRuleStartingAt(now))]
             : [];
-        var work = WorkContextFor(by, now) with { Plan = With(replanned).EnforcedTimeLimits };
+        var work = WorkContextFor(by, now) with { TimeLimits = With(replanned).EnforcedTimeLimits };
         return Response
             .Reopen(work, reason, reasonHash)
             .Then(_ => replanned)
-            .UnlessRefused(CommandTextFields.ResponseReason.Check(reason));
+            .WithFallbackRefusal(CommandTextFields.ResponseReason.Check(reason));
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
@@ -225,7 +225,7 @@ internal sealed partial record Consultation
             ConsultationOpened => this with { Revision = Revision + 1, State = ConsultationState.Open, IsOver = false },
             ConsultationTaken taken => this with { Revision = Revision + 1, Owner = taken.Owner },
             ConsultationNetworkRemoved removed => WithNetworkRemoved(removed),
-            ConsultationRemovalSeen seen => this with { RemovedFrom = RemovedFrom.WithoutReason(seen.Network) },
+            ConsultationRemovalSeen seen => this with { RemovedFrom = RemovedFrom.WithReasonErasedFor(seen.Network) },
             ConsultationDeclined declined => this with { Declined = Declined.Add(declined.Centre) },
             ConsultationReconsidered reconsidered => this with { Declined = Declined.Remove(reconsidered.Centre) },
             ConsultationClosed closed => this with
@@ -271,7 +271,7 @@ internal sealed partial record Consultation
             _ when Response.Rules.ContinuesAfterDeadline && (State == ConsultationState.Open || IsOver) => null,
             ConsultationState.Discovered => ConsultationRefusals.NotOpen,
             ConsultationState.Closed => ConsultationRefusals.IsClosed,
-            _ when IsPastReadyBy(now) => ConsultationRefusals.DeadlinePassed,
+            _ when IsResponseOverdue(now) => ConsultationRefusals.DeadlinePassed,
             _ => null,
         };
 
@@ -303,10 +303,10 @@ internal sealed partial record Consultation
     }
 
     private ResponseWorkContext SubmissionContextFor(Caller by, DateTimeOffset now) =>
-        new(by, now, Planning.UnlimitedPlan, ClosedRefusal: HasAgreedNotes ? null : CheckOpenForWork(by, now));
+        new(by, now, Planning.UnlimitedPlan, ClosedRefusal: HasAgreedHearingNotes ? null : CheckOpenForWork(by, now));
 
     /// <summary>The lead of the response manages the consultation, beside its owner.</summary>
-    private Refusal? CheckManager(Caller by, bool coordinates = false) =>
+    private Refusal? CheckIsOwnerOrLead(Caller by, bool coordinates = false) =>
         Response.IsBegun && by.MayEditFor(Response.Lead) ? null : CheckOwner(by, coordinates);
 
     /// <summary>

@@ -18,7 +18,7 @@ internal sealed record ConsultationContext(
     public ImmutableArray<OrganisationId> ClosedCentres { get; init; } = [];
 
     /// <summary>True if the request names a new network in which the caller cannot publish.</summary>
-    public bool NamesForeignNetwork { get; init; }
+    public bool NamesForbiddenNetwork { get; init; }
 
     public Refusal? CheckAllAreCentres() =>
         NonCentres.IsEmpty ? null : ConsultationRefusals.NotCentres(string.Join(", ", NonCentres));
@@ -26,19 +26,19 @@ internal sealed record ConsultationContext(
     /// <summary>
     /// The announcement appears in the network's feed, so the caller has to be able to publish there.
     /// </summary>
-    public Refusal? CheckCanPublishInNetwork() => NamesForeignNetwork ? ConsultationRefusals.NotYourNetwork : null;
+    public Refusal? CheckCanPublishInNetwork() => NamesForbiddenNetwork ? ConsultationRefusals.NotYourNetwork : null;
 }
 
 /// <summary>Facts from other grains about the organisations that are added to a response.</summary>
-/// <param name="Unknown">Those that are neither centres nor member organisations.</param>
+/// <param name="UnknownOrganisations">Those that are neither centres nor member organisations.</param>
 /// <param name="Lead">The lead when these facts were read.</param>
 /// <param name="SuccessorOfLead">The lead's successor, if it has closed down.</param>
 internal sealed record NewPartyContext(
-    ImmutableArray<OrganisationId> Unknown,
+    ImmutableArray<OrganisationId> UnknownOrganisations,
     OrganisationId Lead,
     OrganisationId? SuccessorOfLead
 )
 {
     /// <summary>True to notify only the added organisations.</summary>
-    public bool TellsOnlyAdded { get; init; }
+    public bool NotifiesOnlyAddedParties { get; init; }
 }

@@ -17,7 +17,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public Consultation InitialState => Consultation.None;
 
-    public ImmutableArray<string> Tables { get; } =
+    public ImmutableArray<string> ReadModelTableNames { get; } =
     [
         "consultation_row",
         "consultation_party",
@@ -40,7 +40,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     /// The titles of sections. All other texts of a response have hashes of their own, and the description of a hearing
     /// is its issuer's.
     /// </summary>
-    public EventTexts TextLocations { get; } = EventTexts.AtPaths("section.title", "reason");
+    public EventTexts TextLocations { get; } = EventTexts.FromJsonPaths("section.title", "reason");
 
     public int SnapshotFormatVersion => 6;
 
@@ -61,7 +61,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ConsultationTaken taken => $"took over the consultation {id} for {taken.Owner}",
             ConsultationNetworkRemoved removed => $"removed the consultation {id} from the network {removed.Network}",
             ConsultationRemovalSeen seen => $"read why the network {seen.Network} removed the consultation {id}",
-            ResponseBegun begun => $"began the response of {Actor.JoinWithAnd(begun.Centres)} to the consultation {id}",
+            ResponseBegun begun =>
+                $"began the response of {AuditActorText.JoinWithAnd(begun.Centres)} to the consultation {id}",
             PartyAdded added => $"added {added.Party} to the parties of the response to {id}",
             PartyLeft { IsTakenOff: true } left => $"took {left.Party} off the parties of the response to {id}",
             PartyLeft left => $"left the response to {id} for {left.Party}",
@@ -86,7 +87,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ResponseAbandoned => $"abandoned the response to {id}",
             VerdictGiven { Verdict: var verdict } => $"gave the verdict of {verdict.Centre} on the response to {id}",
             CentresReminded => $"reminded the centres that had not answered of the response to {id}",
-            SignOffEnded ended => $"ended the sign-off of the response to {id}: {DescribeOutcome(ended.Outcome)}",
+            SignOffEnded ended =>
+                $"ended the sign-off of the response to {id}: {DescribeSignOffOutcome(ended.Outcome)}",
             SignOffResumed => $"resumed the work on the response to {id} with a later date",
             ResponseReady => $"marked the response to {id} as ready",
             ResponseNotReady => $"marked the response to {id} as no longer ready",
@@ -107,7 +109,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public IEnumerable<ConsultationEvent> RepeatedErasureEvents(RepeatedErasure<Consultation, ConsultationEvent> erased)
     {
-        var recorded = erased.History.SelectMany(it => RecordedText.AllIn(it.Change, titleHash: null));
+        var recorded = erased.History.SelectMany(it => RecordedText.AllReferencedBy(it.Change, titleHash: null));
         var texts = recorded
             .Where(it => it.RedactablePart is not null)
             .IntersectBy(erased.ErasedTextHashes, it => it.Hash)
@@ -155,7 +157,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         };
 
         OrganisationId? AuthorOfStatement(FindingId id) =>
-            after.Response.PersonalDataFindings.First(it => it.Finding.Id == id).Centre;
+            after.Response.PersonalDataFindings.First(it => it.Finding.Id == id).VerdictCentre;
     }
 
     private static bool ChangesConsultationRow(ConsultationEvent change) =>
@@ -215,7 +217,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             .. FixedFileStatements(happened),
             .. SubmissionStatements(happened),
             .. PublicChangeStatements(happened),
-            .. SearchDocument.RowsForChange(
+            .. SearchDocument.IndexStatementsForChange(
                 $"consultation/h:{happened.Id}",
                 happened.Id,
                 SearchDocumentOf(happened.Before),
@@ -233,7 +235,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     public string? OutboxMessageFor(Consultation before, Consultation after) =>
         SubmissionOutbox.OutboxMessageForChange(before, after);
 
-    private static string DescribeOutcome(SignOffOutcome outcome) =>
+    private static string DescribeSignOffOutcome(SignOffOutcome outcome) =>
         outcome switch
         {
             SignOffOutcome.Met => "enough have signed",
@@ -263,7 +265,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
             // The search finds an op-ed by its announcement. This document only serves `q` in the lists that ask for
             // op-eds.
-            Readers = consultation.IsOpEd ? [] : [SearchLabels.Public],
+            Readers = consultation.IsOpEd ? [] : [SearchLabelTerms.Public],
         };
     }
 
@@ -413,6 +415,15 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         };
         return type is null || applied.After.IsOpEd
             ? []
-            : [PublicChanges.InsertPublic(type, "consultation", applied.Id, applied.After.Revision, applied.At)];
+            :
+            [
+                PublicChanges.InsertPublicChangeStatement(
+                    type,
+                    "consultation",
+                    applied.Id,
+                    applied.After.Revision,
+                    applied.At
+                ),
+            ];
     }
 }

@@ -12,10 +12,10 @@ internal sealed record ConsultationDetails(ConsultationProfile Profile, DateTime
 
     /// <summary>Refuses the first local time that names no instant, or two.</summary>
     public static Refusal? CheckLocalTimesAreUnambiguous(params Moment?[] moments) =>
-        moments.OfType<Moment>().Select(it => Oslo.InstantOf(it).Refusal).OfType<Refusal>().FirstOrDefault();
+        moments.OfType<Moment>().Select(it => Oslo.InstantOrRefusalOf(it).Refusal).OfType<Refusal>().FirstOrDefault();
 
     public static DateTimeOffset? InstantOf(Moment? moment) =>
-        moment is { } given ? Oslo.InstantOf(given).Instant : null;
+        moment is { } given ? Oslo.InstantOrRefusalOf(given).Instant : null;
 
     public bool EqualsExceptNetwork(ConsultationDetails other) =>
         other == this with { Profile = Profile with { Network = other.Profile.Network } };

@@ -57,7 +57,7 @@ internal sealed partial class ConsultationGrain
         var open = await discussion.ListAmendments(Id, AmendmentState.Open, after: 0, int.MaxValue, cancellation);
         var own = open.Where(it => it.Section == edit.Section && it.Organisation == command.By.Organisation);
         var added = split.Value.Except(own.Select(it => it.Amendment)).ToArray();
-        var stored = added.Select(it => WrittenText.ToSalted(it.Text)).ToImmutableArray();
+        var stored = added.Select(it => StoredTextFactory.ToSalted(it.Text)).ToImmutableArray();
         var amendments = added.Zip(stored, (range, text) =>
             new OpenAmendment(Id: 0, edit.Section, edit.BasedOn, range.From, range.To, text.Hash)
         );
@@ -90,13 +90,13 @@ internal sealed partial class ConsultationGrain
     {
         var outcome = await OptimisticWrite.RetryWhileOutdated(async () =>
         {
-            var accepted = await MergeAndAccept(command, id, version, confirmed, cancellation);
-            return accepted.OutdatedIfRefusedWith(ConsultationRefusals.WrittenMeanwhile);
+            var accepted = await MergeAndAcceptAmendment(command, id, version, confirmed, cancellation);
+            return accepted.ToAttemptOutdatedOnConflict(ConsultationRefusals.WrittenMeanwhile);
         });
         return await AmendmentViewOf(outcome, _ => id, cancellation);
     }
 
-    private async Task<Outcome<Versioned<Consultation>>> MergeAndAccept(
+    private async Task<Outcome<Versioned<Consultation>>> MergeAndAcceptAmendment(
         Command command,
         int id,
         int? version,
@@ -160,7 +160,7 @@ internal sealed partial class ConsultationGrain
         }
 
         var renewal = await discussion.RenewedReplacement(Id, Committed.Response, old, version, cancellation);
-        var stored = WrittenText.ToSalted(renewal?.Text ?? "");
+        var stored = StoredTextFactory.ToSalted(renewal?.Text ?? "");
         OpenAmendment? renewed = renewal is { } range
             ? new(0, old.Section, basedOn, range.From, range.To, stored.Hash)
             : null;
@@ -180,7 +180,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var (_, stored, refusal) = ResponseTexts.PrepareText(reason);
+        var (_, stored, refusal) = ResponseTexts.NormaliseTextForStorage(reason);
         if (refusal is not null)
         {
             return refusal;
@@ -212,7 +212,7 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var amendment = await discussion.ShowAmendment(Id, Committed.Response, id, cancellation);
+        var amendment = await discussion.LoadAmendmentWithDifferences(Id, Committed.Response, id, cancellation);
         return amendment is null ? ConsultationRefusals.NoAmendment : amendment;
     }
 
@@ -299,7 +299,7 @@ internal sealed partial class ConsultationGrain
     ) =>
         RecordAndViewResponse(
             command,
-            it => it.Response.SeeReplaced(command.By, organisation, section),
+            it => it.Response.AcknowledgeReplacedText(command.By, organisation, section),
             AppendExtras.None,
             cancellation
         );
@@ -317,13 +317,18 @@ internal sealed partial class ConsultationGrain
 
         var commit = Journal.LastCommit;
         var consultation = commit.State;
-        var unanswered = await discussion.AwaitingAnswer(Id, consultation.Response, organisation, cancellation);
+        var unanswered = await discussion.FindDiscussionsAwaitingAnswer(
+            Id,
+            consultation.Response,
+            organisation,
+            cancellation
+        );
         var current = unanswered.RemoveAll(it => !consultation.Response.IsCurrentSection(it.Section));
         ImmutableArray<int> sections = [.. current.Select(it => it.Section).Distinct().Order()];
         var authors = current.Select(it => it.Author).Distinct();
         var steps = ResponseTasks
             .ForParty(consultation, organisation, !sections.IsEmpty, Clock.Now())
-            .Select(it => ResponseTasks.WithAuthors(it, authors))
+            .Select(it => ResponseTasks.WithDiscussionAuthors(it, authors))
             .ToImmutableArray();
         if (organisation == consultation.Response.Lead && !steps.IsEmpty)
         {
@@ -334,7 +339,7 @@ internal sealed partial class ConsultationGrain
                 organisation,
                 cancellation
             );
-            steps = [.. steps.Select(since.WithOrigin)];
+            steps = [.. steps.Select(since.WithCauseOfStep)];
         }
 
         return new ResponseSteps(steps, sections)
@@ -356,7 +361,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var (_, stored, refusal) = ResponseTexts.PrepareText(text);
+        var (_, stored, refusal) = ResponseTexts.NormaliseTextForStorage(text);
         if (refusal is not null)
         {
             return refusal;
@@ -372,7 +377,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     ) =>
         outcome.Then(async it =>
-            (await discussion.ShowAmendment(Id, it.State.Response, selectId(it.State), cancellation))!
+            (await discussion.LoadAmendmentWithDifferences(Id, it.State.Response, selectId(it.State), cancellation))!
         );
 
     private Task<Outcome<CommentView>> CommentViewOf(

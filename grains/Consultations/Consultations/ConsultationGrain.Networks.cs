@@ -11,7 +11,7 @@ internal sealed partial class ConsultationGrain
     )
     {
         var outcome = await GrainFactory.RemoveFromNetwork(command.By, removal, Remove, cancellation);
-        await outbox.DispatchSoon(Id, Journal, cancellation);
+        await outbox.DispatchWithBriefWait(Id, Journal, cancellation);
         return outcome;
 
         Task<Outcome<Versioned<Consultation>>> Remove(StoredText reason) =>

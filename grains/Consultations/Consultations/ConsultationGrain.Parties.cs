@@ -66,7 +66,7 @@ internal sealed partial class ConsultationGrain
         return await RecordAndViewResponse(
             command,
             state =>
-                state.Response.HandOver(
+                state.Response.HandOverLead(
                     WorkContextFor(state, command) with
                     {
                         ClosedCentres = closed,
@@ -98,7 +98,7 @@ internal sealed partial class ConsultationGrain
     ) =>
         RecordAndViewResponse(
             command,
-            it => it.Response.SeePartyChanges(command.By, party, count),
+            it => it.Response.AcknowledgePartyChanges(command.By, party, count),
             AppendExtras.None,
             cancellation
         );
@@ -133,7 +133,7 @@ internal sealed partial class ConsultationGrain
         var leadCentre = await GrainFactory.Centre(lead).Get(cancellation);
         NewPartyContext context = new(missing, lead, leadCentre.Value?.Closing?.Successor)
         {
-            TellsOnlyAdded = tellsOnlyAdded,
+            NotifiesOnlyAddedParties = tellsOnlyAdded,
         };
         return await RecordAndViewResponse(
             command,

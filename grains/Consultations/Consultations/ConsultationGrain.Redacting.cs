@@ -27,15 +27,15 @@ internal sealed partial class ConsultationGrain
             return refusal; // before the whole history is read
         }
 
-        var inventory = await textParts.ReadInventory(cancellation);
+        var inventory = await textParts.ReadTextInventory(cancellation);
         var hashes = inventory.HashesErasedBy(redaction);
         var outcome = await RecordAndViewResponse(
             command,
             consultation => consultation.RedactResponseTextOrTitle(command.By, redaction, hashes),
-            ErasedTexts.ExtrasForErasure(Journal.Stream, hashes.RemoveAll(response.Redacted.Contains)),
+            ErasedTexts.ErasureAppendExtras(Journal.Stream, hashes.RemoveAll(response.Redacted.Contains)),
             cancellation
         );
-        await outbox.DispatchSoon(Id, Journal, cancellation);
+        await outbox.DispatchWithBriefWait(Id, Journal, cancellation);
         return outcome;
     }
 }

@@ -176,8 +176,10 @@ internal sealed partial class ConsultationGrain
             var read = given.Read.FirstOrDefault(it => it.Number == number) is { } was
                 ? await SectionHistory.ReadVersion(readModel, Id, number, was.Version, cancellation)
                 : null;
-            var before = read is null ? "" : await ReadSignedText(read, cancellation);
-            var after = response.IsCurrentSection(number) ? await ReadSignedText(current, cancellation) : "";
+            var before = read is null ? "" : await ReadTextCoveredBySignature(read, cancellation);
+            var after = response.IsCurrentSection(number)
+                ? await ReadTextCoveredBySignature(current, cancellation)
+                : "";
             differences.Add(new(number, Difference.RunsBetween(before, after)));
         }
 
@@ -185,7 +187,7 @@ internal sealed partial class ConsultationGrain
     }
 
     /// <summary>The text that a signature covers: the section's title and body.</summary>
-    private async Task<string> ReadSignedText(Section section, CancellationToken cancellation) =>
+    private async Task<string> ReadTextCoveredBySignature(Section section, CancellationToken cancellation) =>
         $"{section.Title}\n\n{await texts.ReadText(section.Stored, cancellation)}";
 
     /// <summary>
@@ -230,8 +232,8 @@ internal sealed partial class ConsultationGrain
             return stale;
         }
 
-        var original = await ReadSignedText(before, cancellation);
-        var theirs = await ReadSignedText(current, cancellation);
+        var original = await ReadTextCoveredBySignature(before, cancellation);
+        var theirs = await ReadTextCoveredBySignature(current, cancellation);
         return stale with { Difference = SectionHistory.CompareThreeWay(original, mine, theirs) };
     }
 

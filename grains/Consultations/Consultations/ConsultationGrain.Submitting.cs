@@ -60,7 +60,7 @@ internal sealed partial class ConsultationGrain
     )
     {
         var accessRefusal = CheckCanReadResponse(by) ?? JointResponse.CheckCanPreviewStatement(by, party);
-        var (words, _, invalid) = ResponseTexts.PrepareText(statement);
+        var (words, _, invalid) = ResponseTexts.NormaliseTextForStorage(statement);
         var refusal = accessRefusal ?? invalid;
         if (refusal is not null)
         {
@@ -127,7 +127,7 @@ internal sealed partial class ConsultationGrain
         var outcome = await OptimisticWrite.RetryWhileOutdated(RenderAndRecord);
         if (outcome.Succeeded)
         {
-            await outbox.DispatchSoon(Id, Journal, cancellation);
+            await outbox.DispatchWithBriefWait(Id, Journal, cancellation);
         }
 
         return await SubmissionViewOf(outcome, command.By, cancellation);
@@ -145,7 +145,7 @@ internal sealed partial class ConsultationGrain
                 sent is null ? AppendExtras.None : ExtrasWithTexts(sent.StoredTexts),
                 cancellation
             );
-            return recorded.OutdatedIfRefusedWith(ConsultationRefusals.ChangedMeanwhile);
+            return recorded.ToAttemptOutdatedOnConflict(ConsultationRefusals.ChangedMeanwhile);
         }
     }
 
@@ -169,7 +169,7 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var state = Committed;
         return CheckCanReadSubmission(by) is { } refusal
             ? refusal
@@ -205,7 +205,7 @@ internal sealed partial class ConsultationGrain
         var outcome = change.ErasesEarlier
             ? await RecordAndErase(command, Decide, Plan, it => it.Revision, cancellation)
             : await Record(command, Decide, extras, cancellation);
-        await outbox.DispatchSoon(Id, Journal, cancellation);
+        await outbox.DispatchWithBriefWait(Id, Journal, cancellation);
         return await SubmissionViewOf(outcome, command.By, cancellation);
 
         Decision<ConsultationEvent> Decide(Consultation state)
@@ -307,7 +307,8 @@ internal sealed partial class ConsultationGrain
         AllowedActions allowed = new(text, by, Clock.Now());
         var found = ImmutableArray.CreateBuilder<FindingView>();
         foreach (
-            var (place, some) in page.GroupBy(one => (one.Placed.Section, one.Placed.Centre)).Select(it => (it.Key, it))
+            var (place, some) in page.GroupBy(one => (one.Placed.SectionNumber, one.Placed.VerdictCentre))
+                .Select(it => (it.Key, it))
         )
         {
             var parts = await Parts(text.Response, place.Section, place.Centre, cancellation);

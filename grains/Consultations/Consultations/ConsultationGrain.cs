@@ -37,7 +37,7 @@ internal sealed partial class ConsultationGrain(
         ConsultationContext context = new(await GrainFactory.CentreQueries.Missing([consultation.Owner], cancellation))
         {
             ClosedCentres = await GrainFactory.ClosedAmong([consultation.Owner], command.By, cancellation),
-            NamesForeignNetwork = await IsForeignNetwork(consultation.Profile.Network, command.By, cancellation),
+            NamesForbiddenNetwork = await IsForbiddenNetwork(consultation.Profile.Network, command.By, cancellation),
         };
         return await RecordAndViewConsultation(
             command,
@@ -66,14 +66,14 @@ internal sealed partial class ConsultationGrain(
         var context = ConsultationContext.None with
         {
             IsNationalCoordinator = await IsNationalCoordinator(command.By, cancellation),
-            NamesForeignNetwork = await IsForeignNetwork(change.Network, command.By, cancellation),
+            NamesForbiddenNetwork = await IsForbiddenNetwork(change.Network, command.By, cancellation),
         };
         var outcome = await RecordAndViewConsultation(
             command,
             it => it.ChangeAndResumeSignOff(command.By, basedOn, change, Clock.Now(), context),
             cancellation
         );
-        await outbox.DispatchSoon(Id, Journal, cancellation);
+        await outbox.DispatchWithBriefWait(Id, Journal, cancellation);
         return outcome;
     }
 
@@ -138,7 +138,7 @@ internal sealed partial class ConsultationGrain(
                 command.By,
                 cancellation
             ),
-            NamesForeignNetwork = await IsForeignNetwork(response.Change?.Network, command.By, cancellation),
+            NamesForbiddenNetwork = await IsForbiddenNetwork(response.Change?.Network, command.By, cancellation),
         };
         return await RecordAndViewResponse(
             command,
@@ -156,7 +156,7 @@ internal sealed partial class ConsultationGrain(
     public Task<Outcome<ResponseView>> Freeze(Command command, CancellationToken cancellation) =>
         RecordAndViewResponse(
             command,
-            it => it.Response.Freeze(WorkContextFor(it, command)),
+            it => it.Response.FreezeDraft(WorkContextFor(it, command)),
             AppendExtras.None,
             cancellation
         );
@@ -212,7 +212,7 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     )
     {
-        var (words, stored, invalid) = ResponseTexts.PrepareText(verdict.Text);
+        var (words, stored, invalid) = ResponseTexts.NormaliseTextForStorage(verdict.Text);
         var refusal = invalid
             ?? CheckCanRead(command.By)
             ?? Committed.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow());
@@ -284,7 +284,7 @@ internal sealed partial class ConsultationGrain(
 
         Decision<ConsultationEvent> Decide(Consultation state) =>
             state.IsHiddenFrom(command.By)
-                ? Consultation.RefuseAsUnknown(decide)
+                ? Consultation.DecideAsIfNonexistent(decide)
                 : state.DiscardFileIfOutdated(decide(state), Journal.Stream, Clock.Now());
     }
 
@@ -301,7 +301,7 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     )
     {
-        var (_, stored, refusal) = ResponseTexts.PrepareText(words);
+        var (_, stored, refusal) = ResponseTexts.NormaliseTextForStorage(words);
         if (refusal is not null)
         {
             return Task.FromResult<Outcome<ResponseView>>(refusal);
@@ -358,10 +358,10 @@ internal sealed partial class ConsultationGrain(
     private async Task<bool> IsNationalCoordinator(Caller by, CancellationToken cancellation) =>
         Committed is { Response.IsBegun: false } consultation
         && consultation.CheckOwner(by) is not null
-        && await GrainFactory.MayEditForAll(by, cancellation);
+        && await GrainFactory.MayEditNationalContent(by, cancellation);
 
     /// <summary>True for a new network in which the caller cannot publish.</summary>
-    private async Task<bool> IsForeignNetwork(NetworkId? network, Caller by, CancellationToken cancellation)
+    private async Task<bool> IsForbiddenNetwork(NetworkId? network, Caller by, CancellationToken cancellation)
     {
         if (network is not { } named || named == Committed.Profile.Network)
         {

@@ -16,12 +16,12 @@ internal static class ConsultationLabels
         yield return Statement.Of($"DELETE FROM consultation_label WHERE consultation = {happened.Id}");
         foreach (var topic in profile.Topics.Distinct())
         {
-            yield return InsertLabel(happened.Id, Criterion.Topic, topic);
+            yield return InsertLabel(happened.Id, LabelCriterion.Topic, topic);
         }
 
         if (profile.Network is { } network)
         {
-            yield return InsertLabel(happened.Id, Criterion.Network, network.Value);
+            yield return InsertLabel(happened.Id, LabelCriterion.Network, network.Value);
         }
     }
 
@@ -32,15 +32,15 @@ internal static class ConsultationLabels
         where.Add(
             selection.Kinds.IsEmpty
                 ? $"c.kind <> {where.AddParameter(JointTextKind.OpEd.LowerCaseName())}"
-                : new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.LowerCaseName())]).ColumnInValuesSql(
-                    "c.kind",
-                    where
-                )
+                : new LabelCriterion(
+                    LabelCriterion.OfKind,
+                    [.. kinds.Select(it => it.LowerCaseName())]
+                ).ColumnInValuesSql("c.kind", where)
         );
         foreach (
-            var criterion in Criterion
-                .ExplicitIn(selection)
-                .Where(it => it.LabelKind is Criterion.Network or Criterion.Topic)
+            var criterion in LabelCriterion
+                .DirectCriteriaOf(selection)
+                .Where(it => it.LabelKind is LabelCriterion.Network or LabelCriterion.Topic)
         )
         {
             var matches =

@@ -46,9 +46,9 @@ internal sealed class ConsultationQueries(
             ($"{table}.deadline <", selection.To)
         );
         where.Add(
-            Criterion
-                .ExplicitIn(selection)
-                .FirstOrDefault(it => it.LabelKind == Criterion.Centre)
+            LabelCriterion
+                .DirectCriteriaOf(selection)
+                .FirstOrDefault(it => it.LabelKind == LabelCriterion.Centre)
                 ?.ColumnInValuesSql(table == "p" ? "p.centre" : "c.owner", where)
         );
         ConsultationLabels.Select(selection, where);

@@ -242,9 +242,9 @@ internal static class ConsultationRefusals
     public static Refusal NotTheNextSection(int next) => new(
         RefusalKind.Conflict, "section.not_next", $"Sections are numbered from 1 without gaps. The next one has the number {next}.");
 
-    public static Refusal Stale(int revision) => CommonRefusals.StaleVersion(revision);
+    public static Refusal StaleRevision(int revision) => CommonRefusals.StaleVersion(revision);
 
-    public static Refusal SectionsNotRead(string sections) => new(
+    public static Refusal SectionHashesMissing(string sections) => new(
         RefusalKind.Invalid, "verdict.not_read", $"Send in `read` the hash of each section that you sign. Missing: {sections}.");
 
     public static Refusal ChangedSinceRead(string sections) => new(

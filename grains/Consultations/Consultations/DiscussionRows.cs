@@ -12,11 +12,13 @@ internal static class DiscussionRows
     public static ImmutableArray<Statement> StatementsFor(AppliedEvent<Consultation, ConsultationEvent> happened) =>
         happened.Change switch
         {
-            SectionWritten written => [Insert(happened.Id, written)],
+            SectionWritten written => [InsertStatement(happened.Id, written)],
             AmendmentProposed { Amendment: var amendment } =>
             [
-                Insert(happened.Id, amendment),
-                .. amendment.Renews is { } old ? [RejectIfOpen(happened.Id, old)] : ImmutableArray<Statement>.Empty,
+                InsertStatement(happened.Id, amendment),
+                .. amendment.Renews is { } old
+                    ? [RejectIfOpenStatement(happened.Id, old)]
+                    : ImmutableArray<Statement>.Empty,
             ],
             AmendmentAccepted accepted =>
             [
@@ -30,7 +32,10 @@ internal static class DiscussionRows
                     $"UPDATE response_amendment SET state = {"rejected"}, reason_hash = {rejected.ReasonHash} WHERE consultation = {happened.Id} AND id = {rejected.Id}"
                 ),
             ],
-            ResponseRedacted { Part: ResponsePart.Amendment } redacted => [RejectIfOpen(happened.Id, redacted.Number)],
+            ResponseRedacted { Part: ResponsePart.Amendment } redacted =>
+            [
+                RejectIfOpenStatement(happened.Id, redacted.Number),
+            ],
             Commented { Thread: null } commented =>
             [
                 Statement.Of(
@@ -66,7 +71,7 @@ internal static class DiscussionRows
             _ => [],
         };
 
-    private static Statement Insert(string consultation, SectionWritten written)
+    private static Statement InsertStatement(string consultation, SectionWritten written)
     {
         var json = JournalJson.Write(written.Section with { Title = "" });
         var madeBy = written.MadeBy is { } made ? JournalJson.Write(made) : null;
@@ -79,7 +84,7 @@ internal static class DiscussionRows
         );
     }
 
-    private static Statement Insert(string consultation, OpenAmendment amendment)
+    private static Statement InsertStatement(string consultation, OpenAmendment amendment)
     {
         var json = JournalJson.Write(amendment);
         return Statement.Of(
@@ -90,7 +95,7 @@ internal static class DiscussionRows
         );
     }
 
-    private static Statement RejectIfOpen(string consultation, int? amendment) =>
+    private static Statement RejectIfOpenStatement(string consultation, int? amendment) =>
         Statement.Of(
             $"UPDATE response_amendment SET state = {"rejected"} WHERE consultation = {consultation} AND id = {amendment} AND state = {"open"}"
         );

@@ -51,7 +51,7 @@ internal sealed record EventsSinceLeadActed(ImmutableArray<(string Type, int Ver
     }
 
     /// <summary>Says why the lead has a step. Each new cause makes it a new task.</summary>
-    public ResponseStep WithOrigin(ResponseStep step)
+    public ResponseStep WithCauseOfStep(ResponseStep step)
     {
         if (step.Type is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled)
         {

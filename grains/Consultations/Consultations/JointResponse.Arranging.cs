@@ -32,7 +32,7 @@ internal sealed partial record JointResponse
     /// <param name="before">The number of the section that it comes to stand before; null for the end.</param>
     public Decision<ConsultationEvent> MoveSection(ResponseWorkContext work, int section, int? before)
     {
-        if (CheckCanArrange(work, section) is { } refusal)
+        if (CheckCanReorderSections(work, section) is { } refusal)
         {
             return refusal;
         }
@@ -49,12 +49,12 @@ internal sealed partial record JointResponse
 
     /// <summary>Deletes a section from the text. Its versions stay, and moving or writing it brings it back.</summary>
     public Decision<ConsultationEvent> DeleteSection(ResponseWorkContext work, int section) =>
-        CheckCanArrange(work, section) is { } refusal
+        CheckCanReorderSections(work, section) is { } refusal
             ? refusal
             : SetSectionOrder([.. CurrentSections.Select(it => it.Number).Where(it => it != section)]);
 
-    public Refusal? CheckCanArrange(ResponseWorkContext work) =>
-        CheckLead(work.By)
+    public Refusal? CheckCanReorderSections(ResponseWorkContext work) =>
+        CheckIsLead(work.By)
         ?? work.ClosedRefusal
         ?? (State == ResponseState.Drafting ? null : ConsultationRefusals.NotDrafting);
 
@@ -88,6 +88,6 @@ internal sealed partial record JointResponse
             ? Decision.AlreadySo
             : new SectionsArranged(numbers);
 
-    private Refusal? CheckCanArrange(ResponseWorkContext work, int section) =>
-        CheckCanArrange(work) ?? CheckSectionExists(section);
+    private Refusal? CheckCanReorderSections(ResponseWorkContext work, int section) =>
+        CheckCanReorderSections(work) ?? CheckSectionExists(section);
 }

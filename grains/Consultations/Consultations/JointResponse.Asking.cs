@@ -61,7 +61,7 @@ internal sealed partial record JointResponse
             .Then(events =>
             {
                 var reviewed = With(events);
-                var canAsk = HasText && reviewed.IsTextReviewed && by.MayEditFor(Lead);
+                var canAsk = HasText && reviewed.AreSectionFindingsConfirmed && by.MayEditFor(Lead);
                 if (WaitsForReview && !canAsk)
                 {
                     return Decision.AlreadySo;
@@ -69,7 +69,9 @@ internal sealed partial record JointResponse
 
                 return reviewed
                     .BeginSigning(new ResponseWorkContext(by, now, Planning.UnlimitedPlan, ClosedRefusal: null))
-                    .UnlessRefused(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
+                    .WithFallbackRefusal(
+                        reviewed.AreSectionFindingsConfirmed ? null : ConsultationRefusals.FindingsOpen
+                    );
             });
 
     public ImmutableArray<ConsultationEvent> LapseVerdictsOnHeadlineChange() =>
@@ -85,7 +87,7 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>Completes the events of a new version. If the parties are asked, it must be fit to sign.</summary>
-    private Decision<ConsultationEvent> CompleteCorrection(
+    private Decision<ConsultationEvent> ValidateCorrectionAndConfirmFindings(
         Caller by,
         ImmutableArray<ConsultationEvent> events,
         Section written,

@@ -37,7 +37,7 @@ internal sealed partial record JointResponse
     /// </summary>
     public int DecisionNotices { get; init; }
 
-    public Decision<ConsultationEvent> Propose(ResponseWorkContext work, OpenAmendment amendment) =>
+    public Decision<ConsultationEvent> ProposeAmendment(ResponseWorkContext work, OpenAmendment amendment) =>
         CheckCanDiscuss(work) switch
         {
             { } refusal => refusal,
@@ -60,13 +60,13 @@ internal sealed partial record JointResponse
     {
         var isOpen = OpenAmendments.Any(it => it.Id == old.Id);
         var isClosedMeanwhile = old.State == AmendmentState.Open && !isOpen;
-        return CheckStaff(work.By) switch
+        return CheckIsPartyEditor(work.By) switch
         {
             { } refusal => refusal,
             _ when !work.By.IsOperator && work.By.Organisation != old.Organisation => ConsultationRefusals.NotTheAuthor,
             _ when renewed is null || isClosedMeanwhile || Renewed.Contains(old.Id) =>
                 ConsultationRefusals.NothingToRenew,
-            _ => Propose(isOpen ? work.WithoutTimeLimits() : work, renewed with { Renews = old.Id }),
+            _ => ProposeAmendment(isOpen ? work.WithoutTimeLimits() : work, renewed with { Renews = old.Id }),
         };
     }
 
@@ -102,7 +102,12 @@ internal sealed partial record JointResponse
         }
 
         return CheckInput(written, Centres)
-            ?? CompleteCorrection(work.By, [new SectionWritten(Next(written)), accepted], written, confirmed ?? []);
+            ?? ValidateCorrectionAndConfirmFindings(
+                work.By,
+                [new SectionWritten(Next(written)), accepted],
+                written,
+                confirmed ?? []
+            );
 
         Section Next(Section text) =>
             text with
@@ -145,7 +150,7 @@ internal sealed partial record JointResponse
         };
 
     public Decision<ConsultationEvent> ResolveThread(ResponseWorkContext work, int comment) =>
-        (CheckStaff(work.By) ?? work.ClosedRefusal) switch
+        (CheckIsPartyEditor(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
             _ when !IsUnderWay => ConsultationRefusals.NotUnderWay,
@@ -159,7 +164,7 @@ internal sealed partial record JointResponse
     /// </summary>
     public Refusal? CheckCanDecideAmendment(ResponseWorkContext work, int id)
     {
-        var refusal = CheckStaff(work.By) ?? work.ClosedRefusal;
+        var refusal = CheckIsPartyEditor(work.By) ?? work.ClosedRefusal;
         if (refusal is not null)
         {
             return refusal;
@@ -171,8 +176,8 @@ internal sealed partial record JointResponse
             null when wasProposed => ConsultationRefusals.AmendmentDecided,
             null => ConsultationRefusals.NoAmendment,
             _ when !IsOpenForDiscussion => ConsultationRefusals.NotDiscussed,
-            _ when IsSigningWhileEditable => CheckLead(work.By),
-            var open => CheckContributor(work.By, Sections[open.Section - 1]),
+            _ when IsSigningWhileEditable => CheckIsLead(work.By),
+            var open => CheckIsContributor(work.By, Sections[open.Section - 1]),
         };
     }
 
@@ -181,11 +186,11 @@ internal sealed partial record JointResponse
     /// text can still change.
     /// </summary>
     public Refusal? CheckCanDiscuss(ResponseWorkContext work) =>
-        (CheckStaff(work.By) ?? work.ClosedRefusal) switch
+        (CheckIsPartyEditor(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
             _ when !IsOpenForDiscussion => ConsultationRefusals.NotDiscussed,
-            _ when work.Now > work.Plan.CommentStop && !work.By.IsOperator => ConsultationRefusals.CommentsOver,
+            _ when work.Now > work.TimeLimits.CommentStop && !work.By.IsOperator => ConsultationRefusals.CommentsOver,
             _ => null,
         };
 

@@ -36,7 +36,7 @@ internal sealed partial record JointResponse
     public IEnumerable<OrganisationId> NamedSpeakers =>
         ShowsVerdictsToAllParties ? Speakers.Intersect(ValidSignatures.Select(it => it.Centre)) : [];
 
-    private Refusal? FinishedRefusal =>
+    private Refusal? SubmittedOrFixedRefusal =>
         this switch
         {
             { State: ResponseState.Submitted } => ConsultationRefusals.IsSubmitted,
@@ -45,7 +45,7 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>Why the caller cannot change who takes part, leads or speaks; null if they can.</summary>
-    public Refusal? CheckCanChangeParties(Caller by) => CheckLead(by) ?? FinishedRefusal;
+    public Refusal? CheckCanChangeParties(Caller by) => CheckIsLead(by) ?? SubmittedOrFixedRefusal;
 
     public Decision<ConsultationEvent> AddParty(
         ResponseWorkContext work,
@@ -53,7 +53,7 @@ internal sealed partial record JointResponse
         bool tellsOnlyParty = false
     )
     {
-        var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && work.Now <= work.Plan.SignOffStop;
+        var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && work.Now <= work.TimeLimits.SignOffStop;
         PartyAdded added = new(party, work.By.Organisation, resumesSignOff) { TellsOnlyParty = tellsOnlyParty };
         return (CheckCanChangeParties(work.By) ?? work.ClosedRefusal) switch
         {
@@ -74,7 +74,7 @@ internal sealed partial record JointResponse
             _ when !IsVisibleTo(by) => ConsultationRefusals.NoResponse,
             _ when by.Organisation != party => ConsultationRefusals.NotYourParty,
             _ when !by.MayLead(party) => ConsultationRefusals.NotALeader,
-            _ when FinishedRefusal is { } finished => finished,
+            _ when SubmittedOrFixedRefusal is { } finished => finished,
             _ when party == Lead => ConsultationRefusals.LeadStays,
             _ => null,
         };
@@ -106,7 +106,7 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
-    public Decision<ConsultationEvent> HandOver(ResponseWorkContext work, OrganisationId lead, bool isCentre)
+    public Decision<ConsultationEvent> HandOverLead(ResponseWorkContext work, OrganisationId lead, bool isCentre)
     {
         Decision<ConsultationEvent> decision = CheckCanChangeParties(work.By) switch
         {
@@ -116,7 +116,7 @@ internal sealed partial record JointResponse
             _ => new LeadChanged(lead, work.By.Organisation),
         };
         return decision
-            .UnlessRefused(isCentre ? null : ConsultationRefusals.NotCentres($"{lead}"))
+            .WithFallbackRefusal(isCentre ? null : ConsultationRefusals.NotCentres($"{lead}"))
             .RefuseIfCentreClosed(work.ClosedCentres, _ => [lead]);
     }
 
@@ -128,8 +128,8 @@ internal sealed partial record JointResponse
             ? new LeadChanged(successor, By: null)
             : Decision.AlreadySo;
 
-    public Decision<ConsultationEvent> SeePartyChanges(Caller by, OrganisationId party, int count) =>
-        CheckStaff(by) switch
+    public Decision<ConsultationEvent> AcknowledgePartyChanges(Caller by, OrganisationId party, int count) =>
+        CheckIsPartyEditor(by) switch
         {
             { } refusal => refusal,
             _ when !by.MayEditFor(party) => CommonRefusals.NotAnEditor,

@@ -3,7 +3,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>The changes of the parties that a restore repeats.</summary>
 internal sealed partial record JointResponse
 {
-    public Decision<ConsultationEvent> RepeatHandOver(OrganisationId lead) =>
+    public Decision<ConsultationEvent> RepeatLeadHandOver(OrganisationId lead) =>
         lead == Lead ? Decision.AlreadySo : InheritLead(Lead, lead);
 
     /// <summary>If the party leads in the backup, the next one takes over. The only party stays.</summary>

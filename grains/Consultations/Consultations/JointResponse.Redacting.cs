@@ -7,7 +7,7 @@ internal sealed partial record JointResponse
     public ImmutableHashSet<string> Redacted { get; init; } = [];
 
     /// <summary>Why the caller cannot erase texts; null if they can.</summary>
-    public Refusal? CheckCanRedact(Caller by) => CheckLead(by);
+    public Refusal? CheckCanRedact(Caller by) => CheckIsLead(by);
 
     /// <summary>
     /// True for a verdict on the text that is being worked on. Only its party can change its statement.

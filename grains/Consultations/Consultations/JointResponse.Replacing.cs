@@ -9,8 +9,8 @@ internal sealed partial record JointResponse
     public ImmutableArray<TextReplaced> Replaced { get; init; } = [];
 
     /// <summary>Notes that an organisation knows that its text was replaced.</summary>
-    public Decision<ConsultationEvent> SeeReplaced(Caller by, OrganisationId organisation, int section) =>
-        CheckStaff(by) switch
+    public Decision<ConsultationEvent> AcknowledgeReplacedText(Caller by, OrganisationId organisation, int section) =>
+        CheckIsPartyEditor(by) switch
         {
             { } refusal => refusal,
             _ when !by.MayEditFor(organisation) => CommonRefusals.NotAnEditor,

@@ -13,14 +13,15 @@ internal sealed partial record JointResponse
     /// <summary>
     /// Findings in verdicts do not count: only their centres can confirm them, and nobody signs them.
     /// </summary>
-    private bool IsTextReviewed => CurrentSections.SelectMany(it => it.Findings).All(it => Confirmed.Contains(it.Id));
+    private bool AreSectionFindingsConfirmed =>
+        CurrentSections.SelectMany(it => it.Findings).All(it => Confirmed.Contains(it.Id));
 
     /// <summary>A named person answers for each confirmation, so a key without a person cannot give one.</summary>
     public static bool MayConfirmFindings(Caller by) => by.Person is not null;
 
     /// <summary>Why a request that confirms nothing cannot ask the parties yet; null if it can.</summary>
-    public Refusal? CheckTextIsReviewed() =>
-        WaitsForReview && !IsTextReviewed ? ConsultationRefusals.FindingsOpen : null;
+    public Refusal? CheckSectionFindingsConfirmed() =>
+        WaitsForReview && !AreSectionFindingsConfirmed ? ConsultationRefusals.FindingsOpen : null;
 
     /// <summary>
     /// Ignores findings that no longer exist: a colleague can have removed a passage since it was shown.
@@ -47,12 +48,12 @@ internal sealed partial record JointResponse
         var step = StepFrom(this);
         var decision = step.Refusal ?? ConfirmFindings(work.By, review.Confirmed);
         var reviewed = With(decision.Events);
-        return reviewed.IsTextReviewed || step.Events.IsEmpty
+        return reviewed.AreSectionFindingsConfirmed || step.Events.IsEmpty
             ? decision.Then(_ => StepFrom(reviewed))
-            : decision.UnlessRefused(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
+            : decision.WithFallbackRefusal(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
 
         Decision<ConsultationEvent> StepFrom(JointResponse state) =>
-            review.Step == LockingStep.Freeze ? state.Freeze(work) : state.BeginSigning(work);
+            review.Step == LockingStep.Freeze ? state.FreezeDraft(work) : state.BeginSigning(work);
     }
 
     /// <summary>

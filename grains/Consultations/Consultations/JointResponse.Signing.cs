@@ -14,7 +14,8 @@ internal sealed partial record JointResponse
     public ResponseState? StoppedIn { get; init; }
 
     [JsonIgnore]
-    public bool IsStoppedByClock => StoppedIn is not null && SignOff != SignOffOutcome.None && FinalFile is null;
+    public bool IsSignOffEndedByDeadline =>
+        StoppedIn is not null && SignOff != SignOffOutcome.None && FinalFile is null;
 
     /// <summary>
     /// An op-ed has no last day on which the rule for a missed quorum applies, so its lead says when.
@@ -37,7 +38,7 @@ internal sealed partial record JointResponse
     /// after a dissent.
     /// </summary>
     /// <remarks>The first step of <see cref="Consultation.GiveVerdictAndConfirmFindings"/>.</remarks>
-    public Decision<ConsultationEvent> Judge(ResponseWorkContext work, CentreVerdict given, string? text)
+    public Decision<ConsultationEvent> GiveVerdict(ResponseWorkContext work, CentreVerdict given, string? text)
     {
         if (CheckCanGiveVerdict(work, given.Centre) is { } refusal)
         {
@@ -60,7 +61,7 @@ internal sealed partial record JointResponse
 
     /// <summary>Why the caller cannot give the party's verdict now; null if they can.</summary>
     public Refusal? CheckCanGiveVerdict(ResponseWorkContext work, OrganisationId party) =>
-        CheckSigner(work.By, party) ?? work.ClosedRefusal ?? CheckSigningIsOpen(work.Plan, work.Now);
+        CheckSigner(work.By, party) ?? work.ClosedRefusal ?? CheckSigningIsOpen(work.TimeLimits, work.Now);
 
     /// <summary>A party's verdict; null if it has given none, or if it is hidden from the caller.</summary>
     public CentreVerdict? VerdictShownTo(Caller by, OrganisationId party) =>
@@ -70,7 +71,7 @@ internal sealed partial record JointResponse
 
     /// <summary>Ends the sign-off as soon as enough have signed, without waiting for the others.</summary>
     public Decision<ConsultationEvent> EndSigning(ResponseWorkContext work) =>
-        (CheckLead(work.By) ?? work.ClosedRefusal, State) switch
+        (CheckIsLead(work.By) ?? work.ClosedRefusal, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Ready) => Decision.AlreadySo,
@@ -81,7 +82,7 @@ internal sealed partial record JointResponse
         };
 
     public ImmutableArray<ConsultationEvent> ResumeSignOff() =>
-        IsStoppedByClock ? AppendReadinessChange([new SignOffResumed(StoppedIn!.Value)]) : [];
+        IsSignOffEndedByDeadline ? AppendReadinessChange([new SignOffResumed(StoppedIn!.Value)]) : [];
 
     /// <summary>True if a new plan would end at once what the centres are doing, and the old one would not.</summary>
     public bool WouldCutStepShort(ConsultationPlan before, ConsultationPlan after, DateTimeOffset now)
@@ -170,7 +171,7 @@ internal sealed partial record JointResponse
         var earlier = Verdicts.FirstOrDefault(it => it.Centre == given.Centre);
         var isRepeated = earlier is not null && earlier.EqualsExceptTime(given);
         var correctsDate = given.IsBackdated && given.At != earlier?.At;
-        VerdictGiven recorded = new(given) { TellsLead = IsNewsToLead(given) };
+        VerdictGiven recorded = new(given) { TellsLead = ShouldNotifyLeadOfVerdict(given) };
         return isRepeated && !correctsDate ? Decision.AlreadySo : AppendReadinessChange([recorded]);
     }
 
@@ -242,7 +243,7 @@ internal sealed partial record JointResponse
             int[] unread = [.. covered.Except(given.Read.Select(it => it.Number))];
             if (unread.Length > 0)
             {
-                return ConsultationRefusals.SectionsNotRead(string.Join(", ", unread));
+                return ConsultationRefusals.SectionHashesMissing(string.Join(", ", unread));
             }
         }
 

@@ -61,7 +61,7 @@ internal sealed partial record JointResponse
 
     /// <summary>True if the letter has the lead's name and address at its head.</summary>
     [JsonIgnore]
-    public bool IsLeadSender =>
+    public bool IsLeadPrintedAsSender =>
         (!NamesSignersOnly && !Rules.SenderMustSign) || ValidSignatures.Any(it => it.Centre == Lead);
 
     [JsonIgnore]
@@ -83,28 +83,28 @@ internal sealed partial record JointResponse
         );
 
     /// <summary>The verdicts of <see cref="Named"/>, in the order of a letter's names.</summary>
-    public IEnumerable<CentreVerdict> NamedInOrderOf(ImmutableArray<NamedCentre> names) =>
+    public IEnumerable<CentreVerdict> NamedVerdictsInLetterOrder(ImmutableArray<NamedCentre> names) =>
         names.Join(Named, name => name.Id, verdict => verdict.Centre, (_, verdict) => verdict);
 
     /// <summary>The findings that a caller may see. Findings in a hidden verdict are hidden too.</summary>
     public IEnumerable<PlacedFinding> FindingsShownTo(Caller by)
     {
         var all = Verdicts.All(it => it.Findings.IsEmpty) || ShowsVerdictsToAllParties;
-        return PersonalDataFindings.Where(it => all || it.Centre is null || by.Organisation == it.Centre);
+        return PersonalDataFindings.Where(it => all || it.VerdictCentre is null || by.Organisation == it.VerdictCentre);
     }
 
     /// <summary>Records a person's confirmation that a finding may be published.</summary>
     public Decision<ConsultationEvent> ConfirmFinding(ResponseWorkContext work, FindingId id) =>
-        CheckStaff(work.By) ?? work.ClosedRefusal ?? RecordConfirmation(work.By, id);
+        CheckIsPartyEditor(work.By) ?? work.ClosedRefusal ?? RecordConfirmation(work.By, id);
 
     public Refusal? CheckCanConfirm(ResponseWorkContext work, PlacedFinding? finding) =>
-        CheckStaff(work.By) ?? work.ClosedRefusal ?? CheckCanReviewFinding(work.By, finding);
+        CheckIsPartyEditor(work.By) ?? work.ClosedRefusal ?? CheckCanReviewFinding(work.By, finding);
 
     /// <summary>Confirms a finding within a command that has checked that the consultation accepts work.</summary>
     private Decision<ConsultationEvent> RecordConfirmation(Caller by, FindingId id)
     {
         var finding = FindingsShownTo(by).FirstOrDefault(it => it.Finding.Id == id);
-        return (CheckStaff(by) ?? CheckCanReviewFinding(by, finding)) switch
+        return (CheckIsPartyEditor(by) ?? CheckCanReviewFinding(by, finding)) switch
         {
             { } refusal => refusal,
             _ when Confirmed.Contains(id) => Decision.AlreadySo,
@@ -125,14 +125,14 @@ internal sealed partial record JointResponse
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
     public Refusal? CheckCanSubmit(ResponseWorkContext work) =>
-        CheckLead(work.By) ?? FinishedRefusal ?? work.ClosedRefusal ?? NotReadyRefusal;
+        CheckIsLead(work.By) ?? SubmittedOrFixedRefusal ?? work.ClosedRefusal ?? NotReadyRefusal;
 
     public Refusal? CheckCanSubmit(ResponseWorkContext work, NewSubmission request) =>
         CheckCanSubmit(work) ?? CheckInput(request);
 
     /// <summary>The work goes on where it was, with all its answers.</summary>
     public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) =>
-        CheckLead(by) switch
+        CheckIsLead(by) switch
         {
             { } refusal => refusal,
             _ when State == ResponseState.Submitted => ConsultationRefusals.IsSubmitted,
@@ -160,7 +160,7 @@ internal sealed partial record JointResponse
 
         if (basedOn is not null && basedOn != revision)
         {
-            return ConsultationRefusals.Stale(revision);
+            return ConsultationRefusals.StaleRevision(revision);
         }
 
         var changed = Submission!.Facts.With(stored);
@@ -177,7 +177,7 @@ internal sealed partial record JointResponse
         {
             { } refusal => refusal,
             _ when points.Any(it => it.Outcome == OutcomeOfPoint.None) => ConsultationRefusals.NoOutcome,
-            _ when basedOn is not null && basedOn != revision => ConsultationRefusals.Stale(revision),
+            _ when basedOn is not null && basedOn != revision => ConsultationRefusals.StaleRevision(revision),
             _ when points.SequenceEqual(Submission!.Outcome) => Decision.AlreadySo,
             _ => new OutcomeRecorded(points),
         };
@@ -186,7 +186,7 @@ internal sealed partial record JointResponse
     public Refusal? CheckCanChangeSubmission(Caller by) =>
         Submission switch
         {
-            null => CheckLead(by) ?? ConsultationRefusals.NotSubmitted,
+            null => CheckIsLead(by) ?? ConsultationRefusals.NotSubmitted,
             _ when by.MayEditFor(Lead) => null,
             _ when by.Organisation == Lead => CommonRefusals.NotAnEditor,
             _ => ConsultationRefusals.NotTheLead,
@@ -212,7 +212,8 @@ internal sealed partial record JointResponse
         {
             var named = Verdicts.Any(it => !it.Findings.IsEmpty) ? Named.Select(it => it.Centre).ToHashSet() : [];
             return PersonalDataFindings.Where(it =>
-                (it.Centre is null || named.Contains(it.Centre.Value)) && !Confirmed.Contains(it.Finding.Id)
+                (it.VerdictCentre is null || named.Contains(it.VerdictCentre.Value))
+                && !Confirmed.Contains(it.Finding.Id)
             );
         }
     }
@@ -225,7 +226,9 @@ internal sealed partial record JointResponse
             : [];
 
     private IEnumerable<OrganisationId> ReviewersOf(PlacedFinding finding) =>
-        finding.Centre is { } centre ? [centre] : Sections[finding.Section!.Value - 1].Contributors.Prepend(Lead);
+        finding.VerdictCentre is { } centre
+            ? [centre]
+            : Sections[finding.SectionNumber!.Value - 1].Contributors.Prepend(Lead);
 
     /// <summary>
     /// Only a person may confirm a finding. A centre reviews the text of its own verdict. After the sign-off the lead
@@ -239,9 +242,9 @@ internal sealed partial record JointResponse
             return ConsultationRefusals.FindingNeedsAPerson;
         }
 
-        if (finding.Centre is not { } author)
+        if (finding.VerdictCentre is not { } author)
         {
-            return CheckContributor(by, Sections[finding.Section!.Value - 1]);
+            return CheckIsContributor(by, Sections[finding.SectionNumber!.Value - 1]);
         }
 
         var leadMayStepIn = Rules.CanFinishWhileSigning || SignOff != SignOffOutcome.None;

@@ -108,7 +108,7 @@ internal sealed partial record JointResponse
         };
     }
 
-    /// <summary>To the lead, a party that leaves has said no.</summary>
+    /// <summary>To the lead, a party that leaves has declined.</summary>
     private static ImmutableArray<TaskEvent> EventsForLead(UnseenChange[] notices) =>
         [
             .. notices.Select(notice =>
@@ -131,10 +131,10 @@ internal sealed partial record JointResponse
 
     /// <summary>The notice of an answer waits for as long as the answers are hidden.</summary>
     private IEnumerable<UnseenChange> NoticesShownTo(OrganisationId party) =>
-        Unseen.Where(it => it.Recipient == party && (!it.IsAnswer() || ShowsVerdictsToAllParties));
+        Unseen.Where(it => it.Recipient == party && (!it.IsVerdictNotice() || ShowsVerdictsToAllParties));
 
-    /// <summary>True for another party's no or reservation, unless it is an import of past work.</summary>
-    private bool IsNewsToLead(CentreVerdict verdict)
+    /// <summary>True for another party's refusal to sign or reservation, unless it is an import of past work.</summary>
+    private bool ShouldNotifyLeadOfVerdict(CentreVerdict verdict)
     {
         var isNo =
             verdict.Verdict == Verdict.Dissent
@@ -147,7 +147,7 @@ internal sealed partial record JointResponse
     private JointResponse WithLeadNotified(VerdictGiven given)
     {
         var party = given.Verdict.Centre;
-        var others = Unseen.RemoveAll(it => it.IsAnswer() && it.Change.Party == party);
+        var others = Unseen.RemoveAll(it => it.IsVerdictNotice() && it.Change.Party == party);
         if (!given.TellsLead)
         {
             return this with { Unseen = others };

@@ -189,22 +189,27 @@ internal sealed partial record JointResponse
             return Decision.AlreadySo;
         }
 
-        return CompleteCorrection(work.By, NewVersionEvents(work.By, next, replaced), next, confirmed ?? []);
+        return ValidateCorrectionAndConfirmFindings(
+            work.By,
+            NewVersionEvents(work.By, next, replaced),
+            next,
+            confirmed ?? []
+        );
     }
 
     /// <summary>Why the caller cannot write a section, or add one if it is null; null if they can.</summary>
     public Refusal? CheckCanWrite(ResponseWorkContext work, Section? section) =>
-        (CheckStaff(work.By) ?? work.ClosedRefusal) switch
+        (CheckIsPartyEditor(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
             _ when IsSigningWhileEditable && work.By.MayEditFor(Lead) => null,
             _ when State != ResponseState.Drafting => ConsultationRefusals.NotDrafting,
-            _ when section is null => CheckLead(work.By),
-            _ => CheckContributor(work.By, section),
+            _ when section is null => CheckIsLead(work.By),
+            _ => CheckIsContributor(work.By, section),
         };
 
-    public Decision<ConsultationEvent> Freeze(ResponseWorkContext work) =>
-        (CheckLead(work.By) ?? work.ClosedRefusal, State) switch
+    public Decision<ConsultationEvent> FreezeDraft(ResponseWorkContext work) =>
+        (CheckIsLead(work.By) ?? work.ClosedRefusal, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Frozen) => Decision.AlreadySo,
@@ -214,7 +219,7 @@ internal sealed partial record JointResponse
         };
 
     public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>
-        (CheckLead(work.By) ?? work.ClosedRefusal, State) switch
+        (CheckIsLead(work.By) ?? work.ClosedRefusal, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Signing or ResponseState.Ready) => Decision.AlreadySo,
@@ -225,24 +230,24 @@ internal sealed partial record JointResponse
             (_, not ResponseState.Frozen) => ConsultationRefusals.NotFrozen,
             _ when CurrentSections.IsEmpty => ConsultationRefusals.NothingWritten,
             _ when OpenAmendments.Any(it => IsCurrentSection(it.Section)) => ConsultationRefusals.AmendmentsOpen,
-            _ when work.Now > work.Plan.SignOffStop && !work.By.IsOperator => ConsultationRefusals.SignOffOver,
+            _ when work.Now > work.TimeLimits.SignOffStop && !work.By.IsOperator => ConsultationRefusals.SignOffOver,
             _ => AppendReadinessChange([new SigningBegun(work.Now)]),
         };
 
     public Decision<ConsultationEvent> Reopen(ResponseWorkContext work, string reason, string reasonHash) =>
-        (CheckLead(work.By) ?? work.ClosedRefusal, State) switch
+        (CheckIsLead(work.By) ?? work.ClosedRefusal, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Drafting) => Decision.AlreadySo,
             (_, ResponseState.Submitted) => ConsultationRefusals.IsSubmitted,
             _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
-            _ when work.Now > work.Plan.SignOffStop && !work.By.IsOperator => ConsultationRefusals.SignOffOver,
-            _ => new ResponseReopened(reasonHash, work.Now, work.Now > work.Plan.SignOffStop),
+            _ when work.Now > work.TimeLimits.SignOffStop && !work.By.IsOperator => ConsultationRefusals.SignOffOver,
+            _ => new ResponseReopened(reasonHash, work.Now, work.Now > work.TimeLimits.SignOffStop),
         };
 
     public Decision<ConsultationEvent> Abandon(Caller by, string reason, string reasonHash)
     {
-        Decision<ConsultationEvent> decision = (CheckLead(by), State) switch
+        Decision<ConsultationEvent> decision = (CheckIsLead(by), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Abandoned) => Decision.AlreadySo,
@@ -250,7 +255,7 @@ internal sealed partial record JointResponse
             _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
             _ => new ResponseAbandoned(reasonHash) { TellsParties = !LeftToOperator },
         };
-        return decision.UnlessRefused(CommandTextFields.ResponseReason.Check(reason));
+        return decision.WithFallbackRefusal(CommandTextFields.ResponseReason.Check(reason));
     }
 
     public JointResponse With(ConsultationEvent change) =>
@@ -357,13 +362,13 @@ internal sealed partial record JointResponse
             : Verdicts.Add(verdict);
 
     /// <summary>Why the caller may not work on the response. To outsiders it does not exist.</summary>
-    private Refusal? CheckStaff(Caller by) =>
+    private Refusal? CheckIsPartyEditor(Caller by) =>
         CheckCanRead(by) ?? (Centres.Any(by.MayEditFor) ? null : CommonRefusals.NotAnEditor);
 
-    public Refusal? CheckLead(Caller by) =>
-        CheckStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
+    public Refusal? CheckIsLead(Caller by) =>
+        CheckIsPartyEditor(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
 
-    public Refusal? CheckContributor(Caller by, Section section) =>
+    public Refusal? CheckIsContributor(Caller by, Section section) =>
         by.MayEditFor(Lead) || section.Contributors.Any(by.MayEditFor) ? null : ConsultationRefusals.NotAContributor;
 
     private PlanRule FirstPlanRule(Caller by, Consultation consultation, NewResponse request, DateTimeOffset now)

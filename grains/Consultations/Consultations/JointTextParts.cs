@@ -10,14 +10,14 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
     private const int ReadAtOnce = 200;
     private const int ExcerptLength = 60;
 
-    public async Task<TextInventory> ReadInventory(CancellationToken cancellation)
+    public async Task<TextInventory> ReadTextInventory(CancellationToken cancellation)
     {
         List<RecordedText> found = [];
         var response = JointResponse.None;
         await foreach (var (recorded, after) in journal.ReadHistory(cancellation))
         {
             var change = EventJson<ConsultationEvent>.Read(recorded.Type, recorded.Payload);
-            found.AddRange(RecordedText.AllIn(change, EventTexts.TextsHashOf(recorded.Payload)));
+            found.AddRange(RecordedText.AllReferencedBy(change, EventTexts.TextsHashOf(recorded.Payload)));
             response = after.Response;
         }
 
@@ -59,7 +59,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
             return read;
         }
 
-        var inventory = await ReadInventory(cancellation);
+        var inventory = await ReadTextInventory(cancellation);
         var parts = inventory.SearchablePartsFor(by);
         var bodies = await ReadBodies(parts.SelectMany(it => it), cancellation);
         foreach (var part in parts)

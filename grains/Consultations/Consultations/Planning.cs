@@ -8,14 +8,18 @@ internal static class Planning
     private const int MostDays = 1000;
 
     /// <summary>The rule of a text without automatic steps.</summary>
-    public static PlanRule ManualRule { get; } = new(0, 0, 0, []);
+    public static PlanRule RuleWithoutAutomaticSteps { get; } = new(0, 0, 0, []);
 
     /// <summary>A plan in which nothing is ever too late.</summary>
     public static ConsultationPlan UnlimitedPlan { get; } =
         new(DateTimeOffset.MaxValue, DateTimeOffset.MaxValue, DateTimeOffset.MaxValue);
 
     /// <summary>Keeps only the reminders, which then count from the deadline.</summary>
-    public static PlanRule WithRemindersOnly(PlanRule rule) => ManualRule with { ReminderDays = rule.ReminderDays };
+    public static PlanRule WithRemindersOnly(PlanRule rule) =>
+        RuleWithoutAutomaticSteps with
+        {
+            ReminderDays = rule.ReminderDays,
+        };
 
     public static ConsultationPlan CalculatePlan(DateTimeOffset deadline, PlanRule rule) =>
         new(
@@ -77,5 +81,6 @@ internal static class Planning
         && rule.DraftFreezeDays <= MostDays;
 
     /// <summary>True if each reminder is at least a day before the sign-off stop.</summary>
-    public static bool AreRemindersInTime(PlanRule rule) => rule.ReminderDays.All(it => it is >= 1 and <= MostDays);
+    public static bool AreRemindersBeforeSignOffStop(PlanRule rule) =>
+        rule.ReminderDays.All(it => it is >= 1 and <= MostDays);
 }

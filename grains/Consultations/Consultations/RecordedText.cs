@@ -1,7 +1,8 @@
 namespace NetworkBackend.Consultations;
 
 /// <summary>
-/// A stored text that an event refers to. Search, erasure and restores all take their texts from <see cref="AllIn"/>.
+/// A stored text that an event refers to. Search, erasure and restores all take their texts from
+/// <see cref="AllReferencedBy"/>.
 /// </summary>
 /// <param name="Role">What the text is.</param>
 /// <param name="Hash">The hash under which it is stored.</param>
@@ -37,7 +38,7 @@ internal sealed record RecordedText(TextRole Role, string Hash)
 
     /// <param name="change">The event.</param>
     /// <param name="titleHash">The hash of the event's own texts; null to leave out the title of a section.</param>
-    public static IEnumerable<RecordedText> AllIn(ConsultationEvent change, string? titleHash) =>
+    public static IEnumerable<RecordedText> AllReferencedBy(ConsultationEvent change, string? titleHash) =>
         change switch
         {
             SectionWritten written => OfSection(written.Section, titleHash),

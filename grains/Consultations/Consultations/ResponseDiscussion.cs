@@ -55,7 +55,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         var body = await texts.ReadText(basedOn.Stored, cancellation);
         return new Replacement(amendment.From, amendment.To, amendment.Text).CheckAppliesTo(body) is { } refusal
             ? (null, refusal)
-            : (WrittenText.ToSalted(amendment.Text), null);
+            : (StoredTextFactory.ToSalted(amendment.Text), null);
     }
 
     /// <summary>
@@ -81,7 +81,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
 
         var before = await texts.ReadText(basedOn.Stored, cancellation);
         return ParagraphAmendments
-            .Between(before, after)
+            .SplitEditIntoAmendments(before, after)
             .Select(it => new ProposedAmendment(edit.BasedOn, it.From, it.To, it.Text))
             .ToImmutableArray();
     }
@@ -147,7 +147,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     /// <summary>
     /// An amendment with its differences to the text, and the conflicting edit if it is open and has one.
     /// </summary>
-    public async Task<AmendmentShown?> ShowAmendment(
+    public async Task<AmendmentShown?> LoadAmendmentWithDifferences(
         ConsultationId id,
         JointResponse response,
         int amendment,
@@ -281,7 +281,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     /// first wait for those who answer for the section. Everybody who wrote in a thread is notified again when somebody
     /// else replies. An amendment that collides also waits for its own author, and is returned without one.
     /// </summary>
-    public async Task<ImmutableArray<(int Section, OrganisationId? Author)>> AwaitingAnswer(
+    public async Task<ImmutableArray<(int Section, OrganisationId? Author)>> FindDiscussionsAwaitingAnswer(
         ConsultationId id,
         JointResponse response,
         OrganisationId organisation,

@@ -45,7 +45,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             return await RenderFile(
                 consultation,
                 format,
-                new ResponseDay(false, consultation.Deadline),
+                new ResponseDocumentDate(false, consultation.Deadline),
                 names,
                 currentSender,
                 cancellation
@@ -62,7 +62,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         return await RenderFile(
             consultation,
             format,
-            new ResponseDay(true, finishedAt),
+            new ResponseDocumentDate(true, finishedAt),
             submission.Names,
             sender,
             cancellation
@@ -90,13 +90,13 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     /// <summary>The title and the sections of a submitted text, in Markdown.</summary>
     public async Task<string> RenderSubmittedText(Consultation consultation, Submission submission)
     {
-        ResponseDay day = new(true, submission.At);
+        ResponseDocumentDate day = new(true, submission.At);
         var response = await ReadContent(consultation, day, submission.Names, ResponseSender.Unknown);
 
         // On the thread pool, like the letter.
         var content = await Task.Run(() =>
             ExportFile.Render(
-                ResponseDocumentModel.OfTextOnly(response, consultation.Profile.Kind),
+                ResponseDocumentModel.OfTitleAndSectionsOnly(response, consultation.Profile.Kind),
                 ExportFormat.Markdown
             )
         );
@@ -114,24 +114,31 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         var names = await ReadOrganisationNames(consultation.Response, cancellation);
         var sender = await ReadSender(consultation.Response, submission.Contact, cancellation);
         return (
-            await RenderFile(consultation, submission.Format, new ResponseDay(true, at), names, sender, cancellation),
+            await RenderFile(
+                consultation,
+                submission.Format,
+                new ResponseDocumentDate(true, at),
+                names,
+                sender,
+                cancellation
+            ),
             names,
-            WrittenText.ToSalted(JournalJson.Write(sender))
+            StoredTextFactory.ToSalted(JournalJson.Write(sender))
         );
     }
 
     /// <summary>Encodes a file for storage. The salt keeps it apart from an erased file with the same bytes.</summary>
     public static StoredText EncodeForStorage(ResponseFile file) =>
-        WrittenText.ToSalted(Convert.ToBase64String(file.Content.AsSpan()));
+        StoredTextFactory.ToSalted(Convert.ToBase64String(file.Content.AsSpan()));
 
     private static string TitleOf(Consultation consultation) =>
         consultation.Profile.Kind switch
         {
             JointTextKind.OpEd => consultation.Profile.Title,
-            JointTextKind.OralHearing => new Wording(consultation.Response.Language).HearingNotesTitle(
+            JointTextKind.OralHearing => new DocumentPhrases(consultation.Response.Language).HearingNotesTitle(
                 consultation.Profile.Title
             ),
-            _ => new Wording(consultation.Response.Language).ResponseTitle(consultation.Profile.Title),
+            _ => new DocumentPhrases(consultation.Response.Language).ResponseTitle(consultation.Profile.Title),
         };
 
     private static DocumentModel DocumentOf(
@@ -167,7 +174,9 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         CancellationToken cancellation
     )
     {
-        var lead = response.IsLeadSender ? await grains.CentreQueries.Shown(response.Lead, cancellation) : null;
+        var lead = response.IsLeadPrintedAsSender
+            ? await grains.CentreQueries.Shown(response.Lead, cancellation)
+            : null;
         var centre = lead?.Profile.Contact;
         var telephone = contact?.Telephone ?? centre?.Telephone ?? "";
         var email = contact?.Email ?? centre?.Email ?? "";
@@ -187,7 +196,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         [
             .. response.Named.Select(it => it.Centre).Prepend(response.Lead).Union(response.Speakers),
         ];
-        var names = await grains.NamesOfAny(centres, cancellation);
+        var names = await grains.NamesByOrganisationId(centres, cancellation);
         var hasLeadSigned = response.ValidSignatures.Any(it => it.Centre == response.Lead);
         return
         [
@@ -204,7 +213,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     private Task<ResponseFile> RenderFile(
         Consultation consultation,
         ResponseFormat format,
-        ResponseDay day,
+        ResponseDocumentDate day,
         ImmutableArray<NamedCentre> names,
         ResponseSender sender,
         CancellationToken cancellation
@@ -224,7 +233,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     private async Task<ResponseFile> RenderFile(
         Consultation consultation,
         ResponseFormat format,
-        ResponseDay day,
+        ResponseDocumentDate day,
         ImmutableArray<NamedCentre> names,
         ResponseSender sender
     )
@@ -248,13 +257,15 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
 
     private async Task<ExportedResponse> ReadContent(
         Consultation consultation,
-        ResponseDay day,
+        ResponseDocumentDate day,
         ImmutableArray<NamedCentre> names,
         ResponseSender sender
     )
     {
         var jointResponse = consultation.Response;
-        var shown = jointResponse.ShowsVerdictsToAllParties ? jointResponse.NamedInOrderOf(names).ToArray() : [];
+        var shown = jointResponse.ShowsVerdictsToAllParties
+            ? jointResponse.NamedVerdictsInLetterOrder(names).ToArray()
+            : [];
 
         // Empty sections are not in the letter, and the others are numbered in its order.
         var parts = jointResponse.CurrentSections.Where(section => section.Bytes > 0).ToArray();
@@ -299,13 +310,13 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         )
         {
             Sender = sender,
-            AreSignersSenders = jointResponse.Rules.SignersReplaceSender && !jointResponse.IsLeadSender,
+            NamesSignersAsSenders = jointResponse.Rules.SignersReplaceSender && !jointResponse.IsLeadPrintedAsSender,
         };
     }
 
     /// <summary>A response submitted for its signatories only names nobody else, not even the lead.</summary>
     private static string PrintedLeadName(JointResponse response, Dictionary<OrganisationId, string> names) =>
-        response.IsLeadSender ? names[response.Lead] : "";
+        response.IsLeadPrintedAsSender ? names[response.Lead] : "";
 
     private static ExportFormat ToExportValue(ResponseFormat format) =>
         format switch
@@ -329,7 +340,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     /// <summary>A rendered file, cached until the garbage collector needs its memory.</summary>
     private sealed record CachedFile(
         Consultation RenderedFrom,
-        ResponseDay Day,
+        ResponseDocumentDate RenderedForDay,
         ImmutableArray<NamedCentre> OrganisationNames,
         ResponseSender Sender,
         WeakReference<Task<ResponseFile>> File
@@ -340,12 +351,12 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
 
         public bool IsRenderedFrom(
             Consultation consultation,
-            ResponseDay day,
+            ResponseDocumentDate day,
             ImmutableArray<NamedCentre> names,
             ResponseSender sender
         ) =>
             ReferenceEquals(RenderedFrom, consultation)
-            && Day == day
+            && RenderedForDay == day
             && OrganisationNames.SequenceEqual(names)
             && Sender == sender;
     }

@@ -23,7 +23,7 @@ internal interface IFindingsKey
 internal sealed record KnownFinding(FindingId Id, FindingKind Kind);
 
 /// <summary>A finding and its place: a section, or the text of a centre's verdict.</summary>
-internal sealed record PlacedFinding(KnownFinding Finding, int? Section, OrganisationId? Centre);
+internal sealed record PlacedFinding(KnownFinding Finding, int? SectionNumber, OrganisationId? VerdictCentre);
 
 /// <summary>Scans texts for personal data when they are saved.</summary>
 /// <remarks>

@@ -28,7 +28,7 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
             .. change
                 .Events.OfType<LeadChanged>()
                 .SelectMany(it =>
-                    Removal.DifferenceBetween(
+                    Removal.RemovalsAndReversalsBetween(
                         [new(LeadHandedOver, before.Lead.Value)],
                         [new(LeadHandedOver, it.Lead.Value)]
                     )
@@ -50,26 +50,31 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
         ];
     }
 
-    public Decision<ConsultationEvent> RepeatRemoval(Consultation state, Removal removal, RemovalContext context)
+    public Decision<ConsultationEvent> DecideRepeatedRemoval(
+        Consultation state,
+        Removal removal,
+        RemovalContext context
+    )
     {
         var response = state.Response;
-        return removal.Kind switch
+        return removal.ActionCode switch
         {
             // The parties were notified the first time.
             Abandoned when response.IsUnderWay => new ResponseAbandoned(RemovalContext.PlaceholderReason.Hash),
-            LeadHandedOver => response.RepeatHandOver(new OrganisationId(removal.Subject)),
+            LeadHandedOver => response.RepeatLeadHandOver(new OrganisationId(removal.AffectedIdsOrDates)),
             TitleErased => state.EraseTitle([], RemovalContext.PlaceholderReason.Body),
             PartyGone or PartyTakenOff => RepeatLeave(
                 state,
-                new OrganisationId(removal.Subject),
-                isTakenOff: removal.Kind == PartyTakenOff
+                new OrganisationId(removal.AffectedIdsOrDates),
+                isTakenOff: removal.ActionCode == PartyTakenOff
             ),
-            SignatureWithdrawn when SignatureKeys(response).Contains(removal.Subject) => response.LapseSignature(
-                new OrganisationId(removal.SubjectParts[0]),
-                int.Parse(removal.SubjectParts[1], CultureInfo.InvariantCulture)
-            ),
-            RemovedNetworks.Step when !state.RemovedFrom.HasNetwork(new NetworkId(removal.Subject)) =>
-                new ConsultationNetworkRemoved(new(removal.Subject), ReasonHash: null),
+            SignatureWithdrawn when SignatureKeys(response).Contains(removal.AffectedIdsOrDates) =>
+                response.LapseSignature(
+                    new OrganisationId(removal.SubjectParts[0]),
+                    int.Parse(removal.SubjectParts[1], CultureInfo.InvariantCulture)
+                ),
+            RemovedNetworks.Step when !state.RemovedFrom.HasNetwork(new NetworkId(removal.AffectedIdsOrDates)) =>
+                new ConsultationNetworkRemoved(new(removal.AffectedIdsOrDates), ReasonHash: null),
             _ => Decision.AlreadySo,
         };
     }

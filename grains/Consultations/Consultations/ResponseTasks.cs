@@ -32,7 +32,7 @@ internal static class ResponseTasks
         step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp or WaitingTypes.Decided or WaitingTypes.ResponseAnswered;
 
     /// <summary>Names the parties whose comments or amendments a discussion waits with.</summary>
-    public static ResponseStep WithAuthors(ResponseStep step, IEnumerable<OrganisationId?> authors) =>
+    public static ResponseStep WithDiscussionAuthors(ResponseStep step, IEnumerable<OrganisationId?> authors) =>
         step.Type == WaitingTypes.Discussion
             ? step with
             {
@@ -70,7 +70,7 @@ internal static class ResponseTasks
 
         // An unread notice must not keep a draft from being announced, or a lead from being reminded.
         var isIdle = steps.All(it => TaskKinds.For(it.Type).Group == TaskGroup.Notice);
-        if (isIdle && TaskWhileIdle(text, party, now) is { } step)
+        if (isIdle && PlaceholderTaskWhileIdle(text, party, now) is { } step)
         {
             steps = steps.Add(step);
         }
@@ -107,7 +107,7 @@ internal static class ResponseTasks
     }
 
     /// <summary>Keeps the text on the first page of a party that has no other task for it.</summary>
-    private static ResponseStep? TaskWhileIdle(Consultation text, OrganisationId party, DateTimeOffset now)
+    private static ResponseStep? PlaceholderTaskWhileIdle(Consultation text, OrganisationId party, DateTimeOffset now)
     {
         var response = text.Response;
         var isDraft = response is { State: ResponseState.Drafting or ResponseState.Frozen, HasText: true };

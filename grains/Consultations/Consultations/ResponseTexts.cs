@@ -34,7 +34,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             return (null, null, refusedTitle);
         }
 
-        var stored = WrittenText.ToSalted(text.Text);
+        var stored = StoredTextFactory.ToSalted(text.Text);
         var bytes = Encoding.UTF8.GetByteCount(text.Text);
         var line = title.Text.Trim();
         return (
@@ -51,10 +51,12 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     private static string HashOf(string title, string text) => Digest.Of($"{title}\n\n{text}");
 
     /// <summary>Normalises another text, such as a comment, and returns the text to store; nothing for null.</summary>
-    public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) PrepareText(string? written)
+    public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) NormaliseTextForStorage(
+        string? written
+    )
     {
         var (text, refusal) = written is null ? (null, null) : NormalisedText.Normalise(written);
-        return (text?.Text, text is null ? [] : [WrittenText.ToSalted(text.Text)], refusal);
+        return (text?.Text, text is null ? [] : [StoredTextFactory.ToSalted(text.Text)], refusal);
     }
 
     /// <summary>The same for a text that is compared with the recorded one by its hash.</summary>
@@ -62,8 +64,8 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
         string? written
     )
     {
-        var (text, stored, refusal) = PrepareText(written);
-        return (text, [.. stored.Select(it => WrittenText.FromBody(it.Body))], refusal);
+        var (text, stored, refusal) = NormaliseTextForStorage(written);
+        return (text, [.. stored.Select(it => StoredTextFactory.FromBody(it.Body))], refusal);
     }
 
     /// <summary>Replaces the texts by their hashes, and returns the texts to store.</summary>
@@ -87,7 +89,8 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             [.. stored.OfType<StoredText>().DistinctBy(text => text.Hash)]
         );
 
-        StoredText ToStore(string line) => isSalted ? WrittenText.ToSalted(line) : WrittenText.FromBody(line);
+        StoredText ToStore(string line) =>
+            isSalted ? StoredTextFactory.ToSalted(line) : StoredTextFactory.FromBody(line);
     }
 
     /// <summary>The same for the outcome of a response.</summary>
@@ -132,7 +135,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     {
         // Gateways render pages again before the command that redacts has returned.
         _texts.MarkErased(journal.LastCommit.State.Response.Redacted);
-        var texts = await _texts.Read(journal.Stream, stored, cancellation);
+        var texts = await _texts.ReadUnerasedByHash(journal.Stream, stored, cancellation);
         return stored.ToImmutableDictionary(it => it, it => texts.GetValueOrDefault(it)?.Body ?? "");
     }
 }

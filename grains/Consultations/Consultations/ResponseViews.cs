@@ -30,7 +30,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Response: consultation.Response.IsVisibleTo(by) || consultation.Response.State == ResponseState.Submitted
                 ? consultation.Response.State
                 : null,
-            Forecast: consultation.Response.IsVisibleTo(by) ? BuildForecast(consultation) : null
+            Forecast: consultation.Response.IsVisibleTo(by) ? BuildQuorumForecast(consultation) : null
         )
         {
             Declined = by.IsOperator || by.Organisation is not null ? consultation.Declined : [],
@@ -84,7 +84,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             OutlastsDeadline = response.Rules.ContinuesAfterDeadline,
             CorrectsWhileAsking = response.Rules.CanCorrectWhileSigning,
             IsAsking = response.IsSigningWhileEditable,
-            IsStoppedByClock = response.IsStoppedByClock,
+            IsStoppedByClock = response.IsSignOffEndedByDeadline,
             IfFinished =
                 response.CanBeFinished && response.ShowsVerdictsToAllParties ? BuildFinishPreview(response) : null,
             TakesComments =
@@ -95,7 +95,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             FixedFile = response.FixedFile?.Hash,
             Actions = allowed.ForResponse(),
             WritableSections = [.. allowed.WritableSectionNumbers()],
-            CallerLeads = allowed.IsLead,
+            CallerLeads = allowed.IsCallerLead,
             OwnSections = [.. allowed.SectionNumbersAsContributor()],
         };
     }
@@ -126,7 +126,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Reference: facts.Reference is { } reference ? words[reference] : null,
             PublishedUrl: facts.PublishedUrl,
             Sections: [.. consultation.Response.CurrentSections.Select(section => section.Summary)],
-            Signatories: [.. consultation.Response.NamedInOrderOf(submission.Names).Select(SignatoryOf)],
+            Signatories: [.. consultation.Response.NamedVerdictsInLetterOrder(submission.Names).Select(SignatoryOf)],
             Update: SubmissionAnnouncement.IdFor(id),
             Outcome:
             [
@@ -192,7 +192,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             LeftOut: [.. response.Centres.Except(response.Named.Select(it => it.Centre))],
             response.HasQuorum,
             response.PreviewDigest,
-            response.IsLeadSender
+            response.IsLeadPrintedAsSender
         );
 
     /// <summary>
@@ -220,7 +220,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         ]);
     }
 
-    private Forecast BuildForecast(Consultation consultation)
+    private Forecast BuildQuorumForecast(Consultation consultation)
     {
         var response = consultation.Response;
         return new(
@@ -230,7 +230,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
                 ? response.Centres.Length - response.PartiesWithPendingVerdict.Count()
                 : response.Verdicts.Length,
             response.Centres.Length,
-            Oslo.DaysBetween(clock.GetUtcNow(), consultation.DisplayedMilestones.SignOffStop)
+            Oslo.CountMidnightsBetween(clock.GetUtcNow(), consultation.DisplayedMilestones.SignOffStop)
         );
     }
 }

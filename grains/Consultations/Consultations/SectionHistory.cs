@@ -85,6 +85,6 @@ internal static class SectionHistory
         (SectionWritten)
             EventJson<ConsultationEvent>.Read(
                 row.Text("type"),
-                EventTexts.WithTexts(row.Text("payload"), row.TextOrNull("texts"))
+                EventTexts.PayloadWithTextsInserted(row.Text("payload"), row.TextOrNull("texts"))
             );
 }

@@ -14,8 +14,11 @@ internal static class SubmissionAnnouncement
     public static UpdateText Compose(Consultation consultation, Submission submission)
     {
         var names = submission.Names.ToDictionary(it => it.Id, it => MarkdownEscapes.Escape(it.Name));
-        var signatures = consultation.Response.NamedInOrderOf(submission.Names).Where(it => it.IsSignature).ToArray();
-        Wording wording = new(consultation.Response.Language);
+        var signatures = consultation
+            .Response.NamedVerdictsInLetterOrder(submission.Names)
+            .Where(it => it.IsSignature)
+            .ToArray();
+        DocumentPhrases wording = new(consultation.Response.Language);
         var signed = wording.JoinNames([
             .. signatures.Select(it =>
                 it.HasReservation ? wording.NameWithReservation(names[it.Centre]) : names[it.Centre]
@@ -23,7 +26,7 @@ internal static class SubmissionAnnouncement
         ]);
         var issuer = MarkdownEscapes.Escape(consultation.Profile.Issuer);
         var title = MarkdownEscapes.Escape(consultation.Profile.Title);
-        Phrases say = new(consultation.Response.Language);
+        PhraseSelector say = new(consultation.Response.Language);
         var (label, sentence) = consultation.Profile.Kind switch
         {
             JointTextKind.OpEd => (
@@ -61,7 +64,7 @@ internal static class SubmissionAnnouncement
         };
         return new(
             consultation.Response.Language,
-            WrittenText.TruncateTitle($"{label}: {consultation.Profile.Title}"),
+            StoredTextFactory.TruncateTitle($"{label}: {consultation.Profile.Title}"),
             $"{sentence}\n"
         );
     }

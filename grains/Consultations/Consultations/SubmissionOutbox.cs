@@ -43,7 +43,7 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
     /// <summary>
     /// Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.
     /// </summary>
-    public Task DispatchSoon(
+    public Task DispatchWithBriefWait(
         ConsultationId id,
         IJournal<Consultation, ConsultationEvent> journal,
         CancellationToken cancellation

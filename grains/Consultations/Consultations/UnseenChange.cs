@@ -10,7 +10,7 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
     public bool OutlastsSubmission() =>
         TaskType() is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled or WaitingTypes.Decided;
 
-    public bool IsAnswer() => TaskType() == WaitingTypes.ResponseAnswered;
+    public bool IsVerdictNotice() => TaskType() == WaitingTypes.ResponseAnswered;
 
     public string TaskType() =>
         Change.Kind switch

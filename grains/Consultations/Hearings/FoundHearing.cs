@@ -10,8 +10,8 @@ using NetworkBackend.Sources.Reading.Characters;
 namespace NetworkBackend.Hearings;
 
 /// <summary>The configured lists of public hearings.</summary>
-/// <param name="Addresses">The URLs of feeds of regjeringen.no or of Stortinget's list; empty to read none.</param>
-internal sealed record HearingLists(ImmutableArray<Uri> Addresses)
+/// <param name="ListUrls">The URLs of feeds of regjeringen.no or of Stortinget's list; empty to read none.</param>
+internal sealed record HearingLists(ImmutableArray<Uri> ListUrls)
 {
     private const int September = 9;
 
@@ -19,12 +19,12 @@ internal sealed record HearingLists(ImmutableArray<Uri> Addresses)
     /// The URLs to read now. Stortinget lists the hearings of the current session, which ends on 30 September. The next
     /// one has deadlines from its first days on, so it is read during September, too.
     /// </summary>
-    public IEnumerable<Uri> AddressesToRead(DateTimeOffset now)
+    public IEnumerable<Uri> ListUrlsToReadAt(DateTimeOffset now)
     {
         var today = Oslo.DayOf(now);
         return today.Month != September
-            ? Addresses
-            : Addresses.SelectMany(it =>
+            ? ListUrls
+            : ListUrls.SelectMany(it =>
                 IsOfCurrentSession(it) ? [it, WithSessionParameter(it, $"{today.Year}-{today.Year + 1}")] : new[] { it }
             );
     }
@@ -38,12 +38,12 @@ internal sealed record HearingLists(ImmutableArray<Uri> Addresses)
 }
 
 /// <summary>A public hearing as its issuer lists it.</summary>
-/// <param name="Address">The URL of its page without tracking parameters, which identifies it.</param>
+/// <param name="PageUrl">The URL of its page without tracking parameters, which identifies it.</param>
 /// <param name="Issuer">The name of the issuer.</param>
 /// <param name="CaseNumber">The issuer's case number; null if unknown.</param>
 /// <param name="Deadline">The deadline; null if only the hearing's page has it.</param>
 internal sealed record FoundHearing(
-    Uri Address,
+    Uri PageUrl,
     string Title,
     string Issuer,
     string? CaseNumber,
@@ -54,7 +54,7 @@ internal sealed record FoundHearing(
     public string SubjectText { get; init; } = Title;
 
     /// <summary>The URL in the list, which releases before 0.4.0 stored with its tracking parameters.</summary>
-    public Uri ListedAddress { get; init; } = Address;
+    public Uri UrlWithTrackingParameters { get; init; } = PageUrl;
 
     /// <summary>True if the list does not name the issuer. The hearing's page often does.</summary>
     public bool IsIssuerUnknown { get; init; }
@@ -66,13 +66,13 @@ internal sealed record FoundHearing(
     public DateTimeOffset? NotesDeadline { get; init; }
 
     /// <summary>When an oral hearing begins; null if the list does not say.</summary>
-    public DateTimeOffset? HeldAt { get; init; }
+    public DateTimeOffset? OralHearingStartsAt { get; init; }
 
     /// <summary>True if the issuer has cancelled it. It may then have lost its deadline.</summary>
     public bool IsCancelled { get; init; }
 
     /// <summary>True for Stortinget, whose list has an id and all dates for each hearing. A feed has neither.</summary>
-    public bool HasOwnId { get; init; }
+    public bool IsFromStortinget { get; init; }
 }
 
 /// <summary>Parses lists of hearings, and the pages of single hearings.</summary>
@@ -86,7 +86,7 @@ internal static partial class HearingReader
     /// </summary>
     public static ImmutableArray<FoundHearing>? TryParseList(FetchResult.Content content, DateTimeOffset now)
     {
-        var text = FeedText
+        var text = FeedTextDecoder
             .Decode(content.Body.Span, content.ContentType, new FlawList())
             .TrimStart('\uFEFF')
             .TrimStart();
@@ -104,7 +104,7 @@ internal static partial class HearingReader
         return
         [
             .. from item in feed.Items
-            let address = Links.RemoveTracking(item.Url)
+            let address = LinkCleaner.RemoveTracking(item.Url)
             where item.Title is { Length: > 0 } && address is not null
             let author = item.AuthorNames.FirstOrDefault(it => !string.IsNullOrWhiteSpace(it))
             select new FoundHearing(
@@ -116,7 +116,7 @@ internal static partial class HearingReader
             )
             {
                 SubjectText = $"{item.Title} {HtmlTagPattern().Replace(item.SummaryHtml ?? "", " ")}",
-                ListedAddress = new(item.Url!),
+                UrlWithTrackingParameters = new(item.Url!),
                 IsIssuerUnknown = author is null,
             },
         ];
@@ -126,9 +126,9 @@ internal static partial class HearingReader
     /// The ministry or directorate that a hearing's page names most often; null if there is none. Menus name all of
     /// them, but each only once.
     /// </summary>
-    public static string? IssuerOf(string html)
+    public static string? FindIssuerInPage(string html)
     {
-        var named = AuthorityPattern()
+        var named = IssuerNamePattern()
             .Matches(WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " "))
             .CountBy(it => it.Value)
             .OrderByDescending(it => it.Value)
@@ -147,7 +147,7 @@ internal static partial class HearingReader
             : "Avsenderen står i høringen";
 
     /// <summary>The deadline on a hearing's page, as 23:59 local time on that day; null if the page has none.</summary>
-    public static DateTime? DeadlineOf(string html)
+    public static DateTime? FindDeadlineInPage(string html)
     {
         var words = WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " ");
         if (DeadlinePattern().Match(words) is not { Success: true } found)
@@ -162,8 +162,8 @@ internal static partial class HearingReader
     }
 
     /// <summary>The case number on a hearing's page; null if there is none.</summary>
-    public static string? CaseNumberOf(string html) =>
-        ReferencePattern().Match(WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " "))
+    public static string? FindCaseNumberInPage(string html) =>
+        CaseNumberPattern().Match(WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " "))
             is { Success: true } found
             ? found.Groups[1].Value
             : null;
@@ -245,9 +245,9 @@ internal static partial class HearingReader
             SubjectText = string.Join(' ', [.. titles, committee]),
             IsOral = toTakePart is not null,
             NotesDeadline = toTakePart is null ? null : forNotes,
-            HeldAt = toTakePart is null ? null : FirstSittingTime(hearing),
+            OralHearingStartsAt = toTakePart is null ? null : FirstSittingTime(hearing),
             IsCancelled = isCancelled,
-            HasOwnId = true,
+            IsFromStortinget = true,
         };
     }
 
@@ -299,7 +299,7 @@ internal static partial class HearingReader
         @"\b[A-ZÆØÅ][a-zæøå]{2,30}(?:-(?:, [a-zæøå]{2,30}-)? og [a-zæøå]{2,30})?(?:departementet|direktoratet)\b",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex AuthorityPattern();
+    private static partial Regex IssuerNamePattern();
 
     [GeneratedRegex("<[^>]{0,2000}>")]
     private static partial Regex HtmlTagPattern();
@@ -317,5 +317,5 @@ internal static partial class HearingReader
         @"(?:Vår ref|Saksnummer|Saksnr|Referanse)\.?\s?:?\s?(\d{2,4}/\d{1,6}(?:-\d{1,4})?)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex ReferencePattern();
+    private static partial Regex CaseNumberPattern();
 }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Hearings;
 /// <summary>The dates of a hearing, as its issuer gives them. Each is null if it is not given.</summary>
 internal sealed record HearingDates(
     DateTimeOffset? Deadline = null,
-    DateTimeOffset? HeldAt = null,
+    DateTimeOffset? OralHearingStartsAt = null,
     DateTimeOffset? NotesDue = null
 )
 {
@@ -14,7 +14,7 @@ internal sealed record HearingDates(
     public static HearingDates Of(FoundHearing hearing, JointTextKind kind) =>
         kind switch
         {
-            JointTextKind.OralHearing => new(hearing.Deadline, hearing.HeldAt, hearing.NotesDeadline),
+            JointTextKind.OralHearing => new(hearing.Deadline, hearing.OralHearingStartsAt, hearing.NotesDeadline),
             _ => new(Deadline: hearing.NotesDeadline ?? hearing.Deadline),
         };
 
@@ -23,7 +23,7 @@ internal sealed record HearingDates(
         ConsultationChange.None with
         {
             Deadline = Deadline > now ? MomentIfMoved(Deadline, before.Deadline) : null,
-            HeldAt = HeldAt > now ? MomentIfMoved(HeldAt, before.HeldAt) : null,
+            HeldAt = OralHearingStartsAt > now ? MomentIfMoved(OralHearingStartsAt, before.OralHearingStartsAt) : null,
             NotesDue = MomentIfMoved(NotesDue, before.NotesDue),
         };
 

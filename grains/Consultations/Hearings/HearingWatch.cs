@@ -49,8 +49,8 @@ internal sealed partial class HearingWatch(
     {
         // With a wrong clock, each new hearing would be marked as over for good.
         if (
-            lists.Addresses.IsEmpty
-            || ClockWatch.IsDoubted
+            lists.ListUrls.IsEmpty
+            || ClockWatch.IsClockSuspectedWrong
             || (read is { } last && Clock.GetElapsedTime(last) < betweenReadings)
         )
         {
@@ -62,9 +62,9 @@ internal sealed partial class HearingWatch(
             if (await FindNationalCoordinator(cancellation) is { } owner)
             {
                 read = Clock.GetTimestamp();
-                foreach (var address in lists.AddressesToRead(Clock.GetUtcNow()))
+                foreach (var address in lists.ListUrlsToReadAt(Clock.GetUtcNow()))
                 {
-                    await RunIsolated(() => ReadList(address, owner, cancellation));
+                    await RunAndLogFailure(() => ImportHearingsFromList(address, owner, cancellation));
                 }
 
                 await RecheckDeadlinesOnPages(cancellation);
@@ -78,7 +78,7 @@ internal sealed partial class HearingWatch(
     }
 
     /// <summary>What fails for one list or hearing does not stop the others. The next pass tries again.</summary>
-    private async Task RunIsolated(Func<Task> step)
+    private async Task RunAndLogFailure(Func<Task> step)
     {
         try
         {
@@ -90,25 +90,25 @@ internal sealed partial class HearingWatch(
         }
     }
 
-    private async Task ReadList(Uri address, OrganisationId owner, CancellationToken cancellation)
+    private async Task ImportHearingsFromList(Uri address, OrganisationId owner, CancellationToken cancellation)
     {
         foreach (var hearing in await fetcher.FetchList(address, cancellation))
         {
-            await RunIsolated(() => DiscoverOrUpdate(hearing, owner, cancellation));
+            await RunAndLogFailure(() => DiscoverOrUpdate(hearing, owner, cancellation));
         }
     }
 
     private async Task DiscoverOrUpdate(FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
     {
         var seen = await seenHearings.Find(hearing, cancellation);
-        if (hearing.HasOwnId)
+        if (hearing.IsFromStortinget)
         {
             seen ??= await LinkOrRegisterConsultation(hearing, owner, cancellation);
             await ApplyListedChanges(hearing, seen, cancellation);
         }
         else if (seen is null && HearingTopics.IsRelevant(hearing.SubjectText))
         {
-            await DiscoverByPage(hearing, owner, cancellation);
+            await RegisterHearingFromItsPage(hearing, owner, cancellation);
         }
     }
 
@@ -131,28 +131,32 @@ internal sealed partial class HearingWatch(
         }
 
         // No dates yet, so that those of the list replace what a centre entered before they moved.
-        SeenHearing seen = new(hearing.Address.AbsoluteUri, id, new HearingDates());
+        SeenHearing seen = new(hearing.PageUrl.AbsoluteUri, id, new HearingDates());
         await seenHearings.Save(seen, cancellation);
         return seen;
     }
 
     /// <summary>A feed has only the title. A page without a future deadline is not read again.</summary>
-    private async Task DiscoverByPage(FoundHearing listed, OrganisationId owner, CancellationToken cancellation)
+    private async Task RegisterHearingFromItsPage(
+        FoundHearing listed,
+        OrganisationId owner,
+        CancellationToken cancellation
+    )
     {
-        if (await fetcher.FetchPage(listed.Address, cancellation) is not { } page)
+        if (await fetcher.FetchPage(listed.PageUrl, cancellation) is not { } page)
         {
             return;
         }
 
         var hearing = listed with
         {
-            Issuer = listed.IsIssuerUnknown ? HearingReader.IssuerOf(page) ?? listed.Issuer : listed.Issuer,
-            CaseNumber = HearingReader.CaseNumberOf(page),
+            Issuer = listed.IsIssuerUnknown ? HearingReader.FindIssuerInPage(page) ?? listed.Issuer : listed.Issuer,
+            CaseNumber = HearingReader.FindCaseNumberInPage(page),
             Deadline = DeadlineOnPage(page),
         };
         var id = await seenHearings.FindRegisteredConsultation(hearing, cancellation);
         id ??= await RegisterConsultation(hearing, owner, cancellation);
-        await seenHearings.Save(new(hearing.Address.AbsoluteUri, id, new HearingDates(hearing.Deadline)), cancellation);
+        await seenHearings.Save(new(hearing.PageUrl.AbsoluteUri, id, new HearingDates(hearing.Deadline)), cancellation);
     }
 
     /// <summary>Returns null if the hearing is over, or cannot be a consultation.</summary>
@@ -171,7 +175,7 @@ internal sealed partial class HearingWatch(
             return null;
         }
 
-        ConsultationDocument page = new("Høringen", hearing.Address.AbsoluteUri);
+        ConsultationDocument page = new("Høringen", hearing.PageUrl.AbsoluteUri);
         ConsultationProfile profile = new(hearing.Title, hearing.Issuer, hearing.CaseNumber, [page], [])
         {
             Kind = kind,
@@ -179,10 +183,10 @@ internal sealed partial class HearingWatch(
         profile = ConsultationProfileFields.All.Aggregate(profile, (it, field) => field.Map(it, field.Truncate));
         NewConsultation found = new(owner, profile, dates.Deadline, PlanRule.Usual)
         {
-            HeldAt = hearing.HeldAt >= hearing.Deadline ? dates.HeldAt : null,
+            HeldAt = hearing.OralHearingStartsAt >= hearing.Deadline ? dates.HeldAt : null,
             NotesDue = dates.NotesDue,
         };
-        var id = DeriveConsultationId(hearing.Address);
+        var id = DeriveConsultationId(hearing.PageUrl);
         Command command = new(Caller.System, $"hearing:{id}", "");
         var discovered = await GrainFactory.Consultation(id).Discover(command, found, cancellation);
         return discovered.Refusal?.Kind switch
@@ -220,7 +224,7 @@ internal sealed partial class HearingWatch(
     {
         foreach (var seen in await seenHearings.ListDueForRecheck(cancellation))
         {
-            if (await fetcher.FetchPage(new Uri(seen.Address), cancellation) is not { } page)
+            if (await fetcher.FetchPage(new Uri(seen.PageUrl), cancellation) is not { } page)
             {
                 continue;
             }
@@ -242,17 +246,17 @@ internal sealed partial class HearingWatch(
         CancellationToken cancellation
     )
     {
-        if (dates == seen.Dates)
+        if (dates == seen.LastListedDates)
         {
             return;
         }
 
-        var change = dates.ChangeForMovedDates(seen.Dates, Clock.Now());
+        var change = dates.ChangeForMovedDates(seen.LastListedDates, Clock.Now());
         Command command = new(Caller.System, $"hearing:{view.Id}:dates:{view.Revision}:{Clock.Now():O}", "");
         var moved = await GrainFactory.Consultation(view.Id).Change(command, null, change, cancellation);
         if (moved.Succeeded)
         {
-            await seenHearings.Save(seen with { Dates = dates }, cancellation);
+            await seenHearings.Save(seen with { LastListedDates = dates }, cancellation);
         }
     }
 
@@ -267,7 +271,7 @@ internal sealed partial class HearingWatch(
     }
 
     private static DateTimeOffset? DeadlineOnPage(string page) =>
-        HearingReader.DeadlineOf(page) is { } local ? Oslo.InstantOfLocalTime(local) : null;
+        HearingReader.FindDeadlineInPage(page) is { } local ? Oslo.InstantOfLocalTime(local) : null;
 
     /// <summary>The first centre that coordinates the national network; null if there is none.</summary>
     private async Task<OrganisationId?> FindNationalCoordinator(CancellationToken cancellation)

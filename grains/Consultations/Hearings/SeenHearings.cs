@@ -3,10 +3,10 @@ using NetworkBackend.Consultations;
 namespace NetworkBackend.Hearings;
 
 /// <summary>A hearing that was found in a list.</summary>
-/// <param name="Address">The URL that identifies it.</param>
+/// <param name="PageUrl">The URL that identifies it.</param>
 /// <param name="Consultation">The consultation that follows it; null if there is none.</param>
-/// <param name="Dates">What its issuer said last.</param>
-internal sealed record SeenHearing(string Address, ConsultationId? Consultation, HearingDates Dates);
+/// <param name="LastListedDates">What its issuer said last.</param>
+internal sealed record SeenHearing(string PageUrl, ConsultationId? Consultation, HearingDates LastListedDates);
 
 /// <summary>Stores which consultation follows each hearing.</summary>
 internal sealed class SeenHearings(IReadModel readModel, IEventStore store, TimeProvider clock) : ISingleton
@@ -20,8 +20,8 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
     /// <summary>Null for a new hearing. A URL that an earlier release stored loses its tracking parameters.</summary>
     public async Task<SeenHearing?> Find(FoundHearing hearing, CancellationToken cancellation)
     {
-        var address = hearing.Address.AbsoluteUri;
-        var listed = hearing.ListedAddress.AbsoluteUri;
+        var address = hearing.PageUrl.AbsoluteUri;
+        var listed = hearing.UrlWithTrackingParameters.AbsoluteUri;
         var rows = await readModel.Query(
             $"""
             SELECT address, consultation, deadline, held_at, notes_due FROM hearing_seen
@@ -30,14 +30,14 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
             ReadSeenHearing,
             cancellation
         );
-        if (rows is [var only] && only.Address != address)
+        if (rows is [var only] && only.PageUrl != address)
         {
             var rename = Statement.Of($"UPDATE hearing_seen SET address = {address} WHERE address = {listed}");
             await store.Write([rename], clock.Now(), cancellation);
-            return only with { Address = address };
+            return only with { PageUrl = address };
         }
 
-        return rows.FirstOrDefault(it => it.Address == address);
+        return rows.FirstOrDefault(it => it.PageUrl == address);
     }
 
     /// <summary>The coming hearings whose pages were not read today. Stortinget has its dates in the list.</summary>
@@ -68,7 +68,7 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
               AND (c.state <> 'closed' OR c.response = 'submitted' OR c.ready_by < {now})
             ORDER BY c.registered, c.id
             """,
-            row => new RegisteredHearing(
+            row => new CandidateConsultation(
                 new ConsultationId(row.Text("id")),
                 JournalJson.Read<ConsultationProfile>(row.Text("profile")),
                 HasTimePassed: row.Time("ready_by") < now,
@@ -76,16 +76,16 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
             ),
             cancellation
         );
-        return RegisteredHearing.FindMatch(hearing, registered)?.Id;
+        return CandidateConsultation.FindMatch(hearing, registered)?.Id;
     }
 
     public Task Save(SeenHearing hearing, CancellationToken cancellation)
     {
-        var (deadline, heldAt, notesDue) = hearing.Dates;
+        var (deadline, heldAt, notesDue) = hearing.LastListedDates;
         var save = Statement.Of(
             $"""
             INSERT INTO hearing_seen (address, consultation, deadline, held_at, notes_due, looked)
-            VALUES ({hearing.Address}, {hearing.Consultation?.Value}, {deadline}, {heldAt}, {notesDue}, {clock.Now()})
+            VALUES ({hearing.PageUrl}, {hearing.Consultation?.Value}, {deadline}, {heldAt}, {notesDue}, {clock.Now()})
             ON CONFLICT (address) DO UPDATE SET deadline = excluded.deadline, held_at = excluded.held_at,
               notes_due = excluded.notes_due, looked = excluded.looked
             """

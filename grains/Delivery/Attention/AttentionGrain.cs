@@ -35,7 +35,7 @@ internal sealed class AttentionGrain(
             cancellation
         );
         var seen = rows.SingleOrDefault() ?? "";
-        var current = NameColumn.Join(things);
+        var current = NameListColumn.Join(things);
         if (current != seen)
         {
             var remember = Statement.Of(
@@ -47,7 +47,7 @@ internal sealed class AttentionGrain(
             await store.Write([remember], clock.Now(), cancellation);
         }
 
-        return [.. things.Except(NameColumn.Split(seen))];
+        return [.. things.Except(NameListColumn.Split(seen))];
     }
 
     public async Task<string?> Language(Caller by, CancellationToken cancellation)
@@ -131,8 +131,8 @@ internal sealed class AttentionGrain(
 
         var waiting = await GrainFactory.WaitingQueries.List(by, organisation, null, TaskMailer.MaxTasks, cancellation);
         var pace = MailFrequencyNames.NameOf(choice.Pace);
-        MailedTasks nothing = new(Keys: "", IsPublicAddress: false);
-        var told = nothing.WithAllKnown(waiting.Succeeded ? waiting.Value : []).Keys;
+        MailedTasks nothing = new(KnownTaskKeys: "", IsPublicAddress: false);
+        var told = nothing.WithTasksMarkedAsMailed(waiting.Succeeded ? waiting.Value : []).KnownTaskKeys;
         var remember = Statement.Of(
             $"""
             INSERT INTO attention (person, organisation, seen, pace, address, language, told)

@@ -10,13 +10,13 @@ internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : I
     public static Statement SaveStatement(OrganisationId centre, MailedTasks mailed) =>
         Statement.Of(
             $"""
-            INSERT INTO centre_mail (centre, told) VALUES ({centre.Value}, {mailed.Keys})
+            INSERT INTO centre_mail (centre, told) VALUES ({centre.Value}, {mailed.KnownTaskKeys})
             ON CONFLICT (centre) DO UPDATE SET told = excluded.told
             """
         );
 
     /// <summary>The public addresses of the centres that have staff, but nobody who gets notifications.</summary>
-    public async Task<ImmutableArray<CentreMailbox>> ListInUse(CancellationToken cancellation)
+    public async Task<ImmutableArray<CentreMailbox>> ListForCentresWithoutNotifiedStaff(CancellationToken cancellation)
     {
         // Of the languages that the staff have chosen, MAX prefers Norwegian to English.
         var staffed = await readModel.Query(
@@ -39,9 +39,9 @@ internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : I
     /// </summary>
     public async Task<ImmutableArray<OrganisationId>> ReachableOrganisations(CancellationToken cancellation)
     {
-        var mailboxes = await ListInUse(cancellation);
-        var troubles = await mails.TroublesByRecipient([.. mailboxes.Select(it => it.QueueRecipient)], cancellation);
-        var working = mailboxes.Where(it => !troubles.ContainsKey(it.QueueRecipient));
+        var mailboxes = await ListForCentresWithoutNotifiedStaff(cancellation);
+        var troubles = await mails.TroublesByRecipient([.. mailboxes.Select(it => it.QueueRecipientKey)], cancellation);
+        var working = mailboxes.Where(it => !troubles.ContainsKey(it.QueueRecipientKey));
         var answerable = working.Select(it => it.Centre).Intersect(await CentresWithAnySession(cancellation));
         return [.. await OrganisationsWithNotifiedStaff(cancellation), .. answerable];
     }

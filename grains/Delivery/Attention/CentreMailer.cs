@@ -19,7 +19,7 @@ internal sealed partial class CentreMailer(
 
     public async Task QueueMails(CancellationToken cancellation)
     {
-        foreach (var mailbox in await mailboxes.ListInUse(cancellation))
+        foreach (var mailbox in await mailboxes.ListForCentresWithoutNotifiedStaff(cancellation))
         {
             try
             {
@@ -35,14 +35,14 @@ internal sealed partial class CentreMailer(
     /// <summary>Writes the message about the tasks that are new now.</summary>
     public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation)
     {
-        var inUse = await mailboxes.ListInUse(cancellation);
-        if (inUse.FirstOrDefault(it => it.QueueRecipient == mail.RecipientKey) is not { } mailbox)
+        var inUse = await mailboxes.ListForCentresWithoutNotifiedStaff(cancellation);
+        if (inUse.FirstOrDefault(it => it.QueueRecipientKey == mail.RecipientKey) is not { } mailbox)
         {
             return WrittenMail.Unneeded;
         }
 
         var waiting = await tasks.ListWaitingTasks(mailbox.Centre, cancellation);
-        var news = mailbox.Mailed.NewAmong(waiting);
+        var news = mailbox.AlreadyMailedTasks.FindTasksToMail(waiting);
         if (news is [])
         {
             return WrittenMail.Unneeded;
@@ -55,24 +55,27 @@ internal sealed partial class CentreMailer(
             IsPublicAddress: true
         );
         var message = await tasks.ComposeTaskMail(mail, recipient, news, cancellation);
-        return new(message, [CentreMailboxes.SaveStatement(mailbox.Centre, mailbox.Mailed.WithAllKnown(waiting))]);
+        return new(
+            message,
+            [CentreMailboxes.SaveStatement(mailbox.Centre, mailbox.AlreadyMailedTasks.WithTasksMarkedAsMailed(waiting))]
+        );
     }
 
     private async Task QueueMails(CentreMailbox mailbox, CancellationToken cancellation)
     {
         // Queuing it again would start its attempts anew.
-        if (await mails.HasPendingMail(mailbox.QueueRecipient, Type, cancellation))
+        if (await mails.HasPendingMail(mailbox.QueueRecipientKey, Type, cancellation))
         {
             return;
         }
 
         var waiting = await tasks.ListWaitingTasks(mailbox.Centre, cancellation);
-        var upToDate = mailbox.Mailed.WithAllKnown(waiting);
-        if (mailbox.Mailed.NewAmong(waiting) is not [])
+        var upToDate = mailbox.AlreadyMailedTasks.WithTasksMarkedAsMailed(waiting);
+        if (mailbox.AlreadyMailedTasks.FindTasksToMail(waiting) is not [])
         {
-            await store.Write([MailQueue.Add(mailbox.QueueRecipient, Type, clock.Now())], clock.Now(), cancellation);
+            await store.Write([MailQueue.Add(mailbox.QueueRecipientKey, Type, clock.Now())], clock.Now(), cancellation);
         }
-        else if (upToDate != mailbox.Mailed)
+        else if (upToDate != mailbox.AlreadyMailedTasks)
         {
             await store.Write([CentreMailboxes.SaveStatement(mailbox.Centre, upToDate)], clock.Now(), cancellation);
         }

@@ -14,7 +14,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
     private const int MostNamed = 2;
 
     /// <summary>Null if the e-mail is about the only remaining day being off, or if no day has changed.</summary>
-    public static ChangeHeadline? Of(MailedSchedule schedule, Phrases say)
+    public static ChangeHeadline? Of(MailedSchedule schedule, PhraseSelector say)
     {
         if (schedule.IsCancelledOrPostponed)
         {
@@ -24,11 +24,11 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         return schedule.UnmailedChanges.Aspects == ScheduleAspects.None ? null : ForChangedDays(schedule, say);
     }
 
-    private static ChangeHeadline ForCancelledOrPostponed(MailedSchedule schedule, Phrases say)
+    private static ChangeHeadline ForCancelledOrPostponed(MailedSchedule schedule, PhraseSelector say)
     {
         // A move that the recipient has not been notified of may have hidden an earlier date.
         var days = DescribeAllDaysFrom(
-            schedule.UnmailedChanges.Days.Dates.Append(schedule.DaysNotOver[0].Day).Min(),
+            schedule.UnmailedChanges.Days.Dates.Append(schedule.RemainingOccurrences[0].Day).Min(),
             say
         );
         if (schedule.Activity.State == ActivityState.Cancelled)
@@ -47,7 +47,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         return new(postponed, $"A{days[1..]} {say["er utsatt", "er utsette", "are postponed"]}. {promise}");
     }
 
-    private static ChangeHeadline ForChangedDays(MailedSchedule schedule, Phrases say)
+    private static ChangeHeadline ForChangedDays(MailedSchedule schedule, PhraseSelector say)
     {
         var (aspects, changed) = schedule.UnmailedChanges;
         var days = DescribeChangedDays(schedule, say);
@@ -57,7 +57,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         if (standing.Length == 0 && !AffectsAllDays(aspects))
         {
             var dropped = $"{say["Utgår", "Går ut", "Cancelled"]}: {days}";
-            return new(dropped, string.Join(". ", [dropped, .. NextMeetingSentence(schedule, say), see]));
+            return new(dropped, string.Join(". ", [dropped, .. NextOccurrenceSentence(schedule, say), see]));
         }
 
         var subject = $"{say["Endret", "Endra", "Changed"]}: {days} ({ScheduleAspectWords.Of(aspects, say.Language)})";
@@ -73,7 +73,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
 
         if (schedule.Occurrences.Length > 1)
         {
-            sentences.AddRange(NextMeetingSentence(schedule, say));
+            sentences.AddRange(NextOccurrenceSentence(schedule, say));
             sentences.AddRange(OtherDaysSentences(schedule, moved, say));
         }
         else if (moved is [{ Precision: TimePrecision.Exact } day])
@@ -84,9 +84,9 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         return new(subject, string.Join(". ", sentences.Append(see)));
     }
 
-    private static IEnumerable<string> NextMeetingSentence(MailedSchedule schedule, Phrases say)
+    private static IEnumerable<string> NextOccurrenceSentence(MailedSchedule schedule, PhraseSelector say)
     {
-        var next = schedule.NextDay;
+        var next = schedule.NextOrLastOccurrence;
         if (next.Starts > schedule.Now && next.Precision == TimePrecision.Exact)
         {
             var doubt = next.State == OccurrenceState.RingFirst ? say[" (ring først)", " (call first)"] : "";
@@ -99,10 +99,16 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
     /// A weekly course that begins a week later has lost its first date and got a last one. So no date is called the
     /// new time of another.
     /// </summary>
-    private static IEnumerable<string> OtherDaysSentences(MailedSchedule schedule, Occurrence[] moved, Phrases say)
+    private static IEnumerable<string> OtherDaysSentences(
+        MailedSchedule schedule,
+        Occurrence[] moved,
+        PhraseSelector say
+    )
     {
         var gone = schedule.UnmailedChanges.Days.Dates.Except(schedule.Occurrences.Select(it => it.Day)).ToArray();
-        var others = moved.Where(it => it.Id != schedule.NextDay.Id || it.Starts <= schedule.Now).ToArray();
+        var others = moved
+            .Where(it => it.Id != schedule.NextOrLastOccurrence.Id || it.Starts <= schedule.Now)
+            .ToArray();
         if (gone.Length > MostNamed || others.Length > MostNamed)
         {
             yield return say["Flere dager er endret", "Fleire dagar er endra", "Several dates have changed"];
@@ -125,14 +131,14 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         }
     }
 
-    private static string DescribeChangedDays(MailedSchedule schedule, Phrases say)
+    private static string DescribeChangedDays(MailedSchedule schedule, PhraseSelector say)
     {
         var (aspects, changed) = schedule.UnmailedChanges;
         var dates = changed.Dates.AsEnumerable();
         var touchesOthers = AffectsAllDays(aspects) && !changed.AreAll;
         if (touchesOthers || changed.Dates.IsEmpty)
         {
-            dates = dates.Union([schedule.DaysNotOver[0].Day]).Order();
+            dates = dates.Union([schedule.RemainingOccurrences[0].Day]).Order();
         }
 
         var areAll = touchesOthers || changed.AreAll;
@@ -149,8 +155,9 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
 
     /// <summary>Without a programme, a gathering over several days is one occurrence.</summary>
     private static bool HasSeveralDays(MailedSchedule schedule) =>
-        schedule.DaysNotOver.Length > 1 || (schedule.Occurrences.Length == 1 && !schedule.Activity.Days.IsEmpty);
+        schedule.RemainingOccurrences.Length > 1
+        || (schedule.Occurrences.Length == 1 && !schedule.Activity.Days.IsEmpty);
 
-    private static string DescribeAllDaysFrom(DateOnly first, Phrases say) =>
+    private static string DescribeAllDaysFrom(DateOnly first, PhraseSelector say) =>
         $"{say["alle dager fra", "alle dagar frå", "all days from"]} {MailDates.FormatDay(first, say)}";
 }

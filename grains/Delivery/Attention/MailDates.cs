@@ -10,21 +10,21 @@ namespace NetworkBackend.Attention;
 /// </summary>
 internal static class MailDates
 {
-    public static string FormatDay(DateTimeOffset at, Phrases say) => FormatDay(Oslo.DayOf(at), say);
+    public static string FormatDay(DateTimeOffset at, PhraseSelector say) => FormatDay(Oslo.DayOf(at), say);
 
-    public static string FormatDay(DateOnly day, Phrases say) =>
+    public static string FormatDay(DateOnly day, PhraseSelector say) =>
         day.ToString(say["d.M.yyyy", "d MMMM yyyy"], CultureInfo.InvariantCulture);
 
-    public static string FormatTime(DateTimeOffset at, Phrases say) =>
+    public static string FormatTime(DateTimeOffset at, PhraseSelector say) =>
         $"{FormatDay(at, say)} {Oslo.TimeOf(at).ToString(say["'kl.' H.mm", "'at' HH:mm"], CultureInfo.InvariantCulture)}";
 
-    public static string FormatDeadline(DateTimeOffset at, Phrases say)
+    public static string FormatDeadline(DateTimeOffset at, PhraseSelector say)
     {
         var (day, hour) = WrittenDeadline.Of(Oslo.ToLocalTime(at).DateTime);
         return hour is null ? FormatDay(day, say) : FormatTime(at, say);
     }
 
-    public static string FormatSpan(DateTimeOffset starts, DateTimeOffset ends, Phrases say)
+    public static string FormatSpan(DateTimeOffset starts, DateTimeOffset ends, PhraseSelector say)
     {
         if (Oslo.DayOf(starts) != Oslo.DayOf(ends))
         {

@@ -64,7 +64,7 @@ internal sealed partial class MailDelivery(
         {
             if (_senders[i].IsCompleted)
             {
-                _senders[i] = SendDueMails();
+                _senders[i] = SendDueMailsUntilNoneLeft();
             }
         }
 
@@ -81,12 +81,12 @@ internal sealed partial class MailDelivery(
     }
 
     /// <summary>Never throws, because the next run tries again.</summary>
-    private async Task SendDueMails()
+    private async Task SendDueMailsUntilNoneLeft()
     {
         try
         {
             // Ending a connection takes a moment, in which another message can have become due.
-            while (await SendOverOneConnection()) { }
+            while (await SendDueMailsOverOneConnection()) { }
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
@@ -95,11 +95,11 @@ internal sealed partial class MailDelivery(
     }
 
     /// <summary>Returns false if there was nothing to send.</summary>
-    private async Task<bool> SendOverOneConnection()
+    private async Task<bool> SendDueMailsOverOneConnection()
     {
         await using var connection = post.Connect();
         var sent = false;
-        while (!_isEnding && !IsPaused && await TakeNextMail() is { } mail)
+        while (!_isEnding && !IsPaused && await ClaimNextDueMail() is { } mail)
         {
             sent = true;
             try
@@ -116,7 +116,7 @@ internal sealed partial class MailDelivery(
     }
 
     /// <summary>The next message, for one sender alone.</summary>
-    private async Task<QueuedMail?> TakeNextMail()
+    private async Task<QueuedMail?> ClaimNextDueMail()
     {
         while (await queue.NextDue([.. _taken.Keys], CancellationToken.None) is { } next)
         {
@@ -141,7 +141,7 @@ internal sealed partial class MailDelivery(
 
             if (await TryWriteMail(mail) is not { } composed)
             {
-                await OnSendFailed(
+                await RetryOrGiveUpMail(
                     mail,
                     WrittenMail.Unneeded,
                     new MailException(MailFault.Message, "it could not be written")
@@ -152,9 +152,9 @@ internal sealed partial class MailDelivery(
             if (composed.Message is not { } message)
             {
                 // A wrong clock makes each activity seem over. The message then stays for its next attempt.
-                if (!clockWatch.IsDoubted)
+                if (!clockWatch.IsClockSuspectedWrong)
                 {
-                    await queue.Drop(mail, composed.StatementsWhenSettled, CancellationToken.None);
+                    await queue.DeleteUnneededMail(mail, composed.StatementsWhenSettled, CancellationToken.None);
                 }
 
                 return;
@@ -166,7 +166,7 @@ internal sealed partial class MailDelivery(
             }
             catch (MailException e)
             {
-                await OnSendFailed(mail, composed, e);
+                await RetryOrGiveUpMail(mail, composed, e);
                 return;
             }
 
@@ -180,12 +180,12 @@ internal sealed partial class MailDelivery(
             _arrived[key] = written;
         }
 
-        if (written.ReportArrival is { } report)
+        if (written.OnDelivered is { } report)
         {
             await report(CancellationToken.None);
         }
 
-        await queue.MarkArrived(
+        await queue.DeleteDeliveredMail(
             mail,
             [.. written.StatementsWhenSettled, .. written.StatementsWhenArrived],
             CancellationToken.None
@@ -209,7 +209,7 @@ internal sealed partial class MailDelivery(
         }
     }
 
-    private async Task OnSendFailed(QueuedMail mail, WrittenMail written, MailException e)
+    private async Task RetryOrGiveUpMail(QueuedMail mail, WrittenMail written, MailException e)
     {
         var now = clock.Now();
         switch (e.Fault)

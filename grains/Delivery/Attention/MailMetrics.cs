@@ -23,7 +23,7 @@ internal sealed class MailMetrics : IDisposable, ISingleton
 
     public TimeSpan OldestMailAge { get; private set; }
 
-    public async Task MeasureQueueAge(CancellationToken cancellation)
+    public async Task UpdateOldestMailAge(CancellationToken cancellation)
     {
         var oldest = await _queue.OldestQueuedAt(cancellation);
         OldestMailAge = (_clock.Now() - oldest) ?? TimeSpan.Zero;

@@ -170,7 +170,11 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     /// Removes a message that has arrived. It says how things are now, so that earlier ones that were given up do not
     /// matter any more.
     /// </summary>
-    public Task MarkArrived(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
+    public Task DeleteDeliveredMail(
+        QueuedMail mail,
+        ImmutableArray<Statement> besides,
+        CancellationToken cancellation
+    ) =>
         store.Write(
             [
                 Statement.Of($"DELETE FROM mail WHERE recipient = {mail.RecipientKey} AND next IS NULL"),
@@ -182,8 +186,11 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         );
 
     /// <summary>Removes a message that nobody needs any more.</summary>
-    public Task Drop(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
-        store.Write([DeleteMailStatement(mail), .. besides], clock.Now(), cancellation);
+    public Task DeleteUnneededMail(
+        QueuedMail mail,
+        ImmutableArray<Statement> besides,
+        CancellationToken cancellation
+    ) => store.Write([DeleteMailStatement(mail), .. besides], clock.Now(), cancellation);
 
     /// <summary>Which of the recipients may not have an e-mail. Without a mail server, nobody expects any.</summary>
     public async Task<ImmutableDictionary<string, MailTrouble>> TroublesByRecipient(

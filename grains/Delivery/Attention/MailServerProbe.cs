@@ -16,7 +16,7 @@ internal sealed partial class MailServerProbe(IMailSender post, TimeProvider clo
     private DateTimeOffset _nextAttempt;
     private int _failures;
 
-    public bool HasConnected { get; private set; }
+    public bool HasLastConnectionSucceeded { get; private set; }
 
     /// <summary>Why the last connection failed; null if it succeeded, or there was none.</summary>
     public MailServerTrouble? ConnectionTrouble { get; private set; }
@@ -27,7 +27,7 @@ internal sealed partial class MailServerProbe(IMailSender post, TimeProvider clo
         // An attempt that is too far ahead was planned by a wrong clock.
         var wait = _nextAttempt - clock.GetUtcNow();
         var isDue = wait <= TimeSpan.Zero || wait > ClockWatch.Tolerance;
-        if (isDue && !HasConnected && _attempt.IsCompleted)
+        if (isDue && !HasLastConnectionSucceeded && _attempt.IsCompleted)
         {
             _attempt = TryConnect();
         }
@@ -35,7 +35,7 @@ internal sealed partial class MailServerProbe(IMailSender post, TimeProvider clo
 
     public void RecordSuccess()
     {
-        HasConnected = true;
+        HasLastConnectionSucceeded = true;
         ConnectionTrouble = null;
         _failures = 0;
     }
@@ -43,7 +43,7 @@ internal sealed partial class MailServerProbe(IMailSender post, TimeProvider clo
     public void RecordFailure(string reason)
     {
         var now = clock.Now();
-        HasConnected = false;
+        HasLastConnectionSucceeded = false;
         ConnectionTrouble = new(ConnectionTrouble?.Since ?? now, reason);
         _failures++;
         _nextAttempt = now + MailRetrySchedule.PauseAfterServerFailures(_failures);

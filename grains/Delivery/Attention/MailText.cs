@@ -26,12 +26,12 @@ internal sealed class MailText(
     DateTimeOffset now
 )
 {
-    private readonly Phrases _say = new(to.Language);
+    private readonly PhraseSelector _say = new(to.Language);
     private readonly TaskPhrases _phrases = new(to.Language);
 
     private string DeskUrl => $"{site}/desk/{to.Organisation}";
 
-    private string ReplyWarning =>
+    private string DoNotReplyNotice =>
         _say[
             "Svar på denne e-posten kommer ikke fram til noe senter, så bruk lenken over.",
             "Svar på denne e-posten kjem ikkje fram til noko senter, så bruk lenka over.",
@@ -42,12 +42,12 @@ internal sealed class MailText(
     public (string Subject, string Text) Compose(IEnumerable<WaitingTask> tasks)
     {
         var sorted = TaskOrder.Sort(tasks);
-        var name = NameOf(to.Organisation);
+        var name = OrganisationNameOnOneLine(to.Organisation);
         var greeting = _say[$"Til {name}", $"To {name}"];
         var entries = sorted.Select(it => string.Join('\n', LinesOf(it)));
         var footer = $"{Footer()}\n{DeskUrl}/meg#varsler\n";
         var subject = SubjectOf(sorted[0]) + MoreTasksSuffix(sorted.Length - 1);
-        return (subject, string.Join("\n\n", [greeting, .. entries, ReplyWarning, footer]));
+        return (subject, string.Join("\n\n", [greeting, .. entries, DoNotReplyNotice, footer]));
     }
 
     /// <summary>It has no title: a title can name somebody, and everybody near the telephone reads a subject.</summary>
@@ -60,7 +60,7 @@ internal sealed class MailText(
         }
 
         var suffix = others.IsEmpty ? "" : _say[" med flere", " med fleire", " and others"];
-        return $"{heading} – {_say["fra", "frå", "from"]} {NameOf(first)}{suffix}";
+        return $"{heading} – {_say["fra", "frå", "from"]} {OrganisationNameOnOneLine(first)}{suffix}";
     }
 
     private string MoreTasksSuffix(int count) =>
@@ -75,7 +75,7 @@ internal sealed class MailText(
     {
         yield return _phrases.Heading(task);
 
-        var title = OnOneLine(task.TitleIn(to.Language));
+        var title = CollapseWhitespace(task.TitleIn(to.Language));
         if (!to.IsPublicAddress && title.Length > 0)
         {
             yield return _say[$"«{title}»", $"‘{title}’"];
@@ -83,7 +83,7 @@ internal sealed class MailText(
 
         if (task.Senders() is { IsEmpty: false } organisations)
         {
-            yield return SenderLine(task, string.Join(", ", organisations.Select(NameOf)));
+            yield return SenderLine(task, string.Join(", ", organisations.Select(OrganisationNameOnOneLine)));
         }
 
         if (DeadlineLine(task) is { } when)
@@ -101,7 +101,7 @@ internal sealed class MailText(
         {
             if (telephones(sender) is { Length: > 0 } telephone)
             {
-                yield return TelephoneLine(NameOf(sender), OnOneLine(telephone));
+                yield return TelephoneLine(OrganisationNameOnOneLine(sender), CollapseWhitespace(telephone));
             }
         }
     }
@@ -232,8 +232,8 @@ internal sealed class MailText(
         return $"{advice}\n\n{reason}\n{remedy}";
     }
 
-    private string NameOf(OrganisationId organisation) => OnOneLine(names(organisation));
+    private string OrganisationNameOnOneLine(OrganisationId organisation) => CollapseWhitespace(names(organisation));
 
-    private static string OnOneLine(string text) =>
+    private static string CollapseWhitespace(string text) =>
         string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

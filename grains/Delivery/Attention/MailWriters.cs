@@ -17,7 +17,7 @@ internal sealed record WrittenMail(MailMessage? Message, ImmutableArray<Statemen
     /// Notifies a grain that it has arrived. The message stays queued until that has succeeded, so it must be safe to
     /// repeat.
     /// </summary>
-    public Func<CancellationToken, Task>? ReportArrival { get; init; }
+    public Func<CancellationToken, Task>? OnDelivered { get; init; }
 }
 
 /// <summary>Decides who gets e-mail, and writes it: to participants, and to staff.</summary>
@@ -39,7 +39,7 @@ internal sealed partial class MailWriters(
     {
         var steps = new[]
         {
-            signIns.QueueMails,
+            signIns.QueueWarningsAndEraseExpired,
             mails.DeleteMailsToErasedPeople,
             signUps.QueueMails,
             signUps.QueueReminders,

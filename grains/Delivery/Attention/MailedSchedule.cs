@@ -18,7 +18,7 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
     public bool IsCancelledOrPostponed => Activity.State is ActivityState.Cancelled or ActivityState.Postponed;
 
     /// <summary>The days that are not over. People can still be waiting for postponed days that have passed.</summary>
-    public ImmutableArray<Occurrence> DaysNotOver =>
+    public ImmutableArray<Occurrence> RemainingOccurrences =>
         [
             .. Occurrences
                 .Where(it => it.Ends > Now || (it.IsCancelled && Occurrences[^1].Ends <= Now))
@@ -26,16 +26,16 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
         ];
 
     /// <summary>The next day that has not begun, or else the last one.</summary>
-    public Occurrence NextDay => Occurrences.FirstOrDefault(it => it.Starts > Now) ?? Occurrences[^1];
+    public Occurrence NextOrLastOccurrence => Occurrences.FirstOrDefault(it => it.Starts > Now) ?? Occurrences[^1];
 
     /// <summary>0 if the next day is today, and 1 if it is tomorrow.</summary>
-    public int DaysUntilNext => NextDay.Day.DayNumber - Oslo.DayOf(Now).DayNumber;
+    public int DaysUntilNext => NextOrLastOccurrence.Day.DayNumber - Oslo.DayOf(Now).DayNumber;
 
     /// <summary>The end of the next day, the days after it, those that were dropped, and those in doubt.</summary>
-    public IEnumerable<string> DescribeDays(Phrases say)
+    public IEnumerable<string> ScheduleDetailLines(PhraseSelector say)
     {
-        yield return $"{say["Slutt", "Slutt", "Ends"]}: {MailDates.FormatTime(NextDay.Ends, say)}";
-        foreach (var day in Occurrences.Where(it => it.Starts > NextDay.Starts))
+        yield return $"{say["Slutt", "Slutt", "Ends"]}: {MailDates.FormatTime(NextOrLastOccurrence.Ends, say)}";
+        foreach (var day in Occurrences.Where(it => it.Starts > NextOrLastOccurrence.Starts))
         {
             yield return $"{say["Deretter", "Deretter", "Then"]}: {MailDates.FormatSpan(day.Starts, day.Ends, say)}";
         }
@@ -52,7 +52,7 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
         }
     }
 
-    private static string DescribeCause(OccurrenceCause? cause, Phrases say) =>
+    private static string DescribeCause(OccurrenceCause? cause, PhraseSelector say) =>
         cause switch
         {
             OccurrenceCause.CentreClosed => say["Huset er stengt.", "Huset er stengt.", "The building is closed."],

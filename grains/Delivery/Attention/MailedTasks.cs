@@ -3,45 +3,45 @@ using NetworkBackend.Waiting;
 namespace NetworkBackend.Attention;
 
 /// <summary>Decides what one recipient is e-mailed, given what it has been e-mailed before. Pure.</summary>
-/// <param name="Keys">The open tasks and events that it knows of, as a <see cref="NameColumn"/>.</param>
+/// <param name="KnownTaskKeys">The open tasks and events that it knows of, as a <see cref="NameListColumn"/>.</param>
 /// <param name="IsPublicAddress">True for a centre's public address, which gets only what it must act on.</param>
-internal sealed record MailedTasks(string Keys, bool IsPublicAddress)
+internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
 {
     /// <summary>
     /// Returns the tasks to e-mail, with only their new events. A task comes once for each kind of event, so that a
     /// no and a cancellation each get their own heading.
     /// </summary>
-    public WaitingTask[] NewAmong(IEnumerable<WaitingTask> tasks)
+    public WaitingTask[] FindTasksToMail(IEnumerable<WaitingTask> tasks)
     {
-        var known = NameColumn.Split(Keys).ToHashSet();
-        return [.. tasks.Where(IsMailed).SelectMany(it => NewParts(it, known))];
+        var known = NameListColumn.Split(KnownTaskKeys).ToHashSet();
+        return [.. tasks.Where(ShouldBeMailed).SelectMany(it => UnmailedPartsByEventKind(it, known))];
     }
 
     /// <summary>Completed tasks are forgotten, so that they are e-mailed again if they return.</summary>
-    public MailedTasks WithAllKnown(IReadOnlyCollection<WaitingTask> tasks)
+    public MailedTasks WithTasksMarkedAsMailed(IReadOnlyCollection<WaitingTask> tasks)
     {
-        var current = tasks.Where(IsMailed).SelectMany(KeysOf);
+        var current = tasks.Where(ShouldBeMailed).SelectMany(KeysOf);
 
         // A draft stays announced while other tasks about its text come and go.
-        var drafts = tasks.Select(DraftKeyOf).Intersect(NameColumn.Split(Keys));
+        var drafts = tasks.Select(DraftKeyOf).Intersect(NameListColumn.Split(KnownTaskKeys));
         var written = tasks.Where(it => it.Type == WaitingTypes.Section).Select(DraftKeyOf);
-        return this with { Keys = NameColumn.Join(current.Union(drafts).Union(written)) };
+        return this with { KnownTaskKeys = NameListColumn.Join(current.Union(drafts).Union(written)) };
     }
 
-    private IEnumerable<WaitingTask> NewParts(WaitingTask task, HashSet<string> known)
+    private IEnumerable<WaitingTask> UnmailedPartsByEventKind(WaitingTask task, HashSet<string> known)
     {
         if (task.Events.IsEmpty)
         {
             return KeysOf(task).All(known.Contains) ? [] : [task];
         }
 
-        var news = task.Events.Where(it => IsMailed(task, it) && !known.Contains(KeyOf(task, it)));
+        var news = task.Events.Where(it => ShouldBeMailed(task, it) && !known.Contains(KeyOf(task, it)));
         return news.GroupBy(it => it.Kind)
             .OrderByDescending(it => it.Last().Number)
             .Select(it => task with { Events = [.. it] });
     }
 
-    private bool IsMailed(WaitingTask task) =>
+    private bool ShouldBeMailed(WaitingTask task) =>
         task switch
         {
             { Origin: TaskOrigin.OwnStep } => false,
@@ -51,18 +51,18 @@ internal sealed record MailedTasks(string Keys, bool IsPublicAddress)
 
             // Nobody asks a lead for its own signature.
             { Type: WaitingTypes.Signature, AskedBy: null } when IsPublicAddress => false,
-            _ => GetsKindOf(task) || task.Events.Any(IsNo),
+            _ => ReceivesTasksOfThisType(task) || task.Events.Any(IsDeclineOrObjection),
         };
 
-    private bool IsMailed(WaitingTask task, TaskEvent happened) =>
+    private bool ShouldBeMailed(WaitingTask task, TaskEvent happened) =>
         happened.Kind switch
         {
             TaskEventKind.Accepted => false,
             TaskEventKind.Renamed => !IsPublicAddress,
-            _ => GetsKindOf(task) || IsNo(happened),
+            _ => ReceivesTasksOfThisType(task) || IsDeclineOrObjection(happened),
         };
 
-    private bool GetsKindOf(WaitingTask task) =>
+    private bool ReceivesTasksOfThisType(WaitingTask task) =>
         TaskKinds.For(task.Type).MailedTo switch
         {
             MailedTo.Centre => true,
@@ -70,10 +70,13 @@ internal sealed record MailedTasks(string Keys, bool IsPublicAddress)
             _ => false,
         };
 
-    private static bool IsNo(TaskEvent happened) => happened.Kind is TaskEventKind.Declined or TaskEventKind.Objected;
+    private static bool IsDeclineOrObjection(TaskEvent happened) =>
+        happened.Kind is TaskEventKind.Declined or TaskEventKind.Objected;
 
     private IEnumerable<string> KeysOf(WaitingTask task) =>
-        task.Events.IsEmpty ? [KeyOf(task)] : task.Events.Where(it => IsMailed(task, it)).Select(it => KeyOf(task, it));
+        task.Events.IsEmpty
+            ? [KeyOf(task)]
+            : task.Events.Where(it => ShouldBeMailed(task, it)).Select(it => KeyOf(task, it));
 
     private string KeyOf(WaitingTask task) =>
         task.Type switch

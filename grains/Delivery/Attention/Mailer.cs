@@ -34,7 +34,7 @@ internal sealed class Mailer(
     public Task<MailServerTrouble?> Trouble(CancellationToken cancellation) =>
         Task.FromResult(probe.ConnectionTrouble ?? delivery.ServerTrouble);
 
-    public Task<bool> HasConnected(CancellationToken cancellation) => Task.FromResult(probe.HasConnected);
+    public Task<bool> HasConnected(CancellationToken cancellation) => Task.FromResult(probe.HasLastConnectionSucceeded);
 
     /// <summary>
     /// Lets the mail server answer for what it has, so that nobody gets a message again after a restart.
@@ -42,7 +42,7 @@ internal sealed class Mailer(
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
         metrics.Reset();
-        return WaitForSending(delivery.FinishSending(), lastPatience, cancellationToken);
+        return WaitForSendingUntilTimeout(delivery.FinishSending(), lastPatience, cancellationToken);
     }
 
     protected override async Task Poll(CancellationToken cancellation)
@@ -54,13 +54,13 @@ internal sealed class Mailer(
             {
                 probe.RunIfDue();
                 await writers.QueueMails(cancellation);
-                await WaitForSending(delivery.StartSending(), patience, cancellation);
-                await metrics.MeasureQueueAge(cancellation);
+                await WaitForSendingUntilTimeout(delivery.StartSending(), patience, cancellation);
+                await metrics.UpdateOldestMailAge(cancellation);
             }
         } while (_isAsked);
     }
 
-    private async Task WaitForSending(Task sending, TimeSpan longest, CancellationToken cancellation)
+    private async Task WaitForSendingUntilTimeout(Task sending, TimeSpan longest, CancellationToken cancellation)
     {
         try
         {

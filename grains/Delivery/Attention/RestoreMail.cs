@@ -18,7 +18,7 @@ internal sealed class RestoreMail(
     /// <summary>
     /// Drops the messages that repeated steps have caused. An offered seat stays: unanswered, it would be lost.
     /// </summary>
-    public async Task DropMailsFromRepeatedSteps(DateTimeOffset restored, CancellationToken cancellation)
+    public async Task DropMailsCausedByRestore(DateTimeOffset restored, CancellationToken cancellation)
     {
         await mailer.QueueMails(cancellation);
         var repeated = Statement.Of($"DELETE FROM mail WHERE at >= {restored} AND type <> {SignUpMail.Offered}");
@@ -56,7 +56,7 @@ internal sealed class RestoreMail(
             return written;
         }
 
-        Phrases say = new(language);
+        PhraseSelector say = new(language);
         var advice = say["Ring først", "Call first"];
         var cause = say[
             "Vi har hatt en teknisk feil, så tid og sted kan være endret.",

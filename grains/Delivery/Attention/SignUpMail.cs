@@ -56,7 +56,7 @@ internal static class SignUpMail
             _ when !isToCome => false,
             Tomorrow => registration.State is RegistrationState.Registered or RegistrationState.Attended
                 && activity.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
-                && schedule.NextDay.Starts > now
+                && schedule.NextOrLastOccurrence.Starts > now
                 && schedule.DaysUntilNext <= 1,
             SignedUp or Reshaped => registration.State != RegistrationState.Cancelled,
             Offered => registration.State == RegistrationState.Offered,
@@ -85,13 +85,13 @@ internal static class SignUpMail
     )
     {
         var activity = schedule.Activity;
-        Phrases say = new(language ?? activity.Profile.Language);
+        PhraseSelector say = new(language ?? activity.Profile.Language);
         var online = say["på nett", "online"];
         var place =
             registration.Mode == AttendanceMode.Digital
                 ? online
-                : schedule.NextDay.Place.Line ?? schedule.NextDay.Place.Town;
-        var time = activity.Starts is null ? null : MailDates.FormatTime(schedule.NextDay.Starts, say);
+                : schedule.NextOrLastOccurrence.Place.Line ?? schedule.NextOrLastOccurrence.Place.Town;
+        var time = activity.Starts is null ? null : MailDates.FormatTime(schedule.NextOrLastOccurrence.Starts, say);
         var (news, lead) = SubjectWordAndFirstSentence(type, schedule, registration, say);
 
         // Many read nothing but the line in their list of e-mails. The place is not in it, because that often names the
@@ -114,7 +114,7 @@ internal static class SignUpMail
             .. DetailLines(type, schedule, registration, time, place, say),
             .. message is null ? [] : new[] { $"\n{OrganisersMessageHeading(say)}\n{message}" },
             "",
-            ReplyWarning(say),
+            DoNotReplyNotice(say),
             "",
         ];
         return (subject, string.Join('\n', text));
@@ -126,7 +126,7 @@ internal static class SignUpMail
         ActivityId activity,
         string code,
         RegistrationState state,
-        Phrases say
+        PhraseSelector say
     )
     {
         var label =
@@ -136,21 +136,21 @@ internal static class SignUpMail
         return $"\n{label}:\n{PrivateLinkUrl(site, activity, code, say)}\n";
     }
 
-    private static string PrivateLinkUrl(string site, ActivityId activity, string code, Phrases say)
+    private static string PrivateLinkUrl(string site, ActivityId activity, string code, PhraseSelector say)
     {
         var query = say.Language is "nn" or "en" ? $"?sprak={say.Language}" : "";
         return $"{site}/pamelding/{activity}/{code}{query}";
     }
 
     /// <summary>A reply goes to the operator, because a Reply-To would name the centre.</summary>
-    private static string ReplyWarning(Phrases say) =>
+    private static string DoNotReplyNotice(PhraseSelector say) =>
         say[
             "Svar på denne e-posten kommer ikke fram til arrangøren, så bruk lenken over hvis du vil si fra om noe.",
             "Svar på denne e-posten kjem ikkje fram til arrangøren, så bruk lenka over om du vil seie frå om noko.",
             "Replies to this e-mail do not reach the organisers, so use the link above to cancel or get in touch."
         ];
 
-    private static string OrganisersMessageHeading(Phrases say) =>
+    private static string OrganisersMessageHeading(PhraseSelector say) =>
         say["Beskjed fra dem som arrangerer:", "Beskjed frå dei som arrangerer:", "A message from the organisers:"];
 
     /// <summary>What happened, in a word for the subject and in the first sentence.</summary>
@@ -158,7 +158,7 @@ internal static class SignUpMail
         string type,
         MailedSchedule schedule,
         RegistrationView registration,
-        Phrases say
+        PhraseSelector say
     )
     {
         return (type, schedule.Activity.State) switch
@@ -187,7 +187,7 @@ internal static class SignUpMail
                     "Someone asked for the link to your page. We have sent it only to you:"
                 ]
             ),
-            (Tomorrow, _) when schedule.NextDay.State == OccurrenceState.RingFirst => (
+            (Tomorrow, _) when schedule.NextOrLastOccurrence.State == OccurrenceState.RingFirst => (
                 say["Ring først", "Call first"],
                 say[
                     "Det er ikke sikkert at avtalen blir noe av. Ring før du kommer. Nummeret står her:",
@@ -301,7 +301,7 @@ internal static class SignUpMail
         RegistrationView registration,
         string? time,
         string? place,
-        Phrases say
+        PhraseSelector say
     )
     {
         var activity = schedule.Activity;
@@ -346,7 +346,7 @@ internal static class SignUpMail
                 "Tida som ikkje gjeld lenger",
                 "Originally planned for"
             ];
-            yield return $"{outdated}: {string.Join(", ", schedule.DaysNotOver.Select(it => MailDates.FormatTime(it.Starts, say)))}";
+            yield return $"{outdated}: {string.Join(", ", schedule.RemainingOccurrences.Select(it => MailDates.FormatTime(it.Starts, say)))}";
         }
         else if (time is not null)
         {
@@ -359,7 +359,7 @@ internal static class SignUpMail
         }
 
         var isExpected = !isHalted && type != Thanks && registration.State != RegistrationState.Cancelled;
-        foreach (var line in isExpected && time is not null ? schedule.DescribeDays(say) : [])
+        foreach (var line in isExpected && time is not null ? schedule.ScheduleDetailLines(say) : [])
         {
             yield return line;
         }

@@ -67,7 +67,7 @@ internal sealed class SignUpMailer(
 
         var tomorrow = today.AddDays(1);
         var running = await readModel.Query(
-            $"SELECT id, facts FROM activity_row WHERE ends >= {Oslo.EndOfDay(today)} AND dated < {Oslo.EndOfDay(tomorrow)}",
+            $"SELECT id, facts FROM activity_row WHERE ends >= {Oslo.StartOfNextDay(today)} AND dated < {Oslo.StartOfNextDay(tomorrow)}",
             row => (Id: row.Text("id"), Facts: JournalJson.Read<ActivityFacts>(row.Text("facts"))),
             cancellation
         );
@@ -211,9 +211,7 @@ internal sealed class SignUpMailer(
         return new(new MailMessage($"{mail.RecipientKey}/{mail.Type}/{mail.CausedAt:O}", email, subject, text), [])
         {
             StatementsWhenArrived = [confirmed, .. told],
-            ReportArrival = restarted is null
-                ? null
-                : token => grains.Activity(activityId).ExtendOffer(restarted, token),
+            OnDelivered = restarted is null ? null : token => grains.Activity(activityId).ExtendOffer(restarted, token),
         };
     }
 
@@ -285,7 +283,7 @@ internal sealed class SignUpMailer(
                 activity.Id,
                 other.LinkCode,
                 other.Registration.State,
-                new Phrases(language)
+                new PhraseSelector(language)
             );
         return (subject, text + string.Concat(links));
     }
@@ -318,8 +316,11 @@ internal sealed class SignUpMailer(
         CancellationToken cancellation
     )
     {
-        var code = registrants.LinkCodes.CurrentCode(who, who.Links.MailedKind);
-        if (registrants.LinkCodes.StatementsToActivateCode(who, who.Links.MailedKind) is { Length: > 0 } activation)
+        var code = registrants.LinkCodes.CurrentCode(who, who.Links.LinkKindSentByMail);
+        if (
+            registrants.LinkCodes.StatementsToActivateCode(who, who.Links.LinkKindSentByMail) is
+            { Length: > 0 } activation
+        )
         {
             await store.Write([.. activation], clock.Now(), cancellation);
         }

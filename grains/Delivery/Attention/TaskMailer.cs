@@ -80,7 +80,7 @@ internal sealed partial class TaskMailer(
         }
 
         var waiting = await ListWaitingTasks(reader.Organisation, cancellation);
-        var news = TasksNewTo(reader, waiting);
+        var news = TasksNotSeenOrMailed(reader, waiting);
         if (
             news.Length == 0
             || await grains.Person(reader.Person).RoleFor(reader.Organisation, cancellation) == Role.None
@@ -104,13 +104,13 @@ internal sealed partial class TaskMailer(
     )
     {
         var senders = news.SelectMany(it => it.Senders()).Distinct().ToArray();
-        var names = await grains.NamesOfAny([recipient.Organisation, .. senders], cancellation);
+        var names = await grains.NamesByOrganisationId([recipient.Organisation, .. senders], cancellation);
         var telephones = await ReadPublicTelephones(recipient.IsPublicAddress ? senders : [], cancellation);
         MailText writer = new(recipient, it => names[it], telephones.GetValueOrDefault, post.SiteUrl, clock.Now());
         var (subject, text) = writer.Compose(news);
 
         // With further tasks it is another message, which mailboxes must not drop as a copy.
-        var id = $"{mail.RecipientKey}/{mail.Type}/{mail.CausedAt:O}/{NameColumn.Join(news.Select(it => it.Name))}";
+        var id = $"{mail.RecipientKey}/{mail.Type}/{mail.CausedAt:O}/{NameListColumn.Join(news.Select(it => it.Name))}";
         return new(id, recipient.Address, subject, text);
     }
 
@@ -150,9 +150,9 @@ internal sealed partial class TaskMailer(
             var waiting = await ListWaitingTasks(organisation, cancellation);
             foreach (var reader in readers)
             {
-                var news = TasksNewTo(reader, waiting);
+                var news = TasksNotSeenOrMailed(reader, waiting);
 
-                if (news.Any(it => CannotWaitUntilMorning(it) || IsMailDue(reader)))
+                if (news.Any(it => CannotWaitUntilMorning(it) || IsMailAllowedByFrequency(reader)))
                 {
                     await store.Write(
                         [MailQueue.Add(RecipientKeyOf(organisation, reader.Person), Type, clock.Now())],
@@ -160,7 +160,10 @@ internal sealed partial class TaskMailer(
                         cancellation
                     );
                 }
-                else if (news is [] && reader.Mailed.WithAllKnown(waiting) != reader.Mailed)
+                else if (
+                    news is []
+                    && reader.AlreadyMailedTasks.WithTasksMarkedAsMailed(waiting) != reader.AlreadyMailedTasks
+                )
                 {
                     await store.Write(
                         [MarkMailedStatement(reader, waiting, reader.LastMailedAt)],
@@ -177,10 +180,10 @@ internal sealed partial class TaskMailer(
     }
 
     /// <summary>Tasks that the reader has seen at the desk are not new.</summary>
-    private static WaitingTask[] TasksNewTo(TaskSubscriber reader, ImmutableArray<WaitingTask> waiting)
+    private static WaitingTask[] TasksNotSeenOrMailed(TaskSubscriber reader, ImmutableArray<WaitingTask> waiting)
     {
-        var seen = NameColumn.Split(reader.SeenTasks).ToHashSet();
-        return reader.Mailed.NewAmong(waiting.Where(it => !seen.Contains(it.Name)));
+        var seen = NameListColumn.Split(reader.SeenTaskKeys).ToHashSet();
+        return reader.AlreadyMailedTasks.FindTasksToMail(waiting.Where(it => !seen.Contains(it.Name)));
     }
 
     /// <summary>
@@ -196,13 +199,15 @@ internal sealed partial class TaskMailer(
     ) =>
         Statement.Of(
             $"""
-            UPDATE attention SET told = {reader.Mailed.WithAllKnown(waiting).Keys}, mailed = {mailed}
+            UPDATE attention SET told = {reader.AlreadyMailedTasks.WithTasksMarkedAsMailed(
+                waiting
+            ).KnownTaskKeys}, mailed = {mailed}
             WHERE person = {reader.Person.Value} AND organisation = {reader.Organisation.Value}
             """
         );
 
     /// <summary>A message in the night does not count as that of the day.</summary>
-    private bool IsMailDue(TaskSubscriber reader)
+    private bool IsMailAllowedByFrequency(TaskSubscriber reader)
     {
         var now = clock.GetUtcNow();
         var morning = Oslo.InstantOfLocalTime(Oslo.DayOf(now).ToDateTime(new TimeOnly(Morning, 0)));
@@ -234,8 +239,8 @@ internal sealed partial class TaskMailer(
         MailPace Frequency,
         string Address,
         string Language,
-        string SeenTasks,
-        MailedTasks Mailed,
+        string SeenTaskKeys,
+        MailedTasks AlreadyMailedTasks,
         DateTimeOffset? LastMailedAt
     );
 }

@@ -47,7 +47,7 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
                 _ = VerifyPendingRequests(topic);
             }
 
-            if (!ClockWatch.IsDoubted)
+            if (!ClockWatch.IsClockSuspectedWrong)
             {
                 await subscriptions.DeleteExpiredSubscriptions(cancellation);
             }

@@ -27,13 +27,13 @@ internal sealed record PendingRequest(
 /// <param name="Id">The subscription's id.</param>
 /// <param name="CallbackUrl">The subscriber's callback URL.</param>
 /// <param name="EncryptedSecret">The subscriber's secret, encrypted.</param>
-/// <param name="DeliveredTag">The tag of the last version delivered; null if there was none.</param>
+/// <param name="LastDeliveredETag">The tag of the last version delivered; null if there was none.</param>
 /// <param name="RecentFailedDeliveries">The number of recent failed deliveries.</param>
 internal sealed record DueSubscriber(
     string Id,
     string CallbackUrl,
     string? EncryptedSecret,
-    string? DeliveredTag,
+    string? LastDeliveredETag,
     int RecentFailedDeliveries
 );
 
@@ -71,7 +71,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         return others[0] < MostOfOneServer;
     }
 
-    public Task SaveRequest(SubscriptionRequest request, CancellationToken cancellation)
+    public Task SavePendingRequest(SubscriptionRequest request, CancellationToken cancellation)
     {
         var id = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
         var wanted = request.Lease ?? UsualLease;
@@ -112,7 +112,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// Completes a verified request. A renewed subscription keeps its delivery state. If a later request has replaced
     /// this one, nothing happens (WebSub, section 5.1).
     /// </summary>
-    public Task ConfirmRequest(string topic, PendingRequest request, CancellationToken cancellation)
+    public Task ApplyVerifiedRequest(string topic, PendingRequest request, CancellationToken cancellation)
     {
         var now = clock.Now();
         var done = Statement.Of($"DELETE FROM push_request WHERE id = {request.Id}");
@@ -165,7 +165,12 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// subscribers keep their retry time. Returns false if a later version is recorded already, or if there are no
     /// subscribers.
     /// </summary>
-    public async Task<bool> RecordTopicVersion(string topic, string tag, long version, CancellationToken cancellation)
+    public async Task<bool> RecordVersionAndScheduleDeliveries(
+        string topic,
+        string tag,
+        long version,
+        CancellationToken cancellation
+    )
     {
         var known = await readModel.Query(
             $"SELECT version, tag FROM push_topic WHERE topic = {topic}",
@@ -281,8 +286,8 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     public async Task<ImmutableArray<DueTopic>> DueTopics(int limit, CancellationToken cancellation)
     {
         var any = SubscriptionRequest.AnyChange.Value;
-        var version = await VersionOfEverything(cancellation);
-        var names = await VersionOfNames(cancellation);
+        var version = await ReadPublicContentVersion(cancellation);
+        var names = await ReadLastNameChangePosition(cancellation);
         var changed = await readModel.Query(
             $"""
             SELECT topic, version FROM (
@@ -338,7 +343,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// <summary>
     /// A number that grows with every public change, and every quarter of an hour, because dates of the agenda pass.
     /// </summary>
-    private async Task<long> VersionOfEverything(CancellationToken cancellation)
+    private async Task<long> ReadPublicContentVersion(CancellationToken cancellation)
     {
         var last = await readModel.Query(
             $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
@@ -351,7 +356,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// <summary>
     /// A number that grows when a name may have changed. Feeds show names, and have no event for them.
     /// </summary>
-    private async Task<long> VersionOfNames(CancellationToken cancellation)
+    private async Task<long> ReadLastNameChangePosition(CancellationToken cancellation)
     {
         var last = await readModel.Query(
             $"""

@@ -46,7 +46,7 @@ internal sealed partial class TopicGrain(
             return false;
         }
 
-        await subscriptions.SaveRequest(request, cancellation);
+        await subscriptions.SavePendingRequest(request, cancellation);
 
         // The stored request is verified in any case: now, or by the next pass of the hub.
         _ = Verify(request.Topic, CancellationToken.None);
@@ -58,7 +58,9 @@ internal sealed partial class TopicGrain(
         try
         {
             var pending = await subscriptions.PendingRequests(topic, cancellation);
-            await Task.WhenAll(pending.Where(it => _verifying.Add(it.Id)).Select(it => VerifyRequest(topic, it)));
+            await Task.WhenAll(
+                pending.Where(it => _verifying.Add(it.Id)).Select(it => VerifyAndSettleRequest(topic, it))
+            );
         }
         catch (StorageException e)
         {
@@ -69,7 +71,7 @@ internal sealed partial class TopicGrain(
     public async Task Distribute(string topic, TopicContent content, CancellationToken cancellation)
     {
         var tag = Convert.ToHexStringLower(SHA256.HashData(content.Bytes.AsSpan()));
-        if (!await subscriptions.RecordTopicVersion(topic, tag, content.Version, cancellation))
+        if (!await subscriptions.RecordVersionAndScheduleDeliveries(topic, tag, content.Version, cancellation))
         {
             return;
         }
@@ -93,7 +95,7 @@ internal sealed partial class TopicGrain(
         ); // in the background
     }
 
-    private async Task VerifyRequest(string topic, PendingRequest request)
+    private async Task VerifyAndSettleRequest(string topic, PendingRequest request)
     {
         try
         {
@@ -125,7 +127,7 @@ internal sealed partial class TopicGrain(
             await (
                 intent switch
                 {
-                    IntentVerification.Confirmed => subscriptions.ConfirmRequest(
+                    IntentVerification.Confirmed => subscriptions.ApplyVerifiedRequest(
                         topic,
                         request,
                         CancellationToken.None
@@ -194,7 +196,7 @@ internal sealed partial class TopicGrain(
         {
             while (_latest is var (content, tag))
             {
-                if (to.DeliveredTag != tag)
+                if (to.LastDeliveredETag != tag)
                 {
                     var delivery = await calls.Deliver(
                         topic,
@@ -205,10 +207,10 @@ internal sealed partial class TopicGrain(
                         CancellationToken.None
                     );
                     FailurePoint.TriggerIfSelected("before-delivery-recorded");
-                    Notified(topic, delivery.IsAccepted);
+                    Notified(topic, delivery.IsDelivered);
                     var result = delivery switch
                     {
-                        { IsAccepted: true } => "ok",
+                        { IsDelivered: true } => "ok",
                         { IsGone: true } => "gone",
                         _ => "failed",
                     };
@@ -219,7 +221,7 @@ internal sealed partial class TopicGrain(
                         return;
                     }
 
-                    if (!delivery.IsAccepted)
+                    if (!delivery.IsDelivered)
                     {
                         var wait = RetryDelay(to.RecentFailedDeliveries);
                         await subscriptions.RecordFailedDelivery(
@@ -231,7 +233,7 @@ internal sealed partial class TopicGrain(
                     }
                 }
 
-                to = to with { DeliveredTag = tag, RecentFailedDeliveries = 0 };
+                to = to with { LastDeliveredETag = tag, RecentFailedDeliveries = 0 };
                 await subscriptions.RecordDelivery(topic, to, tag, CancellationToken.None);
                 if (_latest?.Tag == tag)
                 {

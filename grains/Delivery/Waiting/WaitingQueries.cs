@@ -182,7 +182,7 @@ internal sealed class WaitingQueries(
     /// </summary>
     private async Task<IEnumerable<WaitingTask>> HearingTasks(OrganisationId centre, CancellationToken cancellation)
     {
-        var coordinates = await GrainFactory.MayEditForAll(
+        var coordinates = await GrainFactory.MayEditNationalContent(
             new Caller(Person: null, centre, Role.Editor, Scopes: [], Key: null),
             cancellation
         );

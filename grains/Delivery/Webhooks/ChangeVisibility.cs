@@ -9,7 +9,7 @@ namespace NetworkBackend.Webhooks;
 internal sealed class ChangeVisibility(IGrainFactory grains, IReadModel readModel, CommitAnnouncer announcer)
     : ISingleton
 {
-    public Task WaitUntilPositionIsVisible(long position) => announcer.Announce(position);
+    public Task AnnounceAndWaitForPosition(long position) => announcer.AnnounceAndWaitForGateways(position);
 
     /// <summary>Waits for the changes after one position and up to another, and for what follows from them.</summary>
     public async Task WaitUntilChangesAreVisible(long after, long until, CancellationToken cancellation)
@@ -24,6 +24,6 @@ internal sealed class ChangeVisibility(IGrainFactory grains, IReadModel readMode
             await DependentItems.CatchUp(grains);
         }
 
-        await WaitUntilPositionIsVisible(until);
+        await AnnounceAndWaitForPosition(until);
     }
 }

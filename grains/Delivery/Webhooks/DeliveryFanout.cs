@@ -36,7 +36,7 @@ internal sealed class DeliveryFanout(
     /// <summary>Creates the deliveries for the next changes. Returns true if there may be more.</summary>
     /// <param name="epoch">The installation's epoch, which makes message ids unique after a restored backup.</param>
     /// <param name="cancellation">Cancels the operation.</param>
-    public async Task<bool> CreateNextDeliveries(long epoch, CancellationToken cancellation)
+    public async Task<bool> FanOutNextPublicChanges(long epoch, CancellationToken cancellation)
     {
         var positions = await readModel.Query(
             $"SELECT seq FROM webhook_fanout WHERE name = {Changes}",
@@ -125,7 +125,7 @@ internal sealed class DeliveryFanout(
             return false;
         }
 
-        await visibility.WaitUntilPositionIsVisible(next[^1]);
+        await visibility.AnnounceAndWaitForPosition(next[^1]);
         var to = next[^1];
         var now = clock.Now();
         var prefix = MessageIdPrefix(epoch);

@@ -6,7 +6,11 @@ namespace NetworkBackend.Webhooks;
 /// <param name="FailingSince">The time of the first failure since the last successful delivery.</param>
 /// <param name="ConsecutiveFailures">The number of consecutive failures.</param>
 /// <param name="PausedUntil">Until when deliveries are paused; null if they are not.</param>
-internal sealed record WebhookHealth(DateTimeOffset FailingSince, int ConsecutiveFailures, DateTimeOffset? PausedUntil);
+internal sealed record WebhookFailureStreak(
+    DateTimeOffset FailingSince,
+    int ConsecutiveFailures,
+    DateTimeOffset? PausedUntil
+);
 
 /// <summary>A delivery that is due.</summary>
 /// <param name="Notification">The notification.</param>
@@ -117,11 +121,11 @@ internal sealed class DeliveryLog(
         }
     }
 
-    public async Task<WebhookHealth?> HealthOf(WebhookId webhook, CancellationToken cancellation)
+    public async Task<WebhookFailureStreak?> ReadFailureStreak(WebhookId webhook, CancellationToken cancellation)
     {
         var rows = await readModel.Query(
             $"SELECT failing, failures, rests FROM webhook_health WHERE webhook = {webhook.Value}",
-            row => new WebhookHealth(row.Time("failing"), (int)row.Long("failures"), row.TimeOrNull("rests")),
+            row => new WebhookFailureStreak(row.Time("failing"), (int)row.Long("failures"), row.TimeOrNull("rests")),
             cancellation
         );
         return rows.FirstOrDefault();
@@ -160,7 +164,7 @@ internal sealed class DeliveryLog(
         DueDelivery delivery,
         WebhookCallResult result,
         DateTimeOffset? next,
-        WebhookHealth health,
+        WebhookFailureStreak health,
         CancellationToken cancellation
     )
     {
@@ -268,7 +272,12 @@ internal sealed class DeliveryLog(
         );
 
     /// <summary>Creates the next deliveries of a requested replay. Returns false if there is none.</summary>
-    public async Task<bool> ContinueReplay(WebhookId webhook, long epoch, int most, CancellationToken cancellation)
+    public async Task<bool> CreateNextReplayDeliveries(
+        WebhookId webhook,
+        long epoch,
+        int most,
+        CancellationToken cancellation
+    )
     {
         var replays = await readModel.Query(
             $"SELECT seq, until FROM webhook_replay WHERE webhook = {webhook.Value}",

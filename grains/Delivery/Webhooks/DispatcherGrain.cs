@@ -54,7 +54,7 @@ internal sealed partial class DispatcherGrain(
             do
             {
                 isMore =
-                    await deliveries.CreateNextDeliveries(epoch, cancellation)
+                    await deliveries.FanOutNextPublicChanges(epoch, cancellation)
                     | await deliveries.FanOutRegistrationChanges(epoch, cancellation);
                 await CallDueWebhooks(cancellation);
             } while (isMore);
@@ -63,7 +63,7 @@ internal sealed partial class DispatcherGrain(
             var isTime = (now - _pruned).Duration() >= betweenPrunings;
             if (
                 isTime
-                && await ClockWatch.VerifyClock(cancellation)
+                && await ClockWatch.VerifyClockAndStoreTime(cancellation)
                 && !await deliveries.PruneOldDeliveries(cancellation)
             )
             {

@@ -15,7 +15,7 @@ internal sealed record ItemChanges(ImmutableArray<ChangeEntry> Changes, bool? Wa
     {
         bool Wants(string type) => types.IsEmpty || types.Contains(type);
         var wanted = Changes.Where(it => Wants(it.Type));
-        var (entering, leaving) = EnteringAndLeavingTypes(LastChange.Resource);
+        var (entering, leaving) = EventTypesForEnteringAndLeaving(LastChange.Resource);
         return (WasInSelection, IsInSelection) switch
         {
             (null, false) => [],
@@ -36,7 +36,7 @@ internal sealed record ItemChanges(ImmutableArray<ChangeEntry> Changes, bool? Wa
     /// <summary>
     /// Whoever asks for new items wants those that enter, whichever change brings them; likewise for those that leave.
     /// </summary>
-    private static (string Entering, string Leaving) EnteringAndLeavingTypes(string resource) =>
+    private static (string Entering, string Leaving) EventTypesForEnteringAndLeaving(string resource) =>
         resource switch
         {
             "update" => ("published", "withdrawn"),

@@ -36,7 +36,7 @@ internal sealed class SelectedDeliveries(
     /// Notes the items that a selection begins with, which its receiver can have read from the list. Null changes
     /// nothing.
     /// </summary>
-    public async Task<ImmutableArray<Statement>> InitialItemStatements(
+    public async Task<ImmutableArray<Statement>> TrackInitialItemsStatements(
         WebhookId webhook,
         string? address,
         CancellationToken cancellation
@@ -139,7 +139,7 @@ internal sealed class SelectedDeliveries(
             return [];
         }
 
-        var before = await ReadTrackedItems(webhook.Id, items.Select(it => it.Key.Id), cancellation);
+        var before = await ReadInSelectionFlags(webhook.Id, items.Select(it => it.Key.Id), cancellation);
         var current = await resources.ListResources(selected, cancellation);
         if (selected.List.Feed is { } feed)
         {
@@ -147,7 +147,7 @@ internal sealed class SelectedDeliveries(
             var updates = items.Where(it => it.Key.Resource == "update").Select(it => new UpdateId(it.Key.Id));
             var (inside, left) = await (
                 await news.PrepareQuery(feed, selected.Selection, cancellation)
-            ).SplitIntoSelectedAndLeft(updates, cancellation);
+            ).SplitBySelectionMembership(updates, cancellation);
             current.UnionWith(inside.Select(it => ("update", it.Item.Id.Value)));
             var earlier = inside
                 .Where(it => it.At < webhook.State.Registered && selected.Selection.Words is null)
@@ -163,7 +163,7 @@ internal sealed class SelectedDeliveries(
             .Where(it => it.IsInSelection || it.WasInSelection is not null);
     }
 
-    private async Task<Dictionary<(string, string), bool?>> ReadTrackedItems(
+    private async Task<Dictionary<(string, string), bool?>> ReadInSelectionFlags(
         WebhookId webhook,
         IEnumerable<string> ids,
         CancellationToken cancellation

@@ -88,7 +88,10 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
                     request.Headers.TryAddWithoutValidation("webhook-timestamp", timestamp);
                     request.Headers.TryAddWithoutValidation(
                         "webhook-signature",
-                        string.Join(' ', secrets.Select(it => ComputeSignature(it, message, timestamp, body.Span)))
+                        string.Join(
+                            ' ',
+                            secrets.Select(it => ComputeSignatureHeaderValue(it, message, timestamp, body.Span))
+                        )
                     );
                     using var response = await _client.SendAsync(
                         request,
@@ -127,7 +130,12 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
     /// <summary>
     /// A signature for the header: <c>v1,</c> and the Base64 of the HMAC-SHA256 of id, timestamp and body.
     /// </summary>
-    public static string ComputeSignature(string secret, string message, string timestamp, ReadOnlySpan<byte> body)
+    public static string ComputeSignatureHeaderValue(
+        string secret,
+        string message,
+        string timestamp,
+        ReadOnlySpan<byte> body
+    )
     {
         using var hash = IncrementalHash.CreateHMAC(
             HashAlgorithmName.SHA256,

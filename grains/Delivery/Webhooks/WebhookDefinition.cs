@@ -15,7 +15,7 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
 
     public Webhook InitialState => Webhook.None;
 
-    public ImmutableArray<string> Tables { get; } = ["webhook_row", "webhook_type", "webhook_notice"];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["webhook_row", "webhook_type", "webhook_notice"];
 
     public int SnapshotFormatVersion => 1;
 

@@ -53,7 +53,7 @@ internal sealed partial class WebhookGrain(
                     draft.Organisation is null ? 0 : listed.Length,
                     clock.Now()
                 ),
-            await selected.InitialItemStatements(Id, draft.Selection, cancellation),
+            await selected.TrackInitialItemsStatements(Id, draft.Selection, cancellation),
             command.Id,
             cancellation
         );
@@ -86,7 +86,7 @@ internal sealed partial class WebhookGrain(
             .. change.Address is not null || change.IsDisabled == false
                 ? DeliveryLog.ResumeAndRetryStatements(Id, clock.Now())
                 : [],
-            .. beginsAnew ? await selected.InitialItemStatements(Id, selection, cancellation) : [],
+            .. beginsAnew ? await selected.TrackInitialItemsStatements(Id, selection, cancellation) : [],
         ];
         return await RecordAndView(command, it => it.Change(command.By, change), alongside, null, cancellation);
     }
@@ -247,7 +247,7 @@ internal sealed partial class WebhookGrain(
     /// <summary>Returns true if there may be more deliveries to send now.</summary>
     private async Task<bool> DeliverBatch(int most)
     {
-        var health = await deliveries.HealthOf(Id, CancellationToken.None);
+        var health = await deliveries.ReadFailureStreak(Id, CancellationToken.None);
         if (!Committed.IsActive || health?.PausedUntil > clock.Now())
         {
             return false;
@@ -257,7 +257,7 @@ internal sealed partial class WebhookGrain(
         if (due.IsEmpty)
         {
             await deliveries.PostponeBlockedDeliveries(Id, CancellationToken.None);
-            return await deliveries.ContinueReplay(
+            return await deliveries.CreateNextReplayDeliveries(
                 Id,
                 await GrainFactory.Installation.Epoch(CancellationToken.None),
                 AtOnce,
@@ -288,7 +288,7 @@ internal sealed partial class WebhookGrain(
     }
 
     /// <summary>Sends a delivery and records the result. Returns false if no more can be sent now.</summary>
-    private async Task<bool> SendAndRecordDelivery(DueDelivery delivery, WebhookHealth? before)
+    private async Task<bool> SendAndRecordDelivery(DueDelivery delivery, WebhookFailureStreak? before)
     {
         var result = await PostNotification(delivery.Notification, before is not null);
         FailurePoint.TriggerIfSelected("before-webhook-recorded");
@@ -307,7 +307,7 @@ internal sealed partial class WebhookGrain(
         var now = clock.Now();
         var attempts = delivery.Attempts + 1;
         var wait = RetrySchedule.DelayAfterAttempts(attempts, result.RetryAfter);
-        WebhookHealth health = new(before?.FailingSince ?? now, (before?.ConsecutiveFailures ?? 0) + 1, null);
+        WebhookFailureStreak health = new(before?.FailingSince ?? now, (before?.ConsecutiveFailures ?? 0) + 1, null);
         health = health with
         {
             PausedUntil = result.IsServerUnavailable
@@ -361,7 +361,7 @@ internal sealed partial class WebhookGrain(
     /// <summary>Until when deliveries are paused; null if they are not.</summary>
     private async Task<DateTimeOffset?> PausedUntil(CancellationToken cancellation) =>
         Committed.IsActive
-        && await deliveries.HealthOf(Id, cancellation) is { PausedUntil: { } until }
+        && await deliveries.ReadFailureStreak(Id, cancellation) is { PausedUntil: { } until }
         && until > clock.Now()
             ? until
             : null;

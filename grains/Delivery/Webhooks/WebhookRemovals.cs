@@ -20,8 +20,8 @@ internal sealed class WebhookRemovals : IRemovals<Webhook, WebhookEvent>
                 .Select(it => new Removal(SecretReplaced, $"{it.Until.ToUnixTimeSeconds()},{it.SecretOf}")),
         ];
 
-    public Decision<WebhookEvent> RepeatRemoval(Webhook state, Removal removal, RemovalContext context) =>
-        removal.Kind switch
+    public Decision<WebhookEvent> DecideRepeatedRemoval(Webhook state, Removal removal, RemovalContext context) =>
+        removal.ActionCode switch
         {
             Disabled when state.IsActive => new WebhookDisabled(Code: null),
             Removed => state.Remove(Caller.System) with

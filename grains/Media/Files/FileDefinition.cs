@@ -13,7 +13,7 @@ internal sealed class FileDefinition : IAggregateDefinition<StoredFile, FileEven
 
     public StoredFile InitialState => StoredFile.None;
 
-    public ImmutableArray<string> Tables { get; } = ["change"];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["change"];
 
     public int SnapshotFormatVersion => 1;
 
@@ -36,7 +36,7 @@ internal sealed class FileDefinition : IAggregateDefinition<StoredFile, FileEven
         applied.Change is FileRemoved { WasPublic: true }
             ?
             [
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     "file.removed",
                     "file",
                     applied.Id,

@@ -17,13 +17,13 @@ internal sealed class FileGrain(
 {
     private FileId Id => new(IdText);
 
-    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Committed.Owner is not null;
+    private bool IsStoredUnderExternalId => DerivedId.Matches(IdText) && Committed.Owner is not null;
 
     protected override bool Exists => Committed is { Owner: not null, IsRemoved: false };
 
     public async Task<Outcome<FileView>> Store(Command command, FileDraft draft, CancellationToken cancellation)
     {
-        if (IsExternalAndStored)
+        if (IsStoredUnderExternalId)
         {
             return await ViewForRepeatedUpload(command.By, cancellation);
         }
@@ -47,7 +47,7 @@ internal sealed class FileGrain(
             cancellation
         );
         var stored = await ViewOfOutcome(outcome, cancellation);
-        var isOvertaken = stored.Refusal == FileRefusals.Exists && IsExternalAndStored;
+        var isOvertaken = stored.Refusal == FileRefusals.Exists && IsStoredUnderExternalId;
         return isOvertaken ? await ViewForRepeatedUpload(command.By, cancellation) : stored;
     }
 

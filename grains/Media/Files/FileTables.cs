@@ -31,7 +31,7 @@ internal static class FileTables
                 + 1},
               {draft.Owner.Value}, {draft.Name}, {draft.MediaType},
               {draft.Length}, {draft.Hash}, {at}, {draft.Parts.Upload}, {draft.Parts.Secret}, {draft.Text.Reading.LowerCaseName()}, {draft.Text.Text},
-              {SearchTerms.OfFileText(
+              {SearchTerms.TermsOfFileText(
                 draft.Text.Text
             )}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
             """
@@ -104,7 +104,7 @@ internal static class FileTables
     /// <summary>
     /// Erases files that an update showed and no longer shows, unless something else shows them or did.
     /// </summary>
-    public static ImmutableArray<Statement> EraseUnlessUsedElsewhere(ImmutableArray<FileId> files, UpdateId update) =>
+    public static ImmutableArray<Statement> EraseUnusedFilesStatements(ImmutableArray<FileId> files, UpdateId update) =>
         [
             .. files.SelectMany(id =>
                 EraseStatements(
@@ -121,7 +121,7 @@ internal static class FileTables
     /// <summary>
     /// Erases files that a page showed, except those that it keeps, unless something else shows them or did.
     /// </summary>
-    public static ImmutableArray<Statement> EraseUnlessUsedElsewhere(PageId page, ImmutableArray<FileId> kept) =>
+    public static ImmutableArray<Statement> EraseUnusedFilesStatements(PageId page, ImmutableArray<FileId> kept) =>
         EraseStatements(
             Statements.WithInList(
                 """

@@ -62,21 +62,21 @@ internal sealed class AltTextChange
     }
 
     /// <summary>Adds the change to a decision. A refusal of either refuses both.</summary>
-    public Decision<TEvent> AddTo<TEvent>(Decision<TEvent> decision, DateTimeOffset now)
+    public Decision<TEvent> ValidateAndAddToDecision<TEvent>(Decision<TEvent> decision, DateTimeOffset now)
     {
         foreach (var (_, stored, by, alt) in _requested)
         {
             var refusal = by.MayEditFor(stored.Owner)
                 ? PictureCaptionFields.All.Check(new PictureCaption(alt))
                 : PictureRefusals.NotAnEditor;
-            decision = decision.UnlessRefused(refusal);
+            decision = decision.WithFallbackRefusal(refusal);
         }
 
-        return AddStatementsTo(decision, now);
+        return AddToDecisionUnchecked(decision, now);
     }
 
     /// <summary>Adds the change to a decision that has checked the caller and the texts itself.</summary>
-    public Decision<TEvent> AddStatementsTo<TEvent>(Decision<TEvent> decision, DateTimeOffset now)
+    public Decision<TEvent> AddToDecisionUnchecked<TEvent>(Decision<TEvent> decision, DateTimeOffset now)
     {
         foreach (var (grain, stored, _, alt) in _requested)
         {
@@ -86,7 +86,7 @@ internal sealed class AltTextChange
                 [
                     .. decision.ExtraStatements ?? [],
                     StoredPictures.SetAltTextStatement(stored.Picture.Id, alt),
-                    OutboxCall.Enqueue(grain, now),
+                    OutboxCall.EnqueueStatement(grain, now),
                 ],
             };
         }
@@ -97,7 +97,7 @@ internal sealed class AltTextChange
     /// <summary>
     /// Follows the commit, so it cannot be cancelled. Returns when no gateway serves a feed with an old text.
     /// </summary>
-    public Task AnnounceIfSaved(bool isSaved) =>
+    public Task InvalidateCachesIfSaved(bool isSaved) =>
         isSaved
             ? Task.WhenAll(_requested.Select(it => it.Grain.AnnounceCaption(it.By, CancellationToken.None)))
             : Task.CompletedTask;

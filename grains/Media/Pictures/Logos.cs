@@ -34,7 +34,7 @@ internal static class Logos
     /// <summary>
     /// A use of its own kind, because a centre can have the same picture as its logo and as its picture.
     /// </summary>
-    public static ImmutableArray<Statement> UseStatements(
+    public static ImmutableArray<Statement> LogoUseStatements(
         string kind,
         string id,
         PictureId? before,

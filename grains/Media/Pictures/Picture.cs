@@ -23,19 +23,19 @@ internal sealed record PictureStored(OrganisationId Owner, string Hash) : Pictur
 /// <param name="Followers">
 /// Who is notified of it; null in events before release 0.4.0, of which everybody was notified.
 /// </param>
-internal sealed record PictureDescribed(string Hash, PictureFollowers? Followers = null) : PictureEvent;
+internal sealed record PictureDescribed(string Hash, PictureChangeAudience? Followers = null) : PictureEvent;
 
 /// <param name="Followers">
 /// Who is notified of it; null in events before release 0.4.0, of which everybody was notified.
 /// </param>
-internal sealed record PictureRemoved(PictureFollowers? Followers = null) : PictureEvent;
+internal sealed record PictureRemoved(PictureChangeAudience? Followers = null) : PictureEvent;
 
 /// <summary>
 /// Those who are notified of a change of a picture: nobody, unless something that they may see shows it.
 /// </summary>
 /// <param name="IsEverybody">True for everybody.</param>
 /// <param name="Networks">Otherwise the networks whose members do.</param>
-internal sealed record PictureFollowers(bool IsEverybody, ImmutableArray<NetworkId> Networks);
+internal sealed record PictureChangeAudience(bool IsEverybody, ImmutableArray<NetworkId> Networks);
 
 /// <summary>The state of a picture.</summary>
 internal sealed record Picture
@@ -49,7 +49,7 @@ internal sealed record Picture
 
     public bool IsRemoved { get; init; }
 
-    public static string HashOf(PictureCaption caption) =>
+    public static string HashOfCaption(PictureCaption caption) =>
         Digest.Of(string.Create(CultureInfo.InvariantCulture, $"{caption.FocusX} {caption.FocusY} {caption.Alt}"));
 
     /// <summary>An upload that was erased stays erased, also after a restore.</summary>
@@ -85,7 +85,7 @@ internal sealed record Picture
         Caller by,
         PictureCaption caption,
         PictureCaption? stored,
-        PictureFollowers followers
+        PictureChangeAudience followers
     )
     {
         var refusal = CheckEditor(by) ?? PictureCaptionFields.All.Check(caption, stored);
@@ -94,11 +94,11 @@ internal sealed record Picture
             return refusal;
         }
 
-        var hash = HashOf(caption);
+        var hash = HashOfCaption(caption);
         return hash == Caption ? Decision.AlreadySo : new PictureDescribed(hash, followers);
     }
 
-    public Decision<PictureEvent> Remove(Caller by, PictureFollowers followers) =>
+    public Decision<PictureEvent> Remove(Caller by, PictureChangeAudience followers) =>
         CheckEditor(by) is { } refusal ? refusal : new PictureRemoved(followers);
 
     public Picture With(PictureEvent change) =>

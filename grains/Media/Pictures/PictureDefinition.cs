@@ -13,7 +13,7 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
 
     public Picture InitialState => Picture.None;
 
-    public ImmutableArray<string> Tables { get; } = ["change", "member_change"];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["change", "member_change"];
 
     public int SnapshotFormatVersion => 1;
 
@@ -47,17 +47,27 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
     private static ImmutableArray<Statement> ChangeLogStatements(
         AppliedEvent<Picture, PictureEvent> applied,
         string type,
-        PictureFollowers? followers,
+        PictureChangeAudience? followers,
         bool deleted
     )
     {
         if (followers is null or { IsEverybody: true })
         {
-            return [PublicChanges.InsertPublic(type, "picture", applied.Id, applied.Version, applied.At, deleted)];
+            return
+            [
+                PublicChanges.InsertPublicChangeStatement(
+                    type,
+                    "picture",
+                    applied.Id,
+                    applied.Version,
+                    applied.At,
+                    deleted
+                ),
+            ];
         }
 
         var changes = followers.Networks.Select(network =>
-            PublicChanges.InsertForMembers(
+            PublicChanges.InsertMembersOnlyChangeStatement(
                 network.Value,
                 type,
                 "picture",

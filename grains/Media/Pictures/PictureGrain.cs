@@ -21,7 +21,7 @@ internal sealed class PictureGrain(
 {
     private PictureId Id => new(IdText);
 
-    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Committed.Owner is not null;
+    private bool IsStoredUnderExternalId => DerivedId.Matches(IdText) && Committed.Owner is not null;
 
     protected override bool Exists => Committed is { Owner: not null, IsRemoved: false };
 
@@ -33,7 +33,7 @@ internal sealed class PictureGrain(
         CancellationToken cancellation
     )
     {
-        if (IsExternalAndStored)
+        if (IsStoredUnderExternalId)
         {
             return await ViewForRepeatedUpload(command.By, cancellation);
         }
@@ -46,7 +46,7 @@ internal sealed class PictureGrain(
 
         // A member that cannot publish still has a logo, which its leaders upload.
         var mayOwn = command.By.Role == Role.Leader || await GrainFactory.MayOwnMedia(owner, cancellation);
-        var digest = DigestOf(files, caption);
+        var digest = DigestOfFilesAndCaption(files, caption);
         var extras = AppendExtras.None with { ExtraStatements = StoredPictures.StoreStatements(Id, caption, files) };
         var outcome = await Record(
             command,
@@ -55,7 +55,7 @@ internal sealed class PictureGrain(
             cancellation
         );
         var stored = await ViewOfOutcome(outcome, cancellation);
-        var isOvertaken = stored.Refusal == PictureRefusals.Exists && IsExternalAndStored;
+        var isOvertaken = stored.Refusal == PictureRefusals.Exists && IsStoredUnderExternalId;
         return isOvertaken ? await ViewForRepeatedUpload(command.By, cancellation) : stored;
     }
 
@@ -66,7 +66,7 @@ internal sealed class PictureGrain(
     )
     {
         var stored = (await Get(cancellation)).Value?.Picture.Caption;
-        var followers = await PictureUses.FollowersOf(readModel, Id, isRemoved: false, cancellation);
+        var followers = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: false, cancellation);
         var extras = AppendExtras.None with { ExtraStatements = [StoredPictures.SetCaptionStatement(Id, caption)] };
         var outcome = await Record(
             command,
@@ -83,7 +83,7 @@ internal sealed class PictureGrain(
         var messages = await store.ReadOutbox(Journal.Stream, cancellation);
         if ((await Get(cancellation)).Value is { Picture.Caption: var caption })
         {
-            var followers = await PictureUses.FollowersOf(readModel, Id, isRemoved: false, cancellation);
+            var followers = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: false, cancellation);
             Command command = new(by, $"{Id}:caption:{Guid.CreateVersion7():N}", Fingerprint: "");
             var outcome = await Record(
                 command,
@@ -103,7 +103,7 @@ internal sealed class PictureGrain(
 
     public async Task<bool> Tell(CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var updates = Committed.IsRemoved ? await PictureUses.UpdatesShowing(readModel, Id, cancellation) : [];
         foreach (var update in updates)
         {
@@ -118,12 +118,12 @@ internal sealed class PictureGrain(
 
     public async Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation)
     {
-        var followers = await PictureUses.FollowersOf(readModel, Id, isRemoved: true, cancellation);
+        var followers = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: true, cancellation);
 
         // Captions can name the people in the picture. The outbox has them erased also after a crash.
         var extras = AppendExtras.None with
         {
-            ExtraStatements = [.. StoredPictures.EraseStatements(Id), OutboxCall.Enqueue(this, clock.Now())],
+            ExtraStatements = [.. StoredPictures.EraseStatements(Id), OutboxCall.EnqueueStatement(this, clock.Now())],
         };
         var outcome = await Record(command, it => it.Remove(command.By, followers), extras, cancellation);
         if (outcome.Succeeded)
@@ -155,12 +155,12 @@ internal sealed class PictureGrain(
     public async Task<Outcome<PictureView>> See(Caller by, CancellationToken cancellation)
     {
         var found = await Get(cancellation);
-        return !found.Succeeded || by.MayReadFor(found.Value.Owner) || await IsShownTo(by, cancellation)
+        return !found.Succeeded || by.MayReadFor(found.Value.Owner) || await IsVisibleToCaller(by, cancellation)
             ? found
             : PictureRefusals.NotFound;
     }
 
-    private async Task<bool> IsShownTo(Caller by, CancellationToken cancellation)
+    private async Task<bool> IsVisibleToCaller(Caller by, CancellationToken cancellation)
     {
         foreach (var use in await PictureUses.ListUses(readModel, Id, cancellation))
         {
@@ -174,7 +174,7 @@ internal sealed class PictureGrain(
                 return false;
             }
 
-            if (await IsShownIn(use.GrainType, use.Id, by, cancellation))
+            if (await IsInItemVisibleToCaller(use.GrainType, use.Id, by, cancellation))
             {
                 return true;
             }
@@ -183,7 +183,7 @@ internal sealed class PictureGrain(
         return false;
     }
 
-    private async Task<bool> IsShownIn(string kind, string id, Caller by, CancellationToken cancellation)
+    private async Task<bool> IsInItemVisibleToCaller(string kind, string id, Caller by, CancellationToken cancellation)
     {
         switch (kind)
         {
@@ -229,7 +229,7 @@ internal sealed class PictureGrain(
             ? new PictureView(current.State.Owner!.Value, current.Version, picture)
             : PictureRefusals.NotFound;
 
-    private static string DigestOf(ImmutableArray<PictureFile> files, PictureCaption caption)
+    private static string DigestOfFilesAndCaption(ImmutableArray<PictureFile> files, PictureCaption caption)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         foreach (var file in files)
@@ -237,7 +237,7 @@ internal sealed class PictureGrain(
             hash.AppendData(file.Content.AsSpan());
         }
 
-        hash.AppendData(Encoding.UTF8.GetBytes(Picture.HashOf(caption)));
+        hash.AppendData(Encoding.UTF8.GetBytes(Picture.HashOfCaption(caption)));
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 }

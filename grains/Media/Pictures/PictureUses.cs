@@ -33,7 +33,7 @@ internal static class PictureUses
 
     /// <summary>The audience whose change log gets a change of the picture.</summary>
     /// <param name="isRemoved">True to include everybody who could ever see it, because they may have a copy.</param>
-    public static async Task<PictureFollowers> FollowersOf(
+    public static async Task<PictureChangeAudience> ReadChangeAudience(
         IReadModel readModel,
         PictureId picture,
         bool isRemoved,

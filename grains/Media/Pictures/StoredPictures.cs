@@ -55,29 +55,29 @@ internal static class StoredPictures
         [.. ParseNumbers(row.Text("widths")).Order().Zip(ParseNumbers(row.Text("heights")))];
 
     public static Statement SetCaptionStatement(PictureId id, PictureCaption caption) =>
-        Statement.Erasing(
+        Statement.OfErasure(
             $"UPDATE picture SET alt = {caption.Alt}, focus_x = {caption.FocusX}, focus_y = {caption.FocusY} WHERE id = {id.Value}"
         );
 
     public static Statement SetAltTextStatement(PictureId id, string alt) =>
-        Statement.Erasing($"UPDATE picture SET alt = {alt} WHERE id = {id.Value}");
+        Statement.OfErasure($"UPDATE picture SET alt = {alt} WHERE id = {id.Value}");
 
     public static ImmutableArray<Statement> EraseStatements(PictureId id) =>
         [
-            Statement.Erasing($"DELETE FROM file_part WHERE upload = {UploadKeyOf(id)}"),
-            Statement.Erasing($"DELETE FROM picture WHERE id = {id.Value}"),
+            Statement.OfErasure($"DELETE FROM file_part WHERE upload = {UploadKeyOf(id)}"),
+            Statement.OfErasure($"DELETE FROM picture WHERE id = {id.Value}"),
         ];
 
     /// <summary>Erases the picture of an update whose text is erased, unless something else shows it.</summary>
-    public static ImmutableArray<Statement> EraseUnlessUsedElsewhere(PictureId id, UpdateId update) =>
+    public static ImmutableArray<Statement> EraseIfUnusedStatements(PictureId id, UpdateId update) =>
         [
-            Statement.Erasing(
+            Statement.OfErasure(
                 $"""
                 DELETE FROM picture WHERE id = {id.Value} AND NOT EXISTS (
                   SELECT 1 FROM picture_use WHERE picture = {id.Value} AND audience > 0 AND NOT (kind = 'update' AND id = {update.Value}))
                 """
             ),
-            Statement.Erasing(
+            Statement.OfErasure(
                 $"""
                 DELETE FROM file_part WHERE upload = {UploadKeyOf(id)}
                   AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
@@ -86,7 +86,7 @@ internal static class StoredPictures
         ];
 
     /// <summary>Erases pictures that no item, draft or earlier version has ever had.</summary>
-    public static ImmutableArray<Statement> EraseNeverUsed(DateTimeOffset storedBefore)
+    public static ImmutableArray<Statement> EraseNeverUsedStatements(DateTimeOffset storedBefore)
     {
         const string NeverUsed = """
             SELECT p.id FROM picture p WHERE NOT EXISTS (SELECT 1 FROM picture_use u WHERE u.picture = p.id)

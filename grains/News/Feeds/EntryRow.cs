@@ -6,12 +6,12 @@ namespace NetworkBackend.Feeds;
 /// <param name="Entry">What lists show.</param>
 /// <param name="HasLeftFeed">True if it has left the feed.</param>
 /// <param name="DocumentBody">What only documents show; null unless it was asked for.</param>
-/// <param name="ArrivedAt">When it entered the selection; null in a whole feed.</param>
+/// <param name="EnteredSelectionAt">When it entered the selection; null in a whole feed.</param>
 internal sealed record EntryRow(
     FeedEntry Entry,
     bool HasLeftFeed,
     EntryBody? DocumentBody,
-    DateTimeOffset? ArrivedAt = null
+    DateTimeOffset? EnteredSelectionAt = null
 );
 
 /// <summary>The parts of an entry that only documents show.</summary>

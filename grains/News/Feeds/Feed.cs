@@ -39,7 +39,7 @@ internal sealed record EntryPictureChanged(UpdateId Update) : FeedEvent;
 /// <summary>The state of an update in a feed.</summary>
 /// <param name="UpdateVersion">The version of the update that last changed the entry.</param>
 /// <param name="IsPresent">True while the update is in the feed.</param>
-internal sealed record KnownEntry(long UpdateVersion, bool IsPresent);
+internal sealed record EntryPresence(long UpdateVersion, bool IsPresent);
 
 /// <summary>A pinned update and the end of its pin.</summary>
 internal sealed record Pin(UpdateId Update, DateTimeOffset Until);
@@ -61,11 +61,17 @@ internal sealed record Feed
     /// <summary>
     /// Pins an entry. The database checks once more at the commit that the entry is still in the feed.
     /// </summary>
-    public Decision<FeedEvent> Pin(PinContext who, UpdateId update, KnownEntry? known, Moment until, DateTimeOffset now)
+    public Decision<FeedEvent> Pin(
+        PinContext who,
+        UpdateId update,
+        EntryPresence? known,
+        Moment until,
+        DateTimeOffset now
+    )
     {
-        var (end, timeRefusal) = Oslo.InstantOf(until);
+        var (end, timeRefusal) = Oslo.InstantOrRefusalOf(until);
         var before = Pins.FirstOrDefault(it => it.Update == update);
-        return (who.Refusal ?? timeRefusal, before) switch
+        return (who.PermissionRefusal ?? timeRefusal, before) switch
         {
             ({ } refusal, _) => refusal,
             _ when who.IsNetworkClosed => MembershipRefusals.Closed,
@@ -78,7 +84,7 @@ internal sealed record Feed
     }
 
     public Decision<FeedEvent> Unpin(PinContext who, UpdateId update) =>
-        (who.Refusal, Pins.Any(it => it.Update == update)) switch
+        (who.PermissionRefusal, Pins.Any(it => it.Update == update)) switch
         {
             ({ } refusal, _) => refusal,
             (_, false) => Decision.AlreadySo,

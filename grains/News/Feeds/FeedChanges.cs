@@ -51,7 +51,7 @@ internal static class FeedChanges
     }
 
     /// <summary>Adds the events of feeds to a decision about an update, so that both are recorded together.</summary>
-    public static Decision<UpdateEvent> AddToDecision(
+    public static Decision<UpdateEvent> AddFeedEventsToDecision(
         UpdateId id,
         Update before,
         Decision<UpdateEvent> decision,

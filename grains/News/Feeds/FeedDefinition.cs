@@ -20,7 +20,7 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
 
     public Feed InitialState => Feed.Empty;
 
-    public ImmutableArray<string> Tables { get; } = ["feed_row", "feed_entry", Deadlines.Table];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["feed_row", "feed_entry", Deadlines.Table];
 
     /// <summary>Feeds have no snapshots, because their state is read from rows.</summary>
     public int SnapshotFormatVersion => 1;
@@ -129,7 +129,7 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
 
     private static Statement AddEntryStatement(AppliedEvent<Feed, FeedEvent> applied, EntryJoined joined)
     {
-        var sortKey = joined.Stands ?? FeedSortKey.Of(applied.Version);
+        var sortKey = joined.Stands ?? FeedSortKey.Compute(applied.Version);
         return Statement.Of(
             $"""
             INSERT INTO feed_entry (feed, update_id, place, stands, seq, revision, source, gone)

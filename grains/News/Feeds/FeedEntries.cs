@@ -156,7 +156,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The newest and the pinned entries, exactly as of one version.</summary>
-    public async Task<FeedWindow> ReadWindow(FeedId feed, int limit, CancellationToken cancellation)
+    public async Task<FeedWindow> ReadNewestAndPinnedEntries(FeedId feed, int limit, CancellationToken cancellation)
     {
         const string Sql = $"""
             {Columns}, r.version AS feed_version, r.count AS feed_count
@@ -171,7 +171,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
                 (
                     Version: row.Long("feed_version"),
                     Count: row.Long("feed_count"),
-                    Variant: row.TextOrNull("update_id") is null ? null : ReadVariant(row, withBodies: false)
+                    Variant: row.TextOrNull("update_id") is null ? null : ReadLanguageVariantRow(row, withBodies: false)
                 ),
             cancellation
         );
@@ -211,7 +211,11 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             $"{Columns} FROM ({wanted}) e {Texts}",
             [FeedId.All.Value, (long)limit, .. feeds.Select(it => it.Value)]
         );
-        var variants = await readModel.Query(query, row => ReadVariant(row, withBodies: false), cancellation);
+        var variants = await readModel.Query(
+            query,
+            row => ReadLanguageVariantRow(row, withBodies: false),
+            cancellation
+        );
         return [.. MergeLanguageVariants(variants).Where(it => !it.HasLeftFeed).Select(it => it.Entry)];
     }
 
@@ -257,7 +261,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         }
 
         var joined = await FeedEventAtPlace(readModel, feed, place, cancellation) as EntryJoined;
-        return joined?.Stands ?? FeedSortKey.Of(place);
+        return joined?.Stands ?? FeedSortKey.Compute(place);
     }
 
     /// <summary>The name of a feed's stream in the event log.</summary>
@@ -336,11 +340,11 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The state of an update in the feed; null if it was never there.</summary>
-    public async Task<KnownEntry?> FindKnownEntry(FeedId feed, UpdateId update, CancellationToken cancellation)
+    public async Task<EntryPresence?> FindEntryPresence(FeedId feed, UpdateId update, CancellationToken cancellation)
     {
         var rows = await readModel.Query(
             $"SELECT source, gone FROM feed_entry WHERE feed = {feed.Value} AND update_id = {update.Value}",
-            row => new KnownEntry(row.Long("source"), !row.Bool("gone")),
+            row => new EntryPresence(row.Long("source"), !row.Bool("gone")),
             cancellation
         );
         return rows.SingleOrDefault();
@@ -362,7 +366,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         FeedId feed,
         DateTimeOffset published,
         CancellationToken cancellation
-    ) => FeedSortKey.Of(await VersionAt(feed, published, cancellation), published);
+    ) => FeedSortKey.Compute(await VersionAt(feed, published, cancellation), published);
 
     private static async Task<FeedEvent?> FeedEventAtPlace(
         IReadModel readModel,
@@ -404,7 +408,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     )
     {
         var query = wanted with { Sql = $"{Columns}{(withBodies ? Bodies : "")} FROM ({wanted.Sql}) e {Texts}" };
-        var variants = await readModel.Query(query, row => ReadVariant(row, withBodies), cancellation);
+        var variants = await readModel.Query(query, row => ReadLanguageVariantRow(row, withBodies), cancellation);
         return await AddGalleries([.. MergeLanguageVariants(variants)], cancellation);
     }
 
@@ -436,7 +440,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         return row with { Entry = entry, DocumentBody = body };
     }
 
-    private static EntryRow ReadVariant(IRow row, bool withBodies)
+    private static EntryRow ReadLanguageVariantRow(IRow row, bool withBodies)
     {
         var entry = ReadEntry(row) with { Texts = ReadEntryText(row) is { } text ? [text] : [] };
         return new(entry, HasLeftFeed: row.Bool("away"), withBodies ? EntryBody.Of(row) : null);
@@ -465,7 +469,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         )
         {
             Members = [.. others.ParticipatingMemberIds],
-            Announces = AnnouncementSources.ReadSource(row),
+            Announces = AnnouncementSources.ReadAnnouncedItem(row),
         };
     }
 

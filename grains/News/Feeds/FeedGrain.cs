@@ -52,7 +52,7 @@ internal sealed class FeedGrain(
         return Task.CompletedTask;
     }
 
-    public Task<long> Hear(long position, CancellationToken cancellation) => WakeWatchers(cancellation);
+    public Task<long> Hear(long position, CancellationToken cancellation) => WakeWatchersAndAwaitGateways(cancellation);
 
     public async Task<Outcome<FeedPin>> Pin(
         Command command,
@@ -63,18 +63,18 @@ internal sealed class FeedGrain(
     {
         var context = await PinContextOf(command.By, cancellation);
         var outcome = await pinning.Pin(context, command, update, until, cancellation);
-        return await AnnounceChange(outcome, cancellation);
+        return await AnnounceAndResetPinTimer(outcome, cancellation);
     }
 
     public async Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation)
     {
         var context = await PinContextOf(command.By, cancellation);
         var outcome = await pinning.Unpin(context, command, update, cancellation);
-        return await AnnounceChange(outcome, cancellation);
+        return await AnnounceAndResetPinTimer(outcome, cancellation);
     }
 
     public Task<FeedWindow> Window(CancellationToken cancellation) =>
-        entries.ReadWindow(Id, IFeedGrain.WindowSize, cancellation);
+        entries.ReadNewestAndPinnedEntries(Id, IFeedGrain.WindowSize, cancellation);
 
     public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) =>
         WaitForNextVersion(known, WatchFor, cancellation);
@@ -96,15 +96,15 @@ internal sealed class FeedGrain(
         var end = (await entries.ReadState(Id, cancellation)).NextPinExpiry;
         if (end <= services.Clock.GetUtcNow())
         {
-            await announcer.Announce(await pinning.RemoveExpiredPins(Id, cancellation));
-            await WakeWatchers(cancellation);
+            await announcer.AnnounceAndWaitForGateways(await pinning.RemoveExpiredPins(Id, cancellation));
+            await WakeWatchersAndAwaitGateways(cancellation);
             end = (await entries.ReadState(Id, cancellation)).NextPinExpiry;
         }
 
         SetPinExpiryTimer(end);
     }
 
-    private async Task<long> WakeWatchers(CancellationToken cancellation)
+    private async Task<long> WakeWatchersAndAwaitGateways(CancellationToken cancellation)
     {
         _changed.SetResult();
         _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -114,7 +114,7 @@ internal sealed class FeedGrain(
         }
 
         var version = await ReadVersion(cancellation);
-        await _followers.WaitUntilAllServe(version).WaitAsync(cancellation);
+        await _followers.WaitUntilGatewaysServeVersion(version).WaitAsync(cancellation);
         return version;
     }
 
@@ -132,11 +132,11 @@ internal sealed class FeedGrain(
 
         // Long polls end when the process stops, so that they do not delay it.
         using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellation, services.Stopping);
-        services.Telemetry.CountLongPoll(1);
+        services.Telemetry.AdjustWaitingLongPollCount(1);
         await changed
             .WaitAsync(timeout, services.Clock, ends.Token)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
-        services.Telemetry.CountLongPoll(-1);
+        services.Telemetry.AdjustWaitingLongPollCount(-1);
 
         // Also after a time-out: the process that recorded a change may have crashed.
         var version = await ReadVersion(cancellation);
@@ -167,12 +167,12 @@ internal sealed class FeedGrain(
         return new(by, Id, mayRead, coordinates, IsNetworkClosed: found.Value?.IsClosed ?? false);
     }
 
-    private async Task<Outcome<T>> AnnounceChange<T>(Outcome<T> outcome, CancellationToken cancellation)
+    private async Task<Outcome<T>> AnnounceAndResetPinTimer<T>(Outcome<T> outcome, CancellationToken cancellation)
     {
         if (outcome.Succeeded)
         {
-            await announcer.Announce(outcome.Position);
-            await WakeWatchers(cancellation);
+            await announcer.AnnounceAndWaitForGateways(outcome.Position);
+            await WakeWatchersAndAwaitGateways(cancellation);
             SetPinExpiryTimer((await entries.ReadState(Id, cancellation)).NextPinExpiry);
         }
 

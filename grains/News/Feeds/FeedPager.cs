@@ -42,12 +42,12 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
         var selection = query.WithoutActivities ? query.Selection with { WithoutActivities = true } : query.Selection;
         var selected = await news.PrepareQuery(query.Feed, selection, cancellation);
         var (arrivals, next) = await selected.ReadPage(before, query.Limit, cancellation);
-        var rows = await RowsOf(query.Feed, arrivals, withBodies, cancellation);
+        var rows = await ReadRowsForArrivals(query.Feed, arrivals, withBodies, cancellation);
         return (rows, next is null ? null : new FeedCursor(Arrival: next));
     }
 
     /// <summary>The entries of a selection, in the order of the arrivals.</summary>
-    public async Task<ImmutableArray<EntryRow>> RowsOf(
+    public async Task<ImmutableArray<EntryRow>> ReadRowsForArrivals(
         FeedId feed,
         ImmutableArray<SelectionArrival> arrivals,
         bool withBodies,
@@ -72,7 +72,7 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
                 rows,
                 it => it.Item.Id,
                 it => it.Entry.Update,
-                (arrival, row) => row with { ArrivedAt = arrival.At }
+                (arrival, row) => row with { EnteredSelectionAt = arrival.At }
             ),
         ];
     }

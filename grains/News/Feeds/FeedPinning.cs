@@ -31,7 +31,7 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         return outcome.Select(version => new FeedPin(
             context.Feed,
             update,
-            Oslo.InstantOf(until).Instant!.Value,
+            Oslo.InstantOrRefusalOf(until).Instant!.Value,
             version
         ));
     }
@@ -76,7 +76,7 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         FeedId feed,
         Command command,
         UpdateId? update,
-        Func<Feed, KnownEntry?, DateTimeOffset, Decision<FeedEvent>> decide,
+        Func<Feed, EntryPresence?, DateTimeOffset, Decision<FeedEvent>> decide,
         CancellationToken cancellation
     )
     {
@@ -84,7 +84,7 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         {
             var (version, _) = await entries.ReadVersionAndCount(feed, cancellation);
             var state = await entries.ReadState(feed, cancellation);
-            var known = update is { } one ? await entries.FindKnownEntry(feed, one, cancellation) : null;
+            var known = update is { } one ? await entries.FindEntryPresence(feed, one, cancellation) : null;
             var now = clock.Now();
             var decision = decide(state, known, now);
             var refusal = decision.Refusal ?? CommonRefusals.CheckExpectedVersion(command, version);

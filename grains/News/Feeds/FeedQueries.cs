@@ -20,13 +20,13 @@ internal sealed class FeedQueries(
     {
         if (query is { Selection.IsAll: true, After: null, WithoutActivities: false })
         {
-            var window = await entries.ReadWindow(query.Feed, query.Limit, cancellation);
+            var window = await entries.ReadNewestAndPinnedEntries(query.Feed, query.Limit, cancellation);
             diagnostics.ReportFeedVersion(query.Feed.Value, window.Version);
             var older = window.IsWhole ? null : new FeedCursor(window.Entries[^1].Place);
             return new(window.Entries, older, window.Version, window.Pinned);
         }
 
-        var version = await VersionWithinWindow(query, cancellation);
+        var version = await FeedVersionIfPageIsRecent(query, cancellation);
         var (rows, next) = await pager.ReadPage(query, withBodies: false, cancellation);
         return new([.. rows.Select(it => it.Entry)], next, version, Pinned: []);
     }
@@ -88,7 +88,7 @@ internal sealed class FeedQueries(
                     centre.Profile.Name,
                     centre.Profile.Kind,
                     centre.Newest,
-                    centre.Newest is { } newest ? Oslo.DaysBetween(newest.Published, now) : null
+                    centre.Newest is { } newest ? Oslo.CountMidnightsBetween(newest.Published, now) : null
                 )),
             ]
         );
@@ -144,7 +144,7 @@ internal sealed class FeedQueries(
         };
 
     /// <summary>Older pages have no version, so that their ETags stay when news is published.</summary>
-    private async Task<long?> VersionWithinWindow(FeedQuery query, CancellationToken cancellation)
+    private async Task<long?> FeedVersionIfPageIsRecent(FeedQuery query, CancellationToken cancellation)
     {
         if (query is not { Selection.IsAll: true, WithoutActivities: false, After.Place: { } place })
         {

@@ -21,12 +21,12 @@ internal static class FeedSortKey
     private static readonly DateTimeOffset first = new(1990, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     /// <summary>The sort key of an entry that joined as a version of the feed.</summary>
-    public static long Of(long version) => version << Between;
+    public static long Compute(long version) => version << Between;
 
     /// <summary>True if an entry with this sort key and place is sorted by its publication date.</summary>
-    public static bool IsSortedByPublicationDate(long stands, long place) => stands != Of(place);
+    public static bool IsSortedByPublicationDate(long stands, long place) => stands != Compute(place);
 
     /// <summary>The sort key of an imported update that was published when the feed had this version.</summary>
-    public static long Of(long version, DateTimeOffset published) =>
-        Of(version) + Math.Clamp((long)(published - first).TotalSeconds, 1, uint.MaxValue);
+    public static long Compute(long version, DateTimeOffset published) =>
+        Compute(version) + Math.Clamp((long)(published - first).TotalSeconds, 1, uint.MaxValue);
 }

@@ -11,7 +11,7 @@ namespace NetworkBackend.Feeds;
 internal sealed record PinContext(Caller By, FeedId Feed, bool MayReadFeed, bool IsCoordinator, bool IsNetworkClosed)
 {
     /// <summary>Why the caller may not do it; null if they may.</summary>
-    public Refusal? Refusal =>
+    public Refusal? PermissionRefusal =>
         this switch
         {
             { MayReadFeed: false } => FeedRefusals.NotFound,

@@ -15,7 +15,8 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
 
     public CentreIntake InitialState => CentreIntake.None;
 
-    public ImmutableArray<string> Tables { get; } = ["imported_key", "merge_proposal", SourceNotices.Table];
+    public ImmutableArray<string> ReadModelTableNames { get; } =
+    ["imported_key", "merge_proposal", SourceNotices.Table];
 
     public int SnapshotFormatVersion => 1;
 

@@ -21,12 +21,16 @@ internal sealed partial class IntakeGrain
         var original = OriginalPostOf(update, post.Draft.Content);
         var match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, cancellation);
         var target = update;
-        if (match.MatchedCopy is { Writer: PostWriter.Staff } written)
+        if (match.MatchedCopy is { TextWrittenBy: PostWriter.Staff } written)
         {
             // The mirror gets a stand-in, so that neither its corrections nor its deletion reach what staff wrote.
             await GrainFactory.Update(update).Suppress(Centre, post.ExternalId, written.Id, cancellation);
         }
-        else if (match.MatchedCopy is { IsLive: true } twin && twin.Id != update && twin.WasMirroredAs(update))
+        else if (
+            match.MatchedCopy is { IsDraftInvitingOrPublished: true } twin
+            && twin.Id != update
+            && twin.WasFormerlyMirroredAs(update)
+        )
         {
             // Both ids are in use. This one gets its own update once their words differ.
             if (twin.History.Update.IsLockedAgainstMirroring || await posts.HasTextOfPost(twin, original, cancellation))
@@ -49,7 +53,7 @@ internal sealed partial class IntakeGrain
         {
             // Not the caller's token: a program that leaves must not leave an update without its address.
             match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, CancellationToken.None);
-            await RecordMatchAndReconcile(match, update, command.By, CancellationToken.None);
+            await RecordAliasAndReconcileCopies(match, update, command.By, CancellationToken.None);
         }
 
         return outcome;
@@ -87,7 +91,7 @@ internal sealed partial class IntakeGrain
         }
 
         var isIgnored =
-            copy.IsMirrored && !copy.WasMirroredAs(update) && copy.BlocksNewPostAtAddress(isPostListed: false);
+            copy.IsMirrored && !copy.WasFormerlyMirroredAs(update) && copy.BlocksNewPostAtAddress(isPostListed: false);
         if (!copy.IsMirroredAs(update) && !isIgnored)
         {
             // The post lives on under a new id, or was erased before the mirror came.
@@ -99,7 +103,7 @@ internal sealed partial class IntakeGrain
         {
             var original = OriginalPostOf(update, outcome.Value.Content);
             var match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, CancellationToken.None);
-            await RecordMatchAndReconcile(match, update, command.By, CancellationToken.None);
+            await RecordAliasAndReconcileCopies(match, update, command.By, CancellationToken.None);
         }
 
         return outcome;
@@ -108,7 +112,7 @@ internal sealed partial class IntakeGrain
     public async Task<UpdateId> ReconcileExport(OriginalPost post, CancellationToken cancellation)
     {
         var match = await posts.FindMatchingUpdate(Centre, post, PostWriter.Export, cancellation);
-        await RecordMatchAndReconcile(match, post.Update, SystemEditor, cancellation);
+        await RecordAliasAndReconcileCopies(match, post.Update, SystemEditor, cancellation);
         return (await posts.CopiesByDerivedId(Centre, post.Update, cancellation)).LastOrDefault()?.Id ?? post.Update;
     }
 
@@ -132,7 +136,8 @@ internal sealed partial class IntakeGrain
     {
         var copy = match.MatchedCopy!;
         var hasOtherId = copy.IsMirrored && !copy.IsMirroredAs(original.Update);
-        var isReleasedByOtherId = hasOtherId && copy.History.IsPublishedOrScheduled && copy.Writer == PostWriter.Mirror;
+        var isReleasedByOtherId =
+            hasOtherId && copy.History.IsPublishedOrScheduled && copy.TextWrittenBy == PostWriter.Mirror;
         if (isReleasedByOtherId && !post.Draft.Publish)
         {
             // With the id, the next draft would count as a correction.
@@ -140,14 +145,14 @@ internal sealed partial class IntakeGrain
         }
 
         var isBlocked = hasOtherId && copy.BlocksNewPostAtAddress(isPostListed: false);
-        if (isBlocked && !copy.HasDateOf(original))
+        if (isBlocked && !copy.MayHaveSameDateAs(original))
         {
             // It may be another post. An alias would block it at every address, and let its deletion hit this one.
             return false;
         }
 
         // Before the post can be corrected or reinstated, since staff may have acted on another stored copy.
-        await RecordMatchAndReconcile(match, original.Update, by, cancellation);
+        await RecordAliasAndReconcileCopies(match, original.Update, by, cancellation);
         if (copy.IsMirroredAs(original.Update))
         {
             return true;
@@ -163,11 +168,12 @@ internal sealed partial class IntakeGrain
 
         // What staff have edited follows the new id too, so that deleting the old one does not withdraw it.
         async Task<bool> HasMoved() =>
-            copy.IsLive && await posts.IsSamePostWithNewId(copy, original, PostWriter.Mirror, cancellation);
+            copy.IsDraftInvitingOrPublished
+            && await posts.IsSamePostWithNewId(copy, original, PostWriter.Mirror, cancellation);
     }
 
     /// <summary>Records the post's id and address for its update, and reconciles stored copies.</summary>
-    private async Task RecordMatchAndReconcile(
+    private async Task RecordAliasAndReconcileCopies(
         PostMatch match,
         UpdateId derived,
         Caller by,
@@ -180,9 +186,13 @@ internal sealed partial class IntakeGrain
             return;
         }
 
-        if (copy.Id != derived && await known.FindByAlias(Centre, derived, cancellation) is null)
+        if (copy.Id != derived && await known.FindUpdateIdByAlias(Centre, derived, cancellation) is null)
         {
-            var logged = RemovalRows.LogRemoval($"update/u:{copy.Id}", LostItems.AliasStep(derived.Value), clock.Now());
+            var logged = RemovalRows.LogRemovalStatement(
+                $"update/u:{copy.Id}",
+                LostItems.AliasLogEntry(derived.Value),
+                clock.Now()
+            );
             await journal.Record(
                 CommandWithNewId($"alias:{derived}", Caller.System),
                 _ => new AliasRecorded(copy.Id, derived),
@@ -201,7 +211,7 @@ internal sealed partial class IntakeGrain
 
         if (by.MayPublishUpdates())
         {
-            await copies.LeaveAtMostOneListed(Centre, match.StoredCopies, cancellation);
+            await copies.MergeOrWithdrawDuplicateCopies(Centre, match.StoredCopies, cancellation);
         }
     }
 }

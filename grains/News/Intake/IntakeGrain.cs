@@ -78,7 +78,7 @@ internal sealed partial class IntakeGrain(
         if (!own.IsEmpty)
         {
             var imported = (await known.ListAroundTime(Centre, now, cancellation))
-                .Where(it => it is { IsWrittenHere: false, State: UpdateState.Draft or UpdateState.Published })
+                .Where(it => it is { IsWrittenByStaff: false, State: UpdateState.Draft or UpdateState.Published })
                 .ToList();
             foreach (var item in imported)
             {
@@ -89,7 +89,13 @@ internal sealed partial class IntakeGrain(
                 }
                 else
                 {
-                    await ProposeMergeIfSimilar(item.Update, item.Source!.Value, item.TitleAndText, own, cancellation);
+                    await ProposeMergeIfSimilar(
+                        item.Update,
+                        item.ImportedFromSource!.Value,
+                        item.TitleAndText,
+                        own,
+                        cancellation
+                    );
                 }
             }
         }
@@ -133,11 +139,11 @@ internal sealed partial class IntakeGrain(
             );
         }
 
-        var abandoned = await known.FindAbandonedSource(update, item.Source, cancellation);
+        var abandoned = await known.FindFormerSourceNoLongerPolled(update, item.Source, cancellation);
         if (abandoned is null && item.Words is { } words)
         {
             var texts = await known.CurrentTextsOf(update, cancellation);
-            if (texts.Any(it => it.Source == item.Source && ItemMatcher.HasSameWords(it, words)))
+            if (texts.Any(it => it.ImportedFromSource == item.Source && ItemMatcher.HasSameWords(it, words)))
             {
                 return TakenAs.Known;
             }
@@ -197,7 +203,7 @@ internal sealed partial class IntakeGrain(
     )
     {
         var likeliest = among
-            .Where(it => it is { IsWrittenHere: true, State: UpdateState.Published })
+            .Where(it => it is { IsWrittenByStaff: true, State: UpdateState.Published })
             .Select(it => (it.Update, Likeness: TextSimilarity.RareWordOverlap(it.TitleAndText, text)))
             .OrderByDescending(it => it.Likeness)
             .FirstOrDefault();
@@ -227,7 +233,7 @@ internal sealed partial class IntakeGrain(
         {
             var importedKeys = await known.KeysOf(Centre, imported.Update, cancellation);
             var ownKeys = await known.KeysOf(Centre, item.Update, cancellation);
-            if (!DuplicateRules.AreDistinctByKeys(imported.Source!.Value, importedKeys, null, ownKeys))
+            if (!DuplicateRules.AreDistinctByKeys(imported.ImportedFromSource!.Value, importedKeys, null, ownKeys))
             {
                 return item;
             }

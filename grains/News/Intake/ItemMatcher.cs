@@ -92,7 +92,7 @@ internal sealed class ItemMatcher(KnownItems known)
         item.Words is { } words
         && (await known.KeysOf(centre, update, cancellation)).Count(it => IsKeyOfKind(it, StoredKeyPrefixes.Guid)) > 1
         && (await known.CurrentTextsOf(update, cancellation)) is { IsEmpty: false } texts
-        && texts.All(it => it.Source == item.Source && !HasSameWords(it, words));
+        && texts.All(it => it.ImportedFromSource == item.Source && !HasSameWords(it, words));
 
     /// <summary>True if the update is the item at this URL, and not an earlier one from the same page.</summary>
     private async Task<bool> IsSameItemAtUrl(
@@ -107,7 +107,7 @@ internal sealed class ItemMatcher(KnownItems known)
 
         // An erased post of a mirror or an export has no title to compare, and no other key that would keep it away.
         var isErased = (await known.CurrentTextsOf(update, cancellation)).IsEmpty;
-        var isErasedPost = isErased && ever.All(it => it.IsWrittenHere);
+        var isErasedPost = isErased && ever.All(it => it.IsWrittenByStaff);
         var isNextOnPage =
             !item.Keys.Any(it => IsKeyOfKind(it, StoredKeyPrefixes.Id))
             && !ever.IsEmpty
@@ -125,7 +125,7 @@ internal sealed class ItemMatcher(KnownItems known)
             return false;
         }
 
-        if (!DuplicateRules.AreDistinctByKeys(item.Source, item.Keys, ever.FirstOrDefault()?.Source, keys))
+        if (!DuplicateRules.AreDistinctByKeys(item.Source, item.Keys, ever.FirstOrDefault()?.ImportedFromSource, keys))
         {
             return true;
         }
@@ -133,7 +133,7 @@ internal sealed class ItemMatcher(KnownItems known)
         // A website that gives its posts new ids brings back none that is removed, and doubles none that is mirrored.
         var hasDate = ever.Any(it => DuplicateRules.MayHaveSameDate(item.Published, it.PublishedAt));
         var isRemoved = isErased || ever.Any(it => it.State is UpdateState.Withdrawn or UpdateState.Deleted);
-        if (hasDate && (isRemoved || ever.Any(it => it.IsWrittenHere && it.HasTitle(item.Text.Title))))
+        if (hasDate && (isRemoved || ever.Any(it => it.IsWrittenByStaff && it.HasTitle(item.Text.Title))))
         {
             return true;
         }
@@ -167,7 +167,7 @@ internal sealed class ItemMatcher(KnownItems known)
         foreach (var key in textKeys.Where(updates.ContainsKey))
         {
             var ever = await known.AllTextsEverOf(updates[key], cancellation);
-            var source = ever.FirstOrDefault()?.Source;
+            var source = ever.FirstOrDefault()?.ImportedFromSource;
             var isSame =
                 ever.IsEmpty
                 || IsKeyOfKind(key, StoredKeyPrefixes.Said)
@@ -210,7 +210,7 @@ internal sealed class ItemMatcher(KnownItems known)
         foreach (var candidate in nearby.Where(IsSameText).OrderBy(it => (it.PublishedAt - at).Duration()))
         {
             var keys = await known.KeysOf(centre, candidate.Update, cancellation);
-            if (!DuplicateRules.AreDistinctByKeys(item.Source, item.Keys, candidate.Source, keys))
+            if (!DuplicateRules.AreDistinctByKeys(item.Source, item.Keys, candidate.ImportedFromSource, keys))
             {
                 return candidate.Update;
             }
@@ -219,14 +219,19 @@ internal sealed class ItemMatcher(KnownItems known)
         return null;
 
         bool IsSameText(KnownItem other) =>
-            other is not { IsWrittenHere: true, State: UpdateState.Draft }
-            && DuplicateRules.AreCloseInTime(saying, item.Published, other.PublishedAt, other.Source == item.Source)
+            other is not { IsWrittenByStaff: true, State: UpdateState.Draft }
+            && DuplicateRules.AreCloseInTime(
+                saying,
+                item.Published,
+                other.PublishedAt,
+                other.ImportedFromSource == item.Source
+            )
             && DuplicateRules.AreSameNews(saying, other.ComparableText);
     }
 
     /// <summary>
     /// A website that moves can give its posts new ids and URLs, so these do not prove that an old post is another one.
-    /// The comparison with the last poll (<see cref="PolledItemDigests.FindChangedKeys"/>) misses posts that arrive
+    /// The comparison with the last poll (<see cref="PolledItemDigests.OldKeysByNewKey"/>) misses posts that arrive
     /// later, or after a wrong address.
     /// </summary>
     private async Task<UpdateId?> FindFromBeforeSiteMove(
@@ -249,8 +254,8 @@ internal sealed class ItemMatcher(KnownItems known)
             return null;
         }
 
-        var hash = WrittenText.Hash(item.Text.Title, item.Text.Body);
-        var unmarkedHash = WrittenText.Hash(item.Text.Title, ExcerptMark.RemoveFrom(item.Text.Body));
+        var hash = StoredTextFactory.Hash(item.Text.Title, item.Text.Body);
+        var unmarkedHash = StoredTextFactory.Hash(item.Text.Title, ExcerptMark.RemoveFrom(item.Text.Body));
         var text = KnownItems.ToComparableText(item.Text.Title, item.Text.Body);
         var withSameWords = updates
             .Where(it => IsKeyOfKind(it.Key, StoredKeyPrefixes.Text))

@@ -7,13 +7,13 @@ namespace NetworkBackend.Intake;
 
 /// <summary>An existing update that an item may belong to, with one of its texts.</summary>
 /// <param name="Update">The update's id.</param>
-/// <param name="Source">The source from which it was imported; null if it was written here.</param>
+/// <param name="ImportedFromSource">The source from which it was imported; null if it was written here.</param>
 /// <param name="State">The update's state.</param>
 /// <param name="PublishedAt">The date of publication, here or at its source.</param>
 /// <param name="ComparableText">The text; empty if it was redacted.</param>
 internal sealed record KnownItem(
     UpdateId Update,
-    SourceId? Source,
+    SourceId? ImportedFromSource,
     UpdateState State,
     DateTimeOffset PublishedAt,
     NewsText ComparableText
@@ -24,7 +24,7 @@ internal sealed record KnownItem(
         ComparableText.Title == ComparableText.Text ? ComparableText.Text : ComparableText.TitleAndText;
 
     /// <summary>True if it was written here.</summary>
-    public bool IsWrittenHere => Source is null;
+    public bool IsWrittenByStaff => ImportedFromSource is null;
 
     public bool HasTitle(string title) => Fingerprint.Normalise(title) == Fingerprint.Normalise(ComparableText.Title);
 
@@ -51,7 +51,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     /// <summary>A title and text in the form used for comparisons.</summary>
     public static NewsText ToComparableText(string title, string body)
     {
-        var text = WrittenText.ToPlainText(body);
+        var text = StoredTextFactory.ToPlainText(body);
         return new(title, string.IsNullOrWhiteSpace(text) ? title : text);
     }
 
@@ -75,7 +75,11 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The update that a post with this derived id was recognised as; null if there is none.</summary>
-    public async Task<UpdateId?> FindByAlias(OrganisationId centre, UpdateId derived, CancellationToken cancellation)
+    public async Task<UpdateId?> FindUpdateIdByAlias(
+        OrganisationId centre,
+        UpdateId derived,
+        CancellationToken cancellation
+    )
     {
         var found = await UpdateIdsByKey(centre, [StoredKeyPrefixes.Alias + derived], cancellation);
         return found.IsEmpty ? null : found.Values.Single();
@@ -217,7 +221,11 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     /// <summary>
     /// The source of an update, if it differs from the given one and is no longer read; otherwise null.
     /// </summary>
-    public async Task<SourceId?> FindAbandonedSource(UpdateId update, SourceId by, CancellationToken cancellation)
+    public async Task<SourceId?> FindFormerSourceNoLongerPolled(
+        UpdateId update,
+        SourceId by,
+        CancellationToken cancellation
+    )
     {
         var sources = await readModel.Query(
             $"""
@@ -249,7 +257,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     ) =>
         [
             .. (await ListBetweenTimes(centre, since, DateTimeOffset.MaxValue, cancellation)).Where(it =>
-                it is { IsWrittenHere: true, State: UpdateState.Published }
+                it is { IsWrittenByStaff: true, State: UpdateState.Published }
             ),
         ];
 

@@ -10,13 +10,13 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
     public const string IntakeCommands = "intake:";
 
     /// <summary>Those of these updates that exist, and those that they were merged into.</summary>
-    public async Task<List<PostCopy>> Read(IEnumerable<UpdateId> ids, CancellationToken cancellation)
+    public async Task<List<PostCopy>> ReadWithMergeTargets(IEnumerable<UpdateId> ids, CancellationToken cancellation)
     {
         List<PostCopy> copies = [];
         Queue<UpdateId> pending = new(ids.Distinct());
         while (pending.TryDequeue(out var id))
         {
-            if (copies.Exists(it => it.Id == id) || await Read(id, cancellation) is not { } copy)
+            if (copies.Exists(it => it.Id == id) || await ReadWithMergeTargets(id, cancellation) is not { } copy)
             {
                 continue;
             }
@@ -32,13 +32,17 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
     }
 
     /// <summary>Each step follows from the stored states, so the next run completes an interrupted one.</summary>
-    public async Task LeaveAtMostOneListed(OrganisationId owner, List<PostCopy> copies, CancellationToken cancellation)
+    public async Task MergeOrWithdrawDuplicateCopies(
+        OrganisationId owner,
+        List<PostCopy> copies,
+        CancellationToken cancellation
+    )
     {
         Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
-        foreach (var copy in copies.Where(it => it.Writer != PostWriter.Staff && it.View.Owner == owner))
+        foreach (var copy in copies.Where(it => it.TextWrittenBy != PostWriter.Staff && it.View.Owner == owner))
         {
             Command command = new(editor, $"{IntakeCommands}{owner}:reconcile:{Guid.CreateVersion7()}", "");
-            var outcome = await ReconcileCopy(
+            var outcome = await EraseWithdrawOrMergeCopy(
                 command with
                 {
                     Expected = copy.View.Version,
@@ -55,7 +59,7 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
     }
 
     /// <returns>Null if the copy stays as it is.</returns>
-    private async Task<Outcome<UpdateView>?> ReconcileCopy(
+    private async Task<Outcome<UpdateView>?> EraseWithdrawOrMergeCopy(
         Command command,
         PostCopy copy,
         List<PostCopy> copies,
@@ -68,7 +72,7 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
 
         // Staff erase the copy that they see, and the others have the same words.
         var isSpare = isMerged || !copy.IsEditedByStaff || copy.View.Reason == WithdrawalReasons.OfCopy;
-        if (isSpare && !copy.IsErased && removed.Exists(it => it.IsErased && !it.IsLive))
+        if (isSpare && !copy.IsErased && removed.Exists(it => it.IsErased && !it.IsDraftInvitingOrPublished))
         {
             return await update.Erase(command with { Expected = null }, WithdrawalReasons.OfCopy, cancellation);
         }
@@ -78,20 +82,22 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
             return await update.Withdraw(command, WithdrawalReasons.OfCopy, cancellation);
         }
 
-        if (copy.IsLive && copies.Exists(it => it is { IsMirrored: true, IsDeletedAtSource: true }))
+        if (copy.IsDraftInvitingOrPublished && copies.Exists(it => it is { IsMirrored: true, IsDeletedAtSource: true }))
         {
             return await update.Withdraw(command, WithdrawalReasons.AtSource, cancellation);
         }
 
         // A mirror's draft waits for staff, and takes over when they publish it.
-        var mayMerge = !copy.IsEditedByStaff && (copy.IsListed || (copy.IsLive && copy.Writer == PostWriter.Source));
-        var kept = copies.Where(it => it.IsListed).MaxBy(it => (it.IsEditedByStaff, it.Writer));
+        var mayMerge =
+            !copy.IsEditedByStaff
+            && (copy.IsPubliclyListed || (copy.IsDraftInvitingOrPublished && copy.TextWrittenBy == PostWriter.Source));
+        var kept = copies.Where(it => it.IsPubliclyListed).MaxBy(it => (it.IsEditedByStaff, it.TextWrittenBy));
         return mayMerge && kept is not null && kept.Id != copy.Id
             ? await update.MergeCopy(command, kept.Id, cancellation)
             : null;
     }
 
-    private async Task<PostCopy?> Read(UpdateId id, CancellationToken cancellation)
+    private async Task<PostCopy?> ReadWithMergeTargets(UpdateId id, CancellationToken cancellation)
     {
         var history = await lookup.LoadPostHistory(id, cancellation);
         if (history.Update.State == UpdateState.Unknown)

@@ -9,13 +9,13 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
 {
     public UpdateId Id => View.Id;
 
-    public PostWriter Writer => History.Writer;
+    public PostWriter TextWrittenBy => History.TextWrittenBy;
 
     public bool IsMirrored => History.Update.External is not null;
 
     /// <summary>True if it holds work of staff, which merging it away would lose.</summary>
     public bool IsEditedByStaff =>
-        Writer switch
+        TextWrittenBy switch
         {
             PostWriter.Mirror => History.Update.IsLockedAgainstMirroring || History.Update.AcceptedCentres.Any(),
             _ => History.IsEditedByStaff || History.HasErasures || View.Centres.Length > 1,
@@ -23,15 +23,17 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
 
     public bool IsErased => View.Content.Texts.IsEmpty;
 
-    public bool IsLive => History.IsDraftInvitingOrPublished;
+    public bool IsDraftInvitingOrPublished => History.IsDraftInvitingOrPublished;
 
-    public bool IsListed => View is { State: UpdateState.Published, Content.Audience: Audience.Public } && !IsErased;
+    public bool IsPubliclyListed =>
+        View is { State: UpdateState.Published, Content.Audience: Audience.Public } && !IsErased;
 
     public bool IsDeletedAtSource =>
         History.IsDeletedAtSource || View is { State: UpdateState.Withdrawn, Reason: WithdrawalReasons.AtSource };
 
     /// <summary>What happens to a merged copy says nothing about the post.</summary>
-    public bool IsRemovedByStaff => View.MergedInto is null && (IsErased || (!IsLive && !IsDeletedAtSource));
+    public bool IsRemovedByStaff =>
+        View.MergedInto is null && (IsErased || (!IsDraftInvitingOrPublished && !IsDeletedAtSource));
 
     /// <summary>Staff may have discarded a draft only because another copy is published.</summary>
     public bool RemovalAppliesToAllCopies =>
@@ -41,8 +43,8 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
     public bool IsMirroredAs(UpdateId derived) => IsMirrored && (History.Update.External!.Alias ?? Id) == derived;
 
     /// <summary>True if a mirror knew it by that external id, until another id took it over.</summary>
-    public bool WasMirroredAs(UpdateId derived) =>
-        IsMirrored && !IsMirroredAs(derived) && (Id == derived || History.AliasUpdateIds.Contains(derived));
+    public bool WasFormerlyMirroredAs(UpdateId derived) =>
+        IsMirrored && !IsMirroredAs(derived) && (Id == derived || History.LaterExternalIdAliases.Contains(derived));
 
     /// <summary>True if no new post may come in at its address: that could bring back what staff took away.</summary>
     public bool BlocksNewPostAtAddress(bool isPostListed) =>
@@ -50,12 +52,12 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
         || (IsRemovedByStaff && !isPostListed)
         || (History.IsEditedByStaff && (History.HasErasures || IsDeletedAtSource));
 
-    public bool HasDateOf(OriginalPost post) =>
+    public bool MayHaveSameDateAs(OriginalPost post) =>
         DuplicateRules.MayHaveSameDate(post.Published, View.Content.OriginalDate ?? History.Update.SortDate);
 
     /// <summary>True if the address is a page that has shown one post after the other.</summary>
     public bool IsDifferentPostFrom(OriginalPost post) =>
-        IsListed
+        IsPubliclyListed
         && !IsEditedByStaff
         && View.Content.Texts.All(it =>
             DuplicateRules.IsNewItemOnSamePage(post.Title, post.Published, it.Title, View.Published!.Value)

@@ -22,10 +22,10 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         CancellationToken cancellation
     )
     {
-        var found = await copies.Read([derived], cancellation);
-        if (found.Count == 0 && await known.FindByAlias(owner, derived, cancellation) is { } aliased)
+        var found = await copies.ReadWithMergeTargets([derived], cancellation);
+        if (found.Count == 0 && await known.FindUpdateIdByAlias(owner, derived, cancellation) is { } aliased)
         {
-            return await copies.Read([aliased], cancellation);
+            return await copies.ReadWithMergeTargets([aliased], cancellation);
         }
 
         return found;
@@ -45,20 +45,23 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
             return match;
         }
 
-        if (by == PostWriter.Mirror && await WasRemovedBeforeRestore(post, UpdateRemovals.EndingSteps, cancellation))
+        if (
+            by == PostWriter.Mirror
+            && await WasRemovalLostInRestore(post, UpdateRemovals.WithdrawalAndDeletionSteps, cancellation)
+        )
         {
             // Its own grain records that removal, which then reaches what a source has brought since the restore.
             return match with { MatchedCopy = null };
         }
 
         var found = match.MatchedCopy
-            ?? await FindRemovedCopyByText(owner, post, cancellation)
+            ?? await FindRemovedCopyByDateAndText(owner, post, cancellation)
             ?? await FindCopyWrittenByStaff(owner, post, cancellation);
         return match with { MatchedCopy = found };
     }
 
     /// <summary>True if a restore has lost the post's update, after one of these steps or an erasure.</summary>
-    public Task<bool> WasRemovedBeforeRestore(
+    public Task<bool> WasRemovalLostInRestore(
         OriginalPost post,
         ImmutableArray<string> steps,
         CancellationToken cancellation
@@ -72,7 +75,7 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         CancellationToken cancellation
     )
     {
-        if (!holder.HasDateOf(post))
+        if (!holder.MayHaveSameDateAs(post))
         {
             return false;
         }
@@ -83,8 +86,8 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         }
 
         // A post that is still there must not be overwritten by its namesake.
-        var isReplaced = !holder.IsLive && post.Published is not null;
-        var isWrittenByOthers = holder.History.IsEditedByStaff || holder.Writer != by;
+        var isReplaced = !holder.IsDraftInvitingOrPublished && post.Published is not null;
+        var isWrittenByOthers = holder.History.IsEditedByStaff || holder.TextWrittenBy != by;
         var versions = await known.AllTextsEverOf(holder.Id, cancellation);
         return (isReplaced || isWrittenByOthers) && versions.Any(it => it.HasTitle(post.Title));
     }
@@ -134,17 +137,17 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
             return alone;
         }
 
-        var others = await copies.Read(holders.Values.Except(own.Select(it => it.Id)), cancellation);
+        var others = await copies.ReadWithMergeTargets(holders.Values.Except(own.Select(it => it.Id)), cancellation);
         others.RemoveAll(other => own.Exists(it => it.Id == other.Id));
         var standing = others.FindAll(it => it.View.MergedInto is null);
         var keys = ImmutableArray.Create(address, ownKey).RemoveAll(holders.ContainsKey);
-        var isPostListed = standing.Exists(it => it.IsListed);
+        var isPostListed = standing.Exists(it => it.IsPubliclyListed);
         if (own.Count == 0 && standing.Find(it => it.BlocksNewPostAtAddress(isPostListed)) is { } blocking)
         {
             return new(blocking, others, keys);
         }
 
-        var holder = standing.MaxBy(it => (it.IsListed, it.IsEditedByStaff, it.Writer));
+        var holder = standing.MaxBy(it => (it.IsPubliclyListed, it.IsEditedByStaff, it.TextWrittenBy));
         var hasOtherId = holder is not null && others.Exists(IsOfThisWriter);
         var hasMoved = hasOtherId && own.Count == 0 && await IsSamePostWithNewId(holder!, post, by, cancellation);
         if ((hasOtherId && !hasMoved) || standing.Exists(it => it.IsDifferentPostFrom(post)))
@@ -154,13 +157,13 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
 
         return new(alone.MatchedCopy ?? holder, [.. own, .. others], keys);
 
-        bool IsOfThisWriter(PostCopy copy) => copy.Writer == by || holders.GetValueOrDefault(ownKey) == copy.Id;
+        bool IsOfThisWriter(PostCopy copy) => copy.TextWrittenBy == by || holders.GetValueOrDefault(ownKey) == copy.Id;
     }
 
     /// <summary>
     /// Where the address identifies nothing, a removed post is known by its date and its text or hash.
     /// </summary>
-    private async Task<PostCopy?> FindRemovedCopyByText(
+    private async Task<PostCopy?> FindRemovedCopyByDateAndText(
         OrganisationId owner,
         OriginalPost post,
         CancellationToken cancellation
@@ -181,8 +184,8 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
             locked.AddRange(await known.LockedUpdatesWithTextHash(owner, hash, cancellation));
         }
 
-        var candidates = await copies.Read(locked, cancellation);
-        return candidates.Find(it => it.BlocksNewPostAtAddress(isPostListed: false) && it.HasDateOf(post));
+        var candidates = await copies.ReadWithMergeTargets(locked, cancellation);
+        return candidates.Find(it => it.BlocksNewPostAtAddress(isPostListed: false) && it.MayHaveSameDateAs(post));
     }
 
     private async Task<PostCopy?> FindCopyWrittenByStaff(
@@ -210,8 +213,10 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         var twins = written
             .Where(it => (isOwnAddress && ItemKeys.DigestOfAddress(it.OriginalUrl) == address) || IsAlike(it.Item))
             .OrderBy(it => (it.Item.PublishedAt - at).Duration());
-        var candidates = await copies.Read(twins.Select(it => it.Item.Update), cancellation);
-        return candidates.Find(it => it.Writer == PostWriter.Staff && it.View.Content.Audience == Audience.Public);
+        var candidates = await copies.ReadWithMergeTargets(twins.Select(it => it.Item.Update), cancellation);
+        return candidates.Find(it =>
+            it.TextWrittenBy == PostWriter.Staff && it.View.Content.Audience == Audience.Public
+        );
 
         bool IsAlike(KnownItem item) =>
             sayings.Exists(text =>

@@ -29,9 +29,14 @@ internal sealed record EditablePage
     public bool IsCentreEditor(Caller by) => Centre is { } centre && by.MayEditFor(centre);
 
     /// <summary>Creates the page, and never replaces one.</summary>
-    public Decision<PageEvent> Create(PageContext context, PageId id, RequestedPage requested, DateTimeOffset now)
+    public Decision<PageEvent> Create(
+        PageContext context,
+        PageId id,
+        RequestedPageContent requested,
+        DateTimeOffset now
+    )
     {
-        if (!MayCreate(context, id, requested.Centre))
+        if (!MayCreate(context, id, requested.NewOwnerCentre))
         {
             return PageRefusals.NotAnEditor;
         }
@@ -40,7 +45,7 @@ internal sealed record EditablePage
     }
 
     /// <summary>Creates the page, or replaces its content.</summary>
-    public Decision<PageEvent> Write(PageContext context, RequestedPage requested, DateTimeOffset now) =>
+    public Decision<PageEvent> Write(PageContext context, RequestedPageContent requested, DateTimeOffset now) =>
         CheckEditor(context) ?? SetContent(context, requested, now);
 
     public Decision<PageEvent> Remove(PageContext context) =>
@@ -64,7 +69,7 @@ internal sealed record EditablePage
             _ => this,
         };
 
-    private Decision<PageEvent> SetContent(PageContext context, RequestedPage requested, DateTimeOffset now)
+    private Decision<PageEvent> SetContent(PageContext context, RequestedPageContent requested, DateTimeOffset now)
     {
         var refusal = CheckLanguages(requested.Texts) ?? CheckFiles(context) ?? CheckLengths(requested.Texts, context);
         if (refusal is not null)
@@ -72,14 +77,14 @@ internal sealed record EditablePage
             return refusal;
         }
 
-        var files = requested.Files ?? Files;
-        var keepsCentre = requested.Centre is null || requested.Centre == Centre;
+        var files = requested.ReplacementFiles ?? Files;
+        var keepsCentre = requested.NewOwnerCentre is null || requested.NewOwnerCentre == Centre;
         if (keepsCentre && requested.Hashes.SequenceEqual(Texts) && files.SequenceEqual(Files))
         {
             return Decision.AlreadySo;
         }
 
-        return new PageWritten(requested.Hashes, now, requested.Centre, files.IsEmpty ? null : files);
+        return new PageWritten(requested.Hashes, now, requested.NewOwnerCentre, files.IsEmpty ? null : files);
     }
 
     private static bool MayCreate(PageContext context, PageId id, OrganisationId? owner)
@@ -90,7 +95,7 @@ internal sealed record EditablePage
         }
 
         var hasPrefix = id.Value.StartsWith(PageId.PrefixOf(centre), StringComparison.Ordinal);
-        return hasPrefix && context.IsForOpenCentre && context.By.MayEditFor(centre);
+        return hasPrefix && context.IsForActiveCentre && context.By.MayEditFor(centre);
     }
 
     private Refusal? CheckEditor(PageContext context) =>

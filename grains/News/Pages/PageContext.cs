@@ -23,16 +23,16 @@ internal sealed record PageContext(Caller By, bool MayEditAllPages)
     public bool HasFileTwice { get; init; }
 
     /// <summary>True if a new page is for a centre that exists and has not closed down.</summary>
-    public bool IsForOpenCentre { get; init; }
+    public bool IsForActiveCentre { get; init; }
 }
 
 /// <summary>The content that a command asks for.</summary>
 /// <param name="Hashes">The hashes of the texts. Events hold only these, so that the texts can be erased.</param>
-/// <param name="Centre">The centre that the page belongs to from now on; null to change nothing.</param>
-/// <param name="Files">Its files from now on; null to change nothing.</param>
-internal sealed record RequestedPage(
+/// <param name="NewOwnerCentre">The centre that the page belongs to from now on; null to change nothing.</param>
+/// <param name="ReplacementFiles">Its files from now on; null to change nothing.</param>
+internal sealed record RequestedPageContent(
     ImmutableArray<UpdateText> Texts,
     ImmutableArray<TextHash> Hashes,
-    OrganisationId? Centre = null,
-    ImmutableArray<FileId>? Files = null
+    OrganisationId? NewOwnerCentre = null,
+    ImmutableArray<FileId>? ReplacementFiles = null
 );

@@ -15,7 +15,8 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
 
     public EditablePage InitialState => EditablePage.None;
 
-    public ImmutableArray<string> Tables { get; } = ["page_text", "change", FileUses.Table, SearchDocument.Table];
+    public ImmutableArray<string> ReadModelTableNames { get; } =
+    ["page_text", "change", FileUses.Table, SearchDocument.Table];
 
     public ImmutableArray<string> EditEventTypes { get; } = ["page.written"];
 
@@ -40,7 +41,7 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<EditablePage, PageEvent> applied) =>
         [
             .. TextStatements(applied),
-            PublicChanges.InsertPublic(
+            PublicChanges.InsertPublicChangeStatement(
                 applied.Change is PageRemoved ? "page.removed" : "page.written",
                 "page",
                 applied.Id,
@@ -49,7 +50,7 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
                 applied.Change is PageRemoved
             ),
             .. FileUseStatements(applied),
-            .. SearchDocument.RowsForChange(
+            .. SearchDocument.IndexStatementsForChange(
                 $"page/g:{applied.Id}",
                 applied.Id,
                 SearchDocumentOf(applied.Before),

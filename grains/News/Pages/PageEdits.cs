@@ -9,8 +9,8 @@ internal sealed class PageEdits : IEditedTexts<EditablePage, PageEvent>
 {
     public bool KeepsEarlierVersions => true;
 
-    public Statement AddEmptiedFieldTask(EditablePage state, RemovalContext context, string field) =>
-        RemovalRows.AddStaffTask(state.Centre, RestoreTaskTypes.Texts, context.Stream, field);
+    public Statement EmptiedFieldTaskStatement(EditablePage state, RemovalContext context, string field) =>
+        RemovalRows.StaffTaskStatement(state.Centre, RestoreTaskTypes.Texts, context.Stream, field);
 
     public IEnumerable<string> TextHashesOf(EditablePage state) => state.Texts.Select(it => it.Hash);
 
@@ -18,9 +18,9 @@ internal sealed class PageEdits : IEditedTexts<EditablePage, PageEvent>
         EditablePage state,
         ImmutableDictionary<string, StoredText> texts,
         DateOnly today
-    ) => FieldText.ListFrom(state.Texts.ResolveTexts(texts));
+    ) => FieldText.ExtractFieldTexts(state.Texts.ResolveTexts(texts));
 
-    public (PageEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
+    public (PageEvent Change, ImmutableArray<StoredText> Texts) EmptyingEventAndTexts(
         EditablePage state,
         ImmutableDictionary<string, StoredText> texts,
         string field,
@@ -29,6 +29,6 @@ internal sealed class PageEdits : IEditedTexts<EditablePage, PageEvent>
     {
         var remaining = FieldText.WithFieldEmptied(field, state.Texts.ResolveTexts(texts));
         PageWritten written = new(remaining.ToTextHashes(), now, Files: state.Files.IsEmpty ? null : state.Files);
-        return (written, [.. remaining.Select(it => WrittenText.ToSearchable(it.Title, it.Body))]);
+        return (written, [.. remaining.Select(it => StoredTextFactory.ToSearchable(it.Title, it.Body))]);
     }
 }

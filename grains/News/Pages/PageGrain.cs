@@ -30,19 +30,24 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
 
     public async Task<Outcome<PageView>> Create(Command command, NewPage page, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var texts = page.Content.Texts;
-        RequestedPage requested = new(texts, texts.ToTextHashes(), page.Centre, ChangedFiles(page.Content));
+        RequestedPageContent requested = new(
+            texts,
+            texts.ToTextHashes(),
+            page.Centre,
+            RequestedFilesIfChanged(page.Content)
+        );
         var context = await LoadContext(command.By, requested, cancellation);
         if (page.Centre is { } centre)
         {
             var found = await GrainFactory.Centre(centre).Get(cancellation);
-            context = context with { IsForOpenCentre = found.Value is { Closing: null } };
+            context = context with { IsForActiveCentre = found.Value is { Closing: null } };
         }
 
         var extras = AppendExtras.None with
         {
-            Texts = [.. texts.Select(it => WrittenText.ToSearchable(it.Title, it.Body))],
+            Texts = [.. texts.Select(it => StoredTextFactory.ToSearchable(it.Title, it.Body))],
         };
         var outcome = await Record(
             command,
@@ -67,7 +72,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         CancellationToken cancellation
     )
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
 
         // Editors of the page's own centre need no look-up.
@@ -83,7 +88,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
     public async Task<Outcome<PageId>> Remove(Command command, CancellationToken cancellation)
     {
         var context = await LoadContext(command.By, cancellation);
-        var extras = AppendExtras.None with { ExtraStatements = EraseAllExcept(texts: [], files: []) };
+        var extras = AppendExtras.None with { ExtraStatements = EraseOtherContentStatements(texts: [], files: []) };
         var outcome = await Record(command, page => page.Remove(context), extras, cancellation);
         return outcome.Select(_ => Id);
     }
@@ -114,12 +119,19 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         CancellationToken cancellation
     )
     {
-        await Journal.WaitUntilSettled(cancellation);
-        RequestedPage requested = new(change.Texts, change.Texts.ToTextHashes(), centre, ChangedFiles(change));
+        await Journal.WaitForCommitsInFlight(cancellation);
+        RequestedPageContent requested = new(
+            change.Texts,
+            change.Texts.ToTextHashes(),
+            centre,
+            RequestedFilesIfChanged(change)
+        );
         var context = await LoadContext(command.By, requested, cancellation);
         AppendExtras extras = new(
-            Texts: [.. change.Texts.Select(it => WrittenText.ToSearchable(it.Title, it.Body))],
-            ExtraStatements: change.ErasesEarlier ? EraseAllExcept(requested.Hashes, requested.Files ?? Page.Files) : []
+            Texts: [.. change.Texts.Select(it => StoredTextFactory.ToSearchable(it.Title, it.Body))],
+            ExtraStatements: change.ErasesEarlier
+                ? EraseOtherContentStatements(requested.Hashes, requested.ReplacementFiles ?? Page.Files)
+                : []
         );
 
         var outcome = await Record(
@@ -132,12 +144,16 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
     }
 
     private async Task<PageContext> LoadContext(Caller by, CancellationToken cancellation) =>
-        new(by, await GrainFactory.MayEditForAll(by, cancellation));
+        new(by, await GrainFactory.MayEditNationalContent(by, cancellation));
 
-    private async Task<PageContext> LoadContext(Caller by, RequestedPage requested, CancellationToken cancellation)
+    private async Task<PageContext> LoadContext(
+        Caller by,
+        RequestedPageContent requested,
+        CancellationToken cancellation
+    )
     {
         var context = await LoadContext(by, cancellation);
-        if (requested.Files is { } files)
+        if (requested.ReplacementFiles is { } files)
         {
             context = await lookup.AddFileFacts(context, Page, files, cancellation);
         }
@@ -147,12 +163,15 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
     }
 
     /// <summary>The files that a change asks for; null if they stay as they are.</summary>
-    private ImmutableArray<FileId>? ChangedFiles(PageChange change) =>
+    private ImmutableArray<FileId>? RequestedFilesIfChanged(PageChange change) =>
         change.Files is { } files && !files.SequenceEqual(Page.Files) ? [.. files.Distinct()] : null;
 
-    private ImmutableArray<Statement> EraseAllExcept(ImmutableArray<TextHash> texts, ImmutableArray<FileId> files) =>
+    private ImmutableArray<Statement> EraseOtherContentStatements(
+        ImmutableArray<TextHash> texts,
+        ImmutableArray<FileId> files
+    ) =>
         [
-            ErasedTexts.EraseAllExcept(Journal.Stream, texts.Select(it => it.Hash)),
-            .. FileTables.EraseUnlessUsedElsewhere(Id, files),
+            ErasedTexts.DeleteAllExceptStatement(Journal.Stream, texts.Select(it => it.Hash)),
+            .. FileTables.EraseUnusedFilesStatements(Id, files),
         ];
 }

@@ -85,14 +85,14 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         var redirects = await readModel.Query(
             Statements.WithInList(
                 "SELECT path, host, target FROM old_address WHERE path IN",
-                OldAddresses.CandidatePathsOf(address)
+                LegacyUrlRedirects.CandidatePathsOf(address)
             ),
             row => (row.Text("path"), row.Text("host"), row.Text("target")),
             cancellation
         );
-        return OldAddresses.ChooseTarget(address, host, isOnlyOfHost, redirects);
+        return LegacyUrlRedirects.ChooseTarget(address, host, isOnlyOfHost, redirects);
     }
 
     public Task<bool> MayEditAll(Caller by, CancellationToken cancellation) =>
-        GrainFactory.MayEditForAll(by, cancellation);
+        GrainFactory.MayEditNationalContent(by, cancellation);
 }

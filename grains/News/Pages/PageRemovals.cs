@@ -10,6 +10,6 @@ internal sealed class PageRemovals : IRemovals<EditablePage, PageEvent>
     public IEnumerable<Removal> RemovalsIn(Transition<EditablePage, PageEvent> change) =>
         Removal.ForFlagChange(Removed, change.Before.Texts.IsEmpty, change.After.Texts.IsEmpty);
 
-    public Decision<PageEvent> RepeatRemoval(EditablePage state, Removal removal, RemovalContext context) =>
+    public Decision<PageEvent> DecideRepeatedRemoval(EditablePage state, Removal removal, RemovalContext context) =>
         state.Exists ? new PageRemoved() : Decision.AlreadySo;
 }

@@ -12,7 +12,7 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
 
     public ReportRecommendations InitialState => ReportRecommendations.None;
 
-    public ImmutableArray<string> Tables { get; } = ["recommendation", "change"];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["recommendation", "change"];
 
     public int SnapshotFormatVersion => 1;
 
@@ -82,7 +82,7 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
         {
             RecommendationsChanged { IsPublic: true } =>
             [
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     "recommendations.changed",
                     "recommendations",
                     applied.Id,
@@ -92,7 +92,7 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
             ],
             RecommendationAnswered { IsPublic: true } =>
             [
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     "recommendations.answered",
                     "recommendations",
                     applied.Id,
@@ -102,7 +102,7 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
             ],
             RecommendationSeen { IsPublic: true } =>
             [
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     "recommendations.seen",
                     "recommendations",
                     applied.Id,

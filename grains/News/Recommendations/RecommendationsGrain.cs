@@ -229,7 +229,7 @@ internal sealed class RecommendationsGrain(
 
         async Task<WriteAttempt<Versioned<ReportRecommendations>>> TryRecord()
         {
-            await Journal.WaitUntilSettled(cancellation);
+            await Journal.WaitForCommitsInFlight(cancellation);
             var (before, version) = Journal.LastCommit;
             var texts = textsOf(before);
             var erased = decide(before, texts).Events is [.., RecommendationsRedacted redacted] ? redacted.Hashes : [];
@@ -262,7 +262,7 @@ internal sealed class RecommendationsGrain(
             return report.Refusal;
         }
 
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         ImmutableArray<OrganisationId> services =
         [
             .. Committed.Items.Select(it => it.Service).OfType<OrganisationId>().Distinct(),

@@ -28,13 +28,13 @@ internal sealed record Recommendation(
 }
 
 /// <summary>What the decisions have to know about the report.</summary>
-/// <param name="Owner">The centre that owns it.</param>
+/// <param name="OwnerCentre">The centre that owns it.</param>
 /// <param name="IsMaterial">True if it is marked as material.</param>
 /// <param name="IsPublic">True if everybody may read it.</param>
 /// <param name="UnknownServices">The named services that are neither centres nor members.</param>
 /// <param name="ServicesWithoutStaff">The services where nobody can answer.</param>
 internal sealed record ReportFacts(
-    OrganisationId Owner,
+    OrganisationId OwnerCentre,
     UpdateState State,
     bool IsMaterial,
     bool IsPublic,
@@ -74,7 +74,9 @@ internal sealed record ReportRecommendations
         }
 
         var unchanged =
-            entries[^1].Step == step ? TextIfUnchanged(number, entries.Length - 1, entries[^1], text.Trim()) : null;
+            entries[^1].Step == step
+                ? StoredTextIfHashMatches(number, entries.Length - 1, entries[^1], text.Trim())
+                : null;
         return unchanged ?? TextToStore(number, entries.Length, text.Trim());
     }
 
@@ -105,7 +107,7 @@ internal sealed record ReportRecommendations
         [
             .. items.Select((it, i) => new ListedRecommendation(it.Number ?? ++last, it.Service, texts[i].Hash)),
         ];
-        if (!by.MayEditFor(report.Owner))
+        if (!by.MayEditFor(report.OwnerCentre))
         {
             return RecommendationRefusals.NotTheOwner;
         }
@@ -122,7 +124,7 @@ internal sealed record ReportRecommendations
         var isSame = listed.SequenceEqual(
             Items.Select(it => new ListedRecommendation(it.Number, it.Service, it.LastWrittenEntry.Hash ?? ""))
         );
-        RecommendationsChanged changed = new(report.Owner, listed, now, report.IsPublic);
+        RecommendationsChanged changed = new(report.OwnerCentre, listed, now, report.IsPublic);
         return AppendErasureEvent(
             isSame ? [] : [changed],
             isSame ? this : With(changed),
@@ -140,14 +142,14 @@ internal sealed record ReportRecommendations
             { IsEmpty: false } when !report.IsMaterial => RecommendationRefusals.NotAMaterial,
             { Length: > Most } => RecommendationRefusals.TooMany,
             _ when items.Any(it => string.IsNullOrWhiteSpace(it.Text)) => RecommendationRefusals.NoText,
-            _ when !items.All(HasServiceByIdOrByName) => RecommendationRefusals.NoService,
+            _ when !items.All(HasEitherServiceIdOrName) => RecommendationRefusals.NoService,
             _ when !report.UnknownServices.IsEmpty => RecommendationRefusals.NoSuchService(
                 string.Join(", ", report.UnknownServices)
             ),
             _ => null,
         };
 
-    private static bool HasServiceByIdOrByName(WrittenRecommendation item) =>
+    private static bool HasEitherServiceIdOrName(WrittenRecommendation item) =>
         (item.Service is not null) ^ OneLine.IsValid(item.Name ?? "");
 
     private Refusal? CheckRecommendationNumbers(
@@ -191,7 +193,7 @@ internal sealed record ReportRecommendations
         var answering =
             recommendation.Service is { } service && !report.ServicesWithoutStaff.Contains(service)
                 ? service
-                : report.Owner;
+                : report.OwnerCentre;
         if (!by.MayEditFor(answering))
         {
             return RecommendationRefusals.NotTheService;
@@ -243,7 +245,9 @@ internal sealed record ReportRecommendations
         }
 
         var observer =
-            by.MayEditFor(report.Owner) || recommendation.Service is not { } service ? report.Owner : service;
+            by.MayEditFor(report.OwnerCentre) || recommendation.Service is not { } service
+                ? report.OwnerCentre
+                : service;
         if (!by.MayEditFor(observer))
         {
             return RecommendationRefusals.NotTheService;
@@ -396,11 +400,16 @@ internal sealed record ReportRecommendations
         var text = $"{serviceName}\n{item.Text.Trim()}";
         var entries = Find(number)?.Entries ?? [];
         var (place, current) = entries.Index().LastOrDefault(it => it.Item.Step == RecommendationStep.Written);
-        var unchanged = current is null ? null : TextIfUnchanged(number, place, current, text);
+        var unchanged = current is null ? null : StoredTextIfHashMatches(number, place, current, text);
         return unchanged ?? TextToStore(number, entries.Length, text);
     }
 
-    private static StoredText? TextIfUnchanged(int number, int place, RecommendationHistoryEntry entry, string text)
+    private static StoredText? StoredTextIfHashMatches(
+        int number,
+        int place,
+        RecommendationHistoryEntry entry,
+        string text
+    )
     {
         var stored = TextToStore(number, place, text);
         return stored.Hash == entry.Hash ? stored : null;
@@ -408,5 +417,5 @@ internal sealed record ReportRecommendations
 
     /// <summary>The place makes the hash of each text its own, so that erasing one leaves the others.</summary>
     private static StoredText TextToStore(int number, int place, string text) =>
-        WrittenText.ToStored(string.Create(CultureInfo.InvariantCulture, $"{number}.{place}"), text);
+        StoredTextFactory.ToStored(string.Create(CultureInfo.InvariantCulture, $"{number}.{place}"), text);
 }

@@ -34,7 +34,7 @@ internal sealed record PollRecord
     public DateTimeOffset? Moved { get; init; }
 
     public string? Format { get; init; }
-    public FeedRhythm Rhythm { get; init; } = FeedRhythm.None;
+    public FeedPollingLimits Rhythm { get; init; } = FeedPollingLimits.None;
     public long ItemsSeen { get; init; }
     public int ItemsNew { get; init; }
 

@@ -9,7 +9,7 @@ internal sealed class SerialQueue
     /// <summary>The number of tasks that have not ended.</summary>
     public int Count { get; private set; }
 
-    public async Task<T> Enqueue<T>(Func<Task<T>> work)
+    public async Task<T> RunAfterEarlierWork<T>(Func<Task<T>> work)
     {
         var before = Completion;
         var done = new TaskCompletionSource();

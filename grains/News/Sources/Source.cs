@@ -30,9 +30,9 @@ internal sealed record Source
     /// <summary>
     /// A closed centre registers no source. The grain asks this first, so a repeated command is refused too.
     /// </summary>
-    public static Refusal? CheckCentreIsOpen(bool isClosed) => isClosed ? CentreRefusals.Closed : null;
+    public static Refusal? CheckCentreNotClosedDown(bool isClosed) => isClosed ? CentreRefusals.Closed : null;
 
-    /// <summary>Registers the source. <see cref="CheckCentreIsOpen"/> comes before these rules.</summary>
+    /// <summary>Registers the source. <see cref="CheckCentreNotClosedDown"/> comes before these rules.</summary>
     public Decision<SourceEvent> Register(Caller by, SourceDraft draft, bool isCentre, DateTimeOffset now)
     {
         if (Settings is not null)
@@ -108,7 +108,7 @@ internal sealed record Source
 
     /// <summary>Decides what follows from the result of a poll.</summary>
     /// <param name="attempt">The result.</param>
-    public Decision<SourceEvent> RecordPollResult(PollAttempt attempt)
+    public Decision<SourceEvent> RecordPollResult(PollOutcome attempt)
     {
         if (!IsPolled)
         {
@@ -117,14 +117,14 @@ internal sealed record Source
 
         ImmutableArray<SourceEvent> moved =
             attempt.MovedTo is { } address && address != Settings!.Address ? [new SourceMoved(address)] : [];
-        return HealthChangeAfter(attempt) is { } change ? moved.Add(change) : moved;
+        return HealthEventAfterPoll(attempt) is { } change ? moved.Add(change) : moved;
     }
 
-    private SourceEvent? HealthChangeAfter(PollAttempt attempt) =>
+    private SourceEvent? HealthEventAfterPoll(PollOutcome attempt) =>
         attempt switch
         {
             { IsGone: true } => new SourceStopped(SourceRefusals.GoneCode),
-            { FailureCode: not null, ConsecutiveFailures: < PollAttempt.FailuresThatCount } => null,
+            { FailureCode: not null, ConsecutiveFailures: < PollOutcome.FailuresThatCount } => null,
             { FailureCode: { } code } => State == SourceState.Failing && Reason == code
                 ? null
                 : new SourceFailing(code),
@@ -207,7 +207,7 @@ internal sealed record Source
 /// <param name="IsGone">True if the server says that it is permanently gone.</param>
 /// <param name="MovedTo">The new URL, if it has moved permanently.</param>
 /// <param name="SilentSince">When its newest item was published, if that is much longer ago than usual.</param>
-internal sealed record PollAttempt(
+internal sealed record PollOutcome(
     string? FailureCode,
     int ConsecutiveFailures,
     bool IsGone,

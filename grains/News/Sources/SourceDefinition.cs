@@ -15,7 +15,7 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
 
     public Source InitialState => Source.None;
 
-    public ImmutableArray<string> Tables { get; } = ["source_row", "source_address", SourceNotices.Table];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["source_row", "source_address", SourceNotices.Table];
 
     public int SnapshotFormatVersion => 2;
 

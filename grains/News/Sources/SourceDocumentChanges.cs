@@ -42,7 +42,7 @@ internal sealed record SourceDocumentChanges(
         for (var i = 0; i < items.Length; i++)
         {
             var names = StoredKeyPrefixes.ToStoredKeys(source, keys[i], pages[i]);
-            if (repetitions.IsRepeated(items[i], keys[i]) || !found.TryAdd(names[0], (items[i], names)))
+            if (repetitions.TrackAndDetectRepeat(items[i], keys[i]) || !found.TryAdd(names[0], (items[i], names)))
             {
                 repeated.Add(new DroppedFeedItem(items[i].Url, DropCodes.Repeated));
             }
@@ -50,11 +50,11 @@ internal sealed record SourceDocumentChanges(
 
         var last = before.Items ?? ImmutableDictionary<string, string>.Empty;
         var renamed = isWhole
-            ? PolledItemDigests.FindChangedKeys(last, found.ToDictionary(it => it.Key, it => it.Value.Item))
+            ? PolledItemDigests.OldKeysByNewKey(last, found.ToDictionary(it => it.Key, it => it.Value.Item))
             : ImmutableDictionary<string, string>.Empty;
         var known = found.ToImmutableDictionary(
             it => it.Key,
-            it => PolledItemDigests.Compute(it.Value.Item, settings.Language)
+            it => PolledItemDigests.CombinedDigestsOf(it.Value.Item, settings.Language)
         );
         var isFirst = before is { Items: null, Succeeded: not null };
         var changed = found
@@ -109,7 +109,7 @@ internal sealed record SourceDocumentChanges(
     {
         private readonly Dictionary<string, List<DateTimeOffset?>> _datesByText = new(StringComparer.Ordinal);
 
-        public bool IsRepeated(CleanItem item, ImmutableArray<ItemKey> keys)
+        public bool TrackAndDetectRepeat(CleanItem item, ImmutableArray<ItemKey> keys)
         {
             if (keys.Any(it => it.Kind is KeyKind.Post or KeyKind.Id or KeyKind.Address))
             {

@@ -42,14 +42,14 @@ internal sealed partial class SourceGrain(
     public async Task<Outcome<SourceView>> Register(Command command, SourceDraft draft, CancellationToken cancellation)
     {
         var isClosed = await GrainFactory.IsClosed(draft.Centre, cancellation);
-        if (Source.CheckCentreIsOpen(isClosed) is { } refusal)
+        if (Source.CheckCentreNotClosedDown(isClosed) is { } refusal)
         {
             return refusal;
         }
 
         var isCentre = (await GrainFactory.CentreQueries.Missing([draft.Centre], cancellation)).IsEmpty;
         var now = clock.Now();
-        return await Record(
+        return await RecordWithPollState(
             command,
             it => it.Register(command.By, draft, isCentre, now),
             PollRecords.SaveStatement(Id, new() { Next = PollSchedule.FirstPollTime(Id.Value, now) }),
@@ -69,11 +69,11 @@ internal sealed partial class SourceGrain(
     {
         var poll = await ResetPollingStatement(change, cancellation);
         var closed = await GrainFactory.ClosedAmong([Committed.Centre], command.By, cancellation);
-        return await Record(command, it => it.Change(command.By, change, closed), poll, cancellation);
+        return await RecordWithPollState(command, it => it.Change(command.By, change, closed), poll, cancellation);
     }
 
     public Task<Outcome<SourceView>> Remove(Command command, CancellationToken cancellation) =>
-        Record(command, it => it.Remove(command.By), PollRecords.DeleteStatement(Id), cancellation);
+        RecordWithPollState(command, it => it.Remove(command.By), PollRecords.DeleteStatement(Id), cancellation);
 
     public async Task<Outcome<SourceHealth>> Poll(Caller by, CancellationToken cancellation)
     {
@@ -105,7 +105,7 @@ internal sealed partial class SourceGrain(
     public async Task<bool> AnswerHub(HubQuestion question, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        return await _recording.Enqueue(async () =>
+        return await _recording.RunAfterEarlierWork(async () =>
         {
             // The source may be changed in the meantime; then this is tried again.
             for (var i = 0; i < MaxAttempts; i++)
@@ -113,7 +113,10 @@ internal sealed partial class SourceGrain(
                 await Journal.ReadNewEvents(cancellation);
                 var record = await records.Read(Id, cancellation);
                 var now = clock.Now();
-                if (!Committed.IsPolled || pushes.RecordAfterHubRequest(Id, record.Push, question, now) is not { } push)
+                if (
+                    !Committed.IsPolled
+                    || pushes.SubscriptionAfterHubCallback(Id, record.Push, question, now) is not { } push
+                )
                 {
                     return false;
                 }
@@ -190,7 +193,7 @@ internal sealed partial class SourceGrain(
     /// be imported.
     /// </summary>
     private Task<bool> SchedulePollSoon(CancellationToken cancellation) =>
-        _recording.Enqueue(async () =>
+        _recording.RunAfterEarlierWork(async () =>
         {
             var record = await records.Read(Id, cancellation);
             var soon = clock.Now() + pollDelayAfterDelivery;
@@ -215,7 +218,7 @@ internal sealed partial class SourceGrain(
     {
         try
         {
-            await _readings.Enqueue(() => ReadAndImport(Parse, isPushed: true));
+            await _readings.RunAfterEarlierWork(() => ReadAndImport(Parse, isPushed: true));
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
@@ -235,7 +238,7 @@ internal sealed partial class SourceGrain(
     {
         if (_polling.IsCompleted)
         {
-            _polling = _readings.Enqueue(() =>
+            _polling = _readings.RunAfterEarlierWork(() =>
                 ReadAndImport(
                     (before, centre, now) =>
                         reader.Poll(Id, Committed.Settings!, centre, before, now, CancellationToken.None),
@@ -296,9 +299,9 @@ internal sealed partial class SourceGrain(
         }
 
         FailurePoint.TriggerIfSelected("before-poll-recorded");
-        if (await Record(after, reading, isPushed, taken + revised, version))
+        if (await RecordWithPollState(after, reading, isPushed, taken + revised, version))
         {
-            await RecordPollResult(reading.Attempt);
+            await RecordHealthAndMoveEvents(reading.Attempt);
             Polled(Id, reading.Attempt.FailureCode ?? "ok", reading.NewOrChangedItems.Length, taken);
         }
 
@@ -309,14 +312,20 @@ internal sealed partial class SourceGrain(
     /// Writes the poll record, and subscribes at the hub if that is due. The record comes first, because the hub may
     /// respond immediately.
     /// </summary>
-    private async Task<bool> Record(PollRecord after, SourcePollResult reading, bool isPushed, int found, long version)
+    private async Task<bool> RecordWithPollState(
+        PollRecord after,
+        SourcePollResult reading,
+        bool isPushed,
+        int found,
+        long version
+    )
     {
-        var (push, asked, isWritten) = await _recording.Enqueue(async () =>
+        var (push, asked, isWritten) = await _recording.RunAfterEarlierWork(async () =>
         {
             var now = clock.Now();
             var known = (await records.Read(Id, CancellationToken.None)).Push;
             var next = reading.Attempt.FailureCode is null
-                ? pushes.RecordForNextRequest(known, reading.NamedHub, Id, now)
+                ? pushes.SubscriptionForNextRequest(known, reading.NamedHub, Id, now)
                 : known;
             next = next is null ? null : next with { IsProven = isPushed || (next.IsProven && found == 0) };
             var record = after with { Push = next, Next = PushPlan.NextPollTime(after.Next, next, now) };
@@ -339,7 +348,7 @@ internal sealed partial class SourceGrain(
     /// Records what follows from the poll. If another source of the centre already has the new URL, this one keeps its
     /// old one.
     /// </summary>
-    private async Task RecordPollResult(PollAttempt attempt)
+    private async Task RecordHealthAndMoveEvents(PollOutcome attempt)
     {
         Command command = new(Caller.System, $"source:{Id}:judged@{Journal.LastCommit.Version}", "");
         var outcome = await Record(
@@ -372,12 +381,12 @@ internal sealed partial class SourceGrain(
             ItemsSeen: record.ItemsSeen,
             ItemsNew: record.ItemsNew,
             LastItem: record.Times.IsEmpty ? null : record.Times[0],
-            UsualInterval: UsualInterval.MedianOf(record.Times),
+            UsualInterval: PublishingInterval.MedianIntervalBetween(record.Times),
             Flaws: record.Flaws,
             Dropped: record.Dropped
         );
 
-    private async Task<Outcome<SourceView>> Record(
+    private async Task<Outcome<SourceView>> RecordWithPollState(
         Command command,
         Func<Source, Decision<SourceEvent>> decide,
         Statement? poll,

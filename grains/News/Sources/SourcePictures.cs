@@ -79,7 +79,7 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
             var candidates = addresses.Select(it => new Uri(it)).Where(it => it.IsLoopback || !source.IsLoopback);
             foreach (var address in candidates.Take(MaxCandidates))
             {
-                if (await DownloadPictureFiles(address, deadline) is [.., { Width: >= MinWidth }] files)
+                if (await DownloadAndEncodePicture(address, deadline) is [.., { Width: >= MinWidth }] files)
                 {
                     Command command = new(Caller.System, $"source:picture:{id}", "");
                     var stored = await grains
@@ -97,7 +97,7 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
         return null;
     }
 
-    private async Task<ImmutableArray<PictureFile>> DownloadPictureFiles(Uri address, CancellationToken deadline)
+    private async Task<ImmutableArray<PictureFile>> DownloadAndEncodePicture(Uri address, CancellationToken deadline)
     {
         const string Accept = "image/jpeg, image/png, image/webp, image/gif";
         var fetched = await fetcher.Fetch(

@@ -36,7 +36,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         CancellationToken cancellation
     )
     {
-        var known = DropStaleValidators(settings, before);
+        var known = DropValidatorsIfUrlChanged(settings, before);
         var result = await fetcher.Fetch(
             new FetchRequest(new Uri(settings.Address), known.ETag, known.LastModified, Accept),
             cancellation
@@ -53,7 +53,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         return result switch
         {
             FetchResult.Content content => ParseContent(id, settings, centre, known, content, now),
-            FetchResult.NotModified unchanged => SuccessfulReading(
+            FetchResult.NotModified unchanged => SuccessfulPollResult(
                 id,
                 known with
                 {
@@ -70,7 +70,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
                 NamedHub = known.Push?.Offer,
             },
             FetchResult.Gone => new(
-                new PollAttempt(SourceRefusals.GoneCode, 0, IsGone: true, MovedTo: null, SilentSince: null),
+                new PollOutcome(SourceRefusals.GoneCode, 0, IsGone: true, MovedTo: null, SilentSince: null),
                 before with
                 {
                     Attempted = now,
@@ -80,7 +80,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
                 },
                 []
             ),
-            FetchResult.Failed failed => FailedReading(
+            FetchResult.Failed failed => FailedPollResult(
                 id,
                 known,
                 failed.Failure.Code,
@@ -93,7 +93,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     }
 
     /// <summary>The last result without its validators, if they belong to another URL.</summary>
-    private static PollRecord DropStaleValidators(SourceSettings settings, PollRecord before) =>
+    private static PollRecord DropValidatorsIfUrlChanged(SourceSettings settings, PollRecord before) =>
         before.Address == settings.Address ? before : before with { ETag = null, LastModified = null, Digest = null };
 
     /// <summary>
@@ -109,7 +109,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         DateTimeOffset now
     )
     {
-        var known = DropStaleValidators(settings, before);
+        var known = DropValidatorsIfUrlChanged(settings, before);
         FetchResult.Content content = new(
             body,
             contentType,
@@ -157,7 +157,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         };
         if (digest == before.Digest)
         {
-            return SuccessfulReading(id, after, content, now, []) with { NamedHub = offer ?? before.Push?.Offer };
+            return SuccessfulPollResult(id, after, content, now, []) with { NamedHub = offer ?? before.Push?.Offer };
         }
 
         var document = FeedReader.Read(content.Body, content.ContentType, content.FinalAddress, now, settings.Language);
@@ -167,7 +167,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
                 it.Code is FlawCodes.IsAPage or FlawCodes.NotAFeed or FlawCodes.Empty
             ) ?? new(FlawCodes.NotAFeed, "The document is not a feed.", 1);
             var feeds = string.Join(", ", document.DiscoveredFeeds.Select(it => it.Address));
-            return FailedReading(
+            return FailedPollResult(
                 id,
                 before,
                 flaw.Code,
@@ -180,23 +180,25 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         var clean = FeedCleaner.Clean(document, centre, settings.Language);
         var items = SourceDocumentChanges.Compare(id, settings, clean.Items, before, isWhole, now);
         var flaws = document.Flaws.Select(it => new SourceFlaw(it.Code, it.Detail));
-        if (clean.HasSharedDates)
+        if (clean.AreAllItemDatesEqual)
         {
             const string Detail = "Several items have one date, which is when a program wrote them; they have none.";
             flaws = flaws.Append(new(FlawCodes.DateShared, Detail));
         }
 
-        var dropped = clean.DroppedItems.Concat(items.RepeatedItems).Select(it => new DroppedItem(it.Link, it.Code));
+        var dropped = clean
+            .DroppedItems.Concat(items.RepeatedItems)
+            .Select(it => new DroppedItem(it.Link, it.DropCode));
         var record = after with
         {
             Format = FormatAndVersionOf(document),
-            Rhythm = document.PollingRhythm,
+            Rhythm = document.PollingLimits,
             Flaws = [.. flaws.Take(MostListed)],
             Dropped = [.. dropped.Take(MostListed)],
             Items = items.DigestsByKey,
         };
         var dates = clean.Items.Select(it => it.Published).OfType<DateTimeOffset>();
-        return SuccessfulReading(id, record, content, now, [.. dates]) with
+        return SuccessfulPollResult(id, record, content, now, [.. dates]) with
         {
             NamedHub = FindAdvertisedHub(content, document),
             NewOrChangedItems = items.NewOrChangedItems,
@@ -213,7 +215,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         return hub is not null && self is not null ? new(hub, self) : null;
     }
 
-    private static SourcePollResult SuccessfulReading(
+    private static SourcePollResult SuccessfulPollResult(
         SourceId id,
         PollRecord after,
         FetchResult result,
@@ -222,7 +224,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     )
     {
         var times = after.Times.Concat(dated).Distinct().OrderDescending().Take(TimesKept).ToImmutableArray();
-        var usual = UsualInterval.MedianOf(times);
+        var usual = PublishingInterval.MedianIntervalBetween(times);
         var record = after with
         {
             Times = times,
@@ -232,17 +234,17 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             ),
         };
         var silentSince =
-            times.Length > 0 && UsualInterval.IsUnusuallySilent(times[0], usual, now)
+            times.Length > 0 && PublishingInterval.IsUnusuallySilent(times[0], usual, now)
                 ? times[0]
                 : (DateTimeOffset?)null;
         return new(
-            new PollAttempt(FailureCode: null, 0, IsGone: false, result.MovedTo?.AbsoluteUri, silentSince),
+            new PollOutcome(FailureCode: null, 0, IsGone: false, result.MovedTo?.AbsoluteUri, silentSince),
             record,
             []
         );
     }
 
-    private static SourcePollResult FailedReading(
+    private static SourcePollResult FailedPollResult(
         SourceId id,
         PollRecord before,
         string code,
@@ -253,7 +255,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     {
         var failures = before.Failures + 1;
         return new(
-            new PollAttempt(code, failures, IsGone: false, MovedTo: null, SilentSince: null),
+            new PollOutcome(code, failures, IsGone: false, MovedTo: null, SilentSince: null),
             before with
             {
                 Attempted = now,
@@ -284,7 +286,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
 /// <param name="NextPollRecord">The record for the next poll.</param>
 /// <param name="NewOrChangedItems">New and changed items, oldest first.</param>
 internal sealed record SourcePollResult(
-    PollAttempt Attempt,
+    PollOutcome Attempt,
     PollRecord NextPollRecord,
     ImmutableArray<IncomingItem> NewOrChangedItems
 )

@@ -18,9 +18,9 @@ internal sealed class SourceRemovals : IRemovals<Source, SourceEvent>
             .. change.Events.OfType<SourceRemoved>().Select(_ => new Removal(Removed)),
         ];
 
-    public Decision<SourceEvent> RepeatRemoval(Source state, Removal removal, RemovalContext context)
+    public Decision<SourceEvent> DecideRepeatedRemoval(Source state, Removal removal, RemovalContext context)
     {
-        Decision<SourceEvent> decision = removal.Kind switch
+        Decision<SourceEvent> decision = removal.ActionCode switch
         {
             Stopped when state.IsPolled => new SourceStopped(Code: null),
             Removed when state.State != SourceState.Unknown => new SourceRemoved(),

@@ -16,7 +16,7 @@ internal sealed class ActiveUpdates : ISingleton
     /// Notes that an activation is used, and deactivates the one that was unused for longest if there are too many.
     /// </summary>
     /// <param name="activation">The same node each time; its value deactivates it.</param>
-    public void MarkUsed(LinkedListNode<Action> activation)
+    public void MarkUsedAndEvictOldest(LinkedListNode<Action> activation)
     {
         Action? deactivate = null;
         lock (_gate)
@@ -52,7 +52,7 @@ internal sealed class ActiveUpdate(ActiveUpdates all, IGrainContext context) : I
         )
     );
 
-    public void MarkUsed() => all.MarkUsed(_node);
+    public void MarkUsedAndEvictOldest() => all.MarkUsedAndEvictOldest(_node);
 
     public void Dispose() => all.Remove(_node);
 }

@@ -13,7 +13,7 @@ internal sealed class AnnouncementDecision(
 )
 {
     /// <summary>The reason, in case the announcement is withdrawn.</summary>
-    private readonly StoredText _reason = WrittenText.FromBody(wanted.Reason ?? "Nettverket har tatt ut saken.");
+    private readonly StoredText _reason = StoredTextFactory.FromBody(wanted.Reason ?? "Nettverket har tatt ut saken.");
 
     public ImmutableArray<UpdateEvent> Decide(Update update)
     {
@@ -169,11 +169,11 @@ internal sealed class AnnouncementDecision(
     {
         var title = string.Concat(wanted.Text.Title.Select(it => char.IsControl(it) ? ' ' : it));
         var body = wanted.Text.Body;
-        while (update.IsRedacted(WrittenText.Hash(title, body)))
+        while (update.IsRedacted(StoredTextFactory.Hash(title, body)))
         {
             body += "\n";
         }
 
-        return WrittenText.ToSearchable(title, body);
+        return StoredTextFactory.ToSearchable(title, body);
     }
 }

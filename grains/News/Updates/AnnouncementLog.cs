@@ -13,27 +13,28 @@ internal sealed class AnnouncementLog(IReadModel readModel) : ISingleton
         new(Caller.System, $"{source}{Marker}@{occasion}", Fingerprint: "");
 
     /// <summary>The id of the source that gave a command; null for other commands.</summary>
-    public static string? SourceIdOf(string? command) => command?.Split(Marker) is [var source, _] ? source : null;
+    public static string? AnnouncedItemIdOf(string? command) =>
+        command?.Split(Marker) is [var source, _] ? source : null;
 
     public async Task<bool> IsWithdrawnByStaff(UpdateId update, CancellationToken cancellation) =>
         (await ReadEvents(update, cancellation)).Any(it => it is { Type: "update.withdrawn", CommandSourceId: null });
 
-    public async Task<HashSet<long>> VersionsBySource(UpdateId update, CancellationToken cancellation) =>
+    public async Task<HashSet<long>> VersionsWrittenByAnnouncedItem(UpdateId update, CancellationToken cancellation) =>
         [
             .. (await ReadEvents(update, cancellation))
                 .Where(it => it.CommandSourceId is not null)
                 .Select(it => it.Version),
         ];
 
-    private static string? SourceIdOf(IRow row) =>
-        row.TextOrNull("organisation") is null ? SourceIdOf(row.TextOrNull("command")) : null;
+    private static string? AnnouncedItemIdOf(IRow row) =>
+        row.TextOrNull("organisation") is null ? AnnouncedItemIdOf(row.TextOrNull("command")) : null;
 
     private Task<ImmutableArray<LoggedEvent>> ReadEvents(UpdateId update, CancellationToken cancellation)
     {
         var stream = $"update/u:{update}";
         return readModel.Query(
             $"SELECT version, type, organisation, command FROM journal WHERE stream = {stream} ORDER BY version",
-            row => new LoggedEvent(row.Long("version"), row.Text("type"), SourceIdOf(row)),
+            row => new LoggedEvent(row.Long("version"), row.Text("type"), AnnouncedItemIdOf(row)),
             cancellation
         );
     }

@@ -7,7 +7,9 @@ namespace NetworkBackend.Updates;
 /// <summary>Stores and reads which activity or joint text an update announces.</summary>
 internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingleton
 {
-    /// <summary>What anybody may know about the source of the update <c>u</c>, for <see cref="ReadSource"/>.</summary>
+    /// <summary>
+    /// What anybody may know about the source of the update <c>u</c>, for <see cref="ReadAnnouncedItem"/>.
+    /// </summary>
     public const string PublicColumns = $"{ListedActivity} AS announced_activity, {JointText}";
 
     /// <summary>
@@ -27,9 +29,9 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
         """;
 
     /// <summary>The source whose command caused an event; null for any other event.</summary>
-    public static Announced? SourceOfEvent(AppliedEvent<Update, UpdateEvent> applied)
+    public static Announced? AnnouncedItemCausingEvent(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var source = AnnouncementLog.SourceIdOf(applied.ServerCommandId);
+        var source = AnnouncementLog.AnnouncedItemIdOf(applied.ServerCommandId);
         if (ActivityId.TryFrom(source, out var activity))
         {
             return new(activity, Consultation: null);
@@ -38,7 +40,7 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
         return ConsultationId.TryFrom(source, out var text) ? new(Activity: null, text) : null;
     }
 
-    public static Announced? ReadSource(IRow row)
+    public static Announced? ReadAnnouncedItem(IRow row)
     {
         if (row.IdOrNull<ConsultationId>("announced_text") is { } text)
         {
@@ -50,12 +52,12 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
     }
 
     /// <summary>Those of the updates whose source anybody may know.</summary>
-    public async Task<Dictionary<UpdateId, Announced>> PublicSourcesOf(
+    public async Task<Dictionary<UpdateId, Announced>> PublicAnnouncedItemsByUpdate(
         IEnumerable<UpdateId> updates,
         CancellationToken cancellation
     )
     {
-        string[] ids = [.. updates.Select(it => it.Value).Where(it => DigestIdPattern().IsMatch(it))];
+        string[] ids = [.. updates.Select(it => it.Value).Where(it => AnnouncementIdPattern().IsMatch(it))];
         if (ids.Length == 0)
         {
             return [];
@@ -63,7 +65,7 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
 
         var rows = await readModel.Query(
             Statements.WithInList($"SELECT u.id AS id, {PublicColumns} FROM update_row u WHERE u.id IN", ids),
-            row => (Id: new UpdateId(row.Text("id")), Source: ReadSource(row)),
+            row => (Id: new UpdateId(row.Text("id")), Source: ReadAnnouncedItem(row)),
             cancellation
         );
         return rows.Where(it => it.Source is not null).ToDictionary(it => it.Id, it => it.Source!);
@@ -72,7 +74,7 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
     /// <summary>
     /// Adds what the update announces. Only its owner learns that it quotes the minutes of an unlisted activity.
     /// </summary>
-    public async Task<UpdateView> AddSourceToView(UpdateView view, Caller by, CancellationToken cancellation)
+    public async Task<UpdateView> AddAnnouncedItemToView(UpdateView view, Caller by, CancellationToken cancellation)
     {
         var isOwner = view.Full && by.MayReadFor(view.Owner);
         if (!isOwner && view.Source is { } quoted && !await IsActivityListed(quoted.Activity, cancellation))
@@ -80,7 +82,7 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
             view = view with { Source = null };
         }
 
-        var sources = await PublicSourcesOf([view.Id], cancellation);
+        var sources = await PublicAnnouncedItemsByUpdate([view.Id], cancellation);
         return view with { Announces = sources.GetValueOrDefault(view.Id) };
     }
 
@@ -95,7 +97,7 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
     }
 
     /// <summary>The source, which is an unlisted activity only for those who organise it or are asked to.</summary>
-    public Task<Announced?> FindSourceKnownTo(
+    public Task<Announced?> FindAnnouncedItemVisibleTo(
         OrganisationId organisation,
         UpdateId update,
         CancellationToken cancellation
@@ -108,20 +110,20 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
               THEN u.announced_activity ELSE {ListedActivity} END AS announced_activity
             FROM update_row u WHERE u.id = @p0
             """;
-        return QuerySource(new Statement(Sql, [update.Value, organisation.Value]), cancellation);
+        return QueryAnnouncedItem(new Statement(Sql, [update.Value, organisation.Value]), cancellation);
     }
 
     /// <summary>The source, also if it is unlisted.</summary>
-    public Task<Announced?> FindSourceIncludingUnlisted(UpdateId update, CancellationToken cancellation)
+    public Task<Announced?> FindAnnouncedItemIncludingUnlisted(UpdateId update, CancellationToken cancellation)
     {
         const string Sql = $"SELECT announced_activity, {JointText} FROM update_row u WHERE u.id = @p0";
-        return QuerySource(new Statement(Sql, [update.Value]), cancellation);
+        return QueryAnnouncedItem(new Statement(Sql, [update.Value]), cancellation);
     }
 
-    private async Task<Announced?> QuerySource(Statement query, CancellationToken cancellation) =>
-        (await readModel.Query(query, ReadSource, cancellation)).SingleOrDefault();
+    private async Task<Announced?> QueryAnnouncedItem(Statement query, CancellationToken cancellation) =>
+        (await readModel.Query(query, ReadAnnouncedItem, cancellation)).SingleOrDefault();
 
     /// <summary>Every announcement has such an id. Reading or writing other news is spared a query.</summary>
     [GeneratedRegex("^upd-[0-9a-f]+$")]
-    private static partial Regex DigestIdPattern();
+    private static partial Regex AnnouncementIdPattern();
 }

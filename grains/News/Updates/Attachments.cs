@@ -36,7 +36,7 @@ internal sealed record Attachments(ImmutableArray<AttachedFile> Files, Immutable
             OriginalUrl = content.OriginalUrl,
             Byline = content.Byline,
         };
-        return WrittenText.ToSalted(JournalJson.Write(attachments)) with
+        return StoredTextFactory.ToSalted(JournalJson.Write(attachments)) with
         {
             SearchIndexTerms = CaptionTerms.Of(attachments),
         };

@@ -8,13 +8,14 @@ namespace NetworkBackend.Updates;
 /// </summary>
 internal static class CaptionTerms
 {
-    public static string Of(UpdatePicture picture) => SearchTerms.Of("", $"{picture.Caption}\n{picture.Credit}");
+    public static string Of(UpdatePicture picture) =>
+        SearchTerms.TermsOfTitleAndText("", $"{picture.Caption}\n{picture.Credit}");
 
     public static string Of(Attachments attachments) =>
-        attachments.Byline is { } byline ? SearchTerms.Of("", byline) : "";
+        attachments.Byline is { } byline ? SearchTerms.TermsOfTitleAndText("", byline) : "";
 
     /// <summary>Those of a stored text; null if it is of another kind.</summary>
-    public static string? OfStoredText(string body)
+    public static string? FromStoredCaptionOrByline(string body)
     {
         if (Matches(GalleryTexts.Pattern))
         {

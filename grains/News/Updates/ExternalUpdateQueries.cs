@@ -8,7 +8,7 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
 {
     public const string Table = "external_update";
 
-    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Update, UpdateEvent> applied)
+    public static IEnumerable<Statement> ExternalUpdateRowStatements(AppliedEvent<Update, UpdateEvent> applied)
     {
         var after = applied.After;
         var isChanged =

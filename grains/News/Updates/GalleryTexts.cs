@@ -45,7 +45,7 @@ internal static class GalleryTexts
             if (hash is null && picture is not { Caption: null, Credit: null })
             {
                 texts.Add(
-                    WrittenText.ToSalted(JournalJson.Write(picture)) with
+                    StoredTextFactory.ToSalted(JournalJson.Write(picture)) with
                     {
                         SearchIndexTerms = CaptionTerms.Of(picture),
                     }

@@ -47,11 +47,11 @@ internal sealed class MergedContent
     public ImmutableArray<StoredText> TextsToStore { get; }
 
     /// <summary>The hashes after the change. Fields that it omits keep what others have written meanwhile.</summary>
-    public ContentHashes ApplyTo(ContentHashes current) =>
+    public ContentHashes ApplyChangeToHashes(ContentHashes current) =>
         UpdateTexts.ApplyChange(current, Change, _newAttachments, _newPictures);
 
     /// <summary>True if applying it would undo a concurrent change, so that it must be merged again.</summary>
-    public bool ConflictsWith(ContentHashes current)
+    public bool WouldUndoConcurrentChange(ContentHashes current)
     {
         var bothChangeAttachments = _newAttachments is not null && current.Attached != _basedOn.Attached;
         var bothChangePictures = _newPictures is not null && !current.Pictures().SequenceEqual(_basedOn.Pictures());

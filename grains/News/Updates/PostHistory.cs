@@ -12,7 +12,7 @@ internal enum PostWriter
 }
 
 /// <summary>A label, file or picture of an update.</summary>
-internal readonly record struct PostPart(string Kind, string Value)
+internal readonly record struct PostLabelOrAttachment(string Kind, string Value)
 {
     public const string Topic = "topic";
     public const string Tag = "tag";
@@ -20,13 +20,13 @@ internal readonly record struct PostPart(string Kind, string Value)
     public const string File = "file";
     public const string Picture = "picture";
 
-    public static HashSet<PostPart> AllOf(ContentHashes contentHashes) =>
+    public static HashSet<PostLabelOrAttachment> AllOf(ContentHashes contentHashes) =>
         [
-            .. contentHashes.Topics.Select(it => new PostPart(Topic, it)),
-            .. contentHashes.Tags.Select(it => new PostPart(Tag, it)),
-            .. contentHashes.Networks.Select(it => new PostPart(Network, it.Value)),
-            .. contentHashes.AllFiles.Select(it => new PostPart(File, it.Value)),
-            .. contentHashes.PictureIds().Select(it => new PostPart(Picture, it.Value)),
+            .. contentHashes.Topics.Select(it => new PostLabelOrAttachment(Topic, it)),
+            .. contentHashes.Tags.Select(it => new PostLabelOrAttachment(Tag, it)),
+            .. contentHashes.Networks.Select(it => new PostLabelOrAttachment(Network, it.Value)),
+            .. contentHashes.AllFiles.Select(it => new PostLabelOrAttachment(File, it.Value)),
+            .. contentHashes.PictureIds().Select(it => new PostLabelOrAttachment(Picture, it.Value)),
         ];
 }
 
@@ -42,7 +42,7 @@ internal sealed record PostHistory
     public Update Update { get; private init; } = Update.None;
 
     /// <summary>Who writes the text. It is <see cref="PostWriter.Staff"/> only if they created the update.</summary>
-    public PostWriter Writer { get; private init; }
+    public PostWriter TextWrittenBy { get; private init; }
 
     /// <summary>True if staff wrote it, or changed more than its labels.</summary>
     public bool IsEditedByStaff { get; private init; }
@@ -54,18 +54,18 @@ internal sealed record PostHistory
     public bool IsDeletedAtSource { get; private init; }
 
     /// <summary>Who last added each part.</summary>
-    public ImmutableDictionary<PostPart, PostWriter> WriterByPart { get; private init; } = [];
+    public ImmutableDictionary<PostLabelOrAttachment, PostWriter> WriterByPart { get; private init; } = [];
 
-    public ImmutableHashSet<PostPart> RemovedByStaff { get; private init; } = [];
+    public ImmutableHashSet<PostLabelOrAttachment> RemovedByStaff { get; private init; } = [];
 
     /// <summary>All pictures that a WordPress import has ever added.</summary>
     public ImmutableHashSet<PictureId> PicturesFromExports { get; private init; } = [];
 
     /// <inheritdoc cref="WriterChanged.MediaHashes"/>
-    public ImmutableArray<string> InheritedMedia { get; private init; } = [];
+    public ImmutableArray<string> InheritedMediaLinkHashes { get; private init; } = [];
 
     /// <summary>The derived ids of all external ids that it was given after its creation.</summary>
-    public ImmutableHashSet<UpdateId> AliasUpdateIds { get; private init; } = [];
+    public ImmutableHashSet<UpdateId> LaterExternalIdAliases { get; private init; } = [];
 
     /// <summary>True if it has been published, or is scheduled.</summary>
     public bool IsPublishedOrScheduled => Update.Published is not null || Update.PublishAt is not null;
@@ -76,14 +76,14 @@ internal sealed record PostHistory
     public bool CanBeOverwrittenByExport =>
         IsDraftInvitingOrPublished && !IsEditedByStaff && !HasErasures && Update.External is not { IsTakenOver: true };
 
-    /// <summary>Once a mirror writes the text, <see cref="Update.IgnoresPost"/> alone decides.</summary>
+    /// <summary>Once a mirror writes the text, <see cref="Update.ShouldIgnoreMirroredPost"/> alone decides.</summary>
     public bool CanBeOverwrittenByMirror =>
-        Writer == PostWriter.Mirror
+        TextWrittenBy == PostWriter.Mirror
         || ((IsDraftInvitingOrPublished || IsDeletedAtSource) && !IsEditedByStaff && !HasErasures);
 
     /// <summary>A mirror may leave all publishing to staff, and its corrections must still arrive.</summary>
     public bool AcceptsChangesFromDraftPost =>
-        !IsPublishedOrScheduled || (IsDraftInvitingOrPublished && Writer == PostWriter.Mirror);
+        !IsPublishedOrScheduled || (IsDraftInvitingOrPublished && TextWrittenBy == PostWriter.Mirror);
 
     /// <param name="events">All events of an update, oldest first, with the ids of their commands.</param>
     public static PostHistory FromEvents(IReadOnlyList<(string Command, UpdateEvent Change)> events)
@@ -97,7 +97,7 @@ internal sealed record PostHistory
                 _ when command.StartsWith(ExportCommands, StringComparison.Ordinal) => PostWriter.Export,
                 UpdateDrafted { Imported: not null } => PostWriter.Source,
                 UpdateDrafted when isCreatedByMirror => PostWriter.Mirror,
-                UpdateEdited { AtSource: true } or UpdateRevised { AtSource: true } => history.Writer,
+                UpdateEdited { AtSource: true } or UpdateRevised { AtSource: true } => history.TextWrittenBy,
                 _ => PostWriter.Staff,
             };
             history = history.With(change, writer) with { Update = history.Update.With(change) };
@@ -122,25 +122,31 @@ internal sealed record PostHistory
         var addedBy = WriterByPart;
         if (Update.Hashes.Picture is { } lead)
         {
-            addedBy = addedBy.SetItem(new PostPart(PostPart.Picture, lead.Value), change.Writer);
+            addedBy = addedBy.SetItem(
+                new PostLabelOrAttachment(PostLabelOrAttachment.Picture, lead.Value),
+                change.Writer
+            );
         }
 
         return this with
         {
-            Writer = change.Writer,
+            TextWrittenBy = change.Writer,
             WriterByPart = addedBy,
-            InheritedMedia = change.MediaHashes,
+            InheritedMediaLinkHashes = change.MediaHashes,
         };
     }
 
     private PostHistory With(UpdateEvent change, PostWriter by) =>
         change switch
         {
-            UpdateDrafted drafted => WithWrittenContent(drafted.Said, by) with { Writer = by },
+            UpdateDrafted drafted => WithWrittenContent(drafted.Said, by) with { TextWrittenBy = by },
             UpdateEdited edited => WithWrittenContent(edited.Said, by),
             UpdateRevised revised => WithWrittenContent(revised.Said, by),
             WriterChanged changed => With(changed),
-            ExternalIdAssigned { Alias: { } alias } => this with { AliasUpdateIds = AliasUpdateIds.Add(alias) },
+            ExternalIdAssigned { Alias: { } alias } => this with
+            {
+                LaterExternalIdAliases = LaterExternalIdAliases.Add(alias),
+            },
             UpdateWithdrawn withdrawn => this with { IsDeletedAtSource = withdrawn.AtSource is true },
             UpdateReinstated => this with { IsDeletedAtSource = false },
             _ => this,
@@ -148,8 +154,8 @@ internal sealed record PostHistory
 
     private PostHistory WithWrittenContent(ContentHashes contentHashes, PostWriter by)
     {
-        var before = PostPart.AllOf(Update.Hashes);
-        var after = PostPart.AllOf(contentHashes);
+        var before = PostLabelOrAttachment.AllOf(Update.Hashes);
+        var after = PostLabelOrAttachment.AllOf(contentHashes);
         var added = after.Except(before).Select(it => KeyValuePair.Create(it, by));
         var written = this with { WriterByPart = WriterByPart.SetItems(added) };
         return by switch

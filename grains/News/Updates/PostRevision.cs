@@ -14,7 +14,7 @@ internal sealed class PostRevision
         _by = by;
         _stored = stored;
         History = history;
-        if (by > history.Writer)
+        if (by > history.TextWrittenBy)
         {
             WriterTakeoverEvent = new(by, [.. stored.Media.Select(HashOf)]);
             History = history.With(WriterTakeoverEvent);
@@ -27,17 +27,17 @@ internal sealed class PostRevision
     /// <summary>Null unless the writer outranks the one that has written the text so far.</summary>
     public WriterChanged? WriterTakeoverEvent { get; }
 
-    private bool WritesText => _by == History.Writer;
+    private bool IsCurrentTextWriter => _by == History.TextWrittenBy;
 
     /// <summary>Adds to a change what others gave the update, and leaves out the labels that staff removed.</summary>
-    public UpdateChange MergeWithOthersParts(UpdateChange sent) =>
+    public UpdateChange MergeWithOtherWritersParts(UpdateChange sent) =>
         sent with
         {
-            Texts = WritesText ? sent.Texts : null,
-            Then = WritesText ? sent.Then : null,
-            Topics = MergeLabels(PostPart.Topic, sent.Topics, _stored.Topics),
-            Tags = MergeLabels(PostPart.Tag, sent.Tags, _stored.Tags, UpdateContentLimits.TagsItems),
-            Networks = MergeLabels(PostPart.Network, sent.Networks, _stored.Networks),
+            Texts = IsCurrentTextWriter ? sent.Texts : null,
+            Then = IsCurrentTextWriter ? sent.Then : null,
+            Topics = MergeLabels(PostLabelOrAttachment.Topic, sent.Topics, _stored.Topics),
+            Tags = MergeLabels(PostLabelOrAttachment.Tag, sent.Tags, _stored.Tags, UpdateContentLimits.TagsItems),
+            Networks = MergeLabels(PostLabelOrAttachment.Network, sent.Networks, _stored.Networks),
             Files = MergeFiles(sent.Files ?? []),
             Pictures = MergePictures(sent.Pictures ?? []),
             Media = sent.Media is { } media ? MergeMedia(media) : null,
@@ -46,7 +46,7 @@ internal sealed class PostRevision
     private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
 
     private bool IsAddedByOthers(string kind, string value) =>
-        History.WriterByPart.GetValueOrDefault(new PostPart(kind, value)) != _by;
+        History.WriterByPart.GetValueOrDefault(new PostLabelOrAttachment(kind, value)) != _by;
 
     private ImmutableArray<T>? MergeLabels<T>(
         string kind,
@@ -61,7 +61,7 @@ internal sealed class PostRevision
         }
 
         var kept = stored.Where(it => IsAddedByOthers(kind, $"{it}")).ToList();
-        var wanted = sent.Value.Where(it => !History.RemovedByStaff.Contains(new PostPart(kind, $"{it}")));
+        var wanted = sent.Value.Where(it => !History.RemovedByStaff.Contains(new PostLabelOrAttachment(kind, $"{it}")));
         ImmutableArray<T> labels = [.. kept.Union(wanted).Take(most)];
 
         // Two writers would otherwise take turns at sorting them.
@@ -78,13 +78,13 @@ internal sealed class PostRevision
             return [.. stored.Union(sent)];
         }
 
-        return [.. sent.Union(stored.Where(it => IsAddedByOthers(PostPart.File, it.Value)))];
+        return [.. sent.Union(stored.Where(it => IsAddedByOthers(PostLabelOrAttachment.File, it.Value)))];
     }
 
     private ImmutableArray<UpdatePicture> MergePictures(ImmutableArray<UpdatePicture> sent)
     {
-        var kept = _stored.Pictures.Where(it => IsAddedByOthers(PostPart.Picture, it.Id.Value));
-        if (!WritesText)
+        var kept = _stored.Pictures.Where(it => IsAddedByOthers(PostLabelOrAttachment.Picture, it.Id.Value));
+        if (!IsCurrentTextWriter)
         {
             return [.. kept.UnionBy(sent, it => it.Id).Take(UpdatePicture.Most)];
         }
@@ -95,7 +95,7 @@ internal sealed class PostRevision
 
     private ImmutableArray<MediaLink> MergeMedia(ImmutableArray<MediaLink> sent)
     {
-        var kept = _stored.Media.Where(it => History.InheritedMedia.Contains(HashOf(it)));
+        var kept = _stored.Media.Where(it => History.InheritedMediaLinkHashes.Contains(HashOf(it)));
         var further = kept.ExceptBy(sent.Select(it => it.Url), it => it.Url);
         return [.. sent, .. further.Take(MediaLink.Most - sent.Length)];
     }

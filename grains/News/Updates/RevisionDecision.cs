@@ -6,13 +6,13 @@ namespace NetworkBackend.Updates;
 /// <summary>
 /// Decides on a change of an update, together with the invitations and the publication that it asks for. Pure.
 /// </summary>
-/// <param name="Before">The state that the change was prepared from.</param>
+/// <param name="UpdateWhenPrepared">The state that the change was prepared from.</param>
 /// <param name="Content">The change, merged into that state's content.</param>
 /// <param name="Context">Facts from other grains.</param>
-internal sealed record RevisionDecision(Update Before, MergedContent Content, UpdateContext Context)
+internal sealed record RevisionDecision(Update UpdateWhenPrepared, MergedContent Content, UpdateContext Context)
 {
     /// <summary>Null unless the change comes from a mirror or an import.</summary>
-    public PostRevision? PostChange { get; init; }
+    public PostRevision? MirrorOrImportRevision { get; init; }
 
     /// <summary>The files to erase; null to keep earlier ones.</summary>
     public ReplacedFiles? FilesToErase { get; init; }
@@ -22,26 +22,26 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
     /// </summary>
     public Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer, DateTimeOffset now)
     {
-        if (PostChange is null)
+        if (MirrorOrImportRevision is null)
         {
             return Revise(update, viewer, now);
         }
 
         // The change was worked out from the earlier state, and staff may have taken the update over since.
-        if (PostChange.History.IsOutdatedBy(update) || update.Writings != Before.Writings)
+        if (MirrorOrImportRevision.History.IsOutdatedBy(update) || update.Writings != UpdateWhenPrepared.Writings)
         {
             return UpdateRefusals.WrittenMeanwhile;
         }
 
         return update
-            .ReviseFromPost(viewer, PostChange.WriterTakeoverEvent, it => Revise(it, viewer, now), now)
+            .ReviseFromPost(viewer, MirrorOrImportRevision.WriterTakeoverEvent, it => Revise(it, viewer, now), now)
             .RefuseIfCentreClosed(Context.ClosedCentres, update.CentresJoiningWith);
     }
 
     private Decision<UpdateEvent> Revise(Update update, UpdateViewer viewer, DateTimeOffset now)
     {
         var mayMissFiles = FilesToErase is not null && update.Writings != FilesToErase.SearchedWritingCount;
-        if (mayMissFiles || Content.ConflictsWith(update.Hashes))
+        if (mayMissFiles || Content.WouldUndoConcurrentChange(update.Hashes))
         {
             return UpdateRefusals.WrittenMeanwhile;
         }
@@ -53,18 +53,18 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
             .Revise(
                 viewer,
                 change,
-                Content.ApplyTo(update.Hashes),
+                Content.ApplyChangeToHashes(update.Hashes),
                 Content.After,
                 Context,
                 now,
                 FilesToErase?.Attachments
             )
-            .UnlessRefused(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
-            .UnlessRefused(UpdateContentFields.All.Check(Content.After, Content.Before))
+            .WithFallbackRefusal(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
+            .WithFallbackRefusal(UpdateContentFields.All.Check(Content.After, Content.Before))
             .Then(events => update.With(events).ReinviteDeclined(viewer, change.AskAgain))
             .Then(events => update.With(events).ApplyPublicationRequest(viewer, change.Then, publishing, now))
             .RefuseIfCentreClosed(Context.ClosedCentres, update.CentresJoiningWith);
-        return Context.AltTextChanges.AddTo(decision, now);
+        return Context.AltTextChanges.ValidateAndAddToDecision(decision, now);
     }
 }
 

@@ -59,7 +59,7 @@ internal sealed partial record Update
     /// The centres that have something to read: the owner about answers, co-publishers about corrections.
     /// </summary>
     [JsonIgnore]
-    public ImmutableArray<OrganisationId> CentresWithUnread
+    public ImmutableArray<OrganisationId> CentresWithUnreadChanges
     {
         get
         {
@@ -92,7 +92,7 @@ internal sealed partial record Update
         var isRepeated = (before!.Consent, answer.Answer) switch
         {
             // Accepting again confirms a correction.
-            (ConsentState.Accepted, ConsentAnswer.Accept) => !HasUnconfirmedText(centre, read ?? Writings),
+            (ConsentState.Accepted, ConsentAnswer.Accept) => !HasUnconfirmedCorrection(centre, read ?? Writings),
             (ConsentState.Declined, ConsentAnswer.Decline) => true,
             (ConsentState.Withdrawn, ConsentAnswer.Withdraw) => true,
             _ => false,
@@ -103,7 +103,7 @@ internal sealed partial record Update
         }
 
         Decision<UpdateEvent> decision = CreateConsentEvent(viewer, answer, before, context);
-        return decision.RefuseIfCentreClosed(context.ClosedCentres, CentresJoiningWith);
+        return decision.RefuseIfCentreClosed(context.AnsweringCentreIfClosedDown, CentresJoiningWith);
     }
 
     private Refusal? CheckAnswer(InvitationAnswer answer, CentreConsent? before, int? read)
@@ -137,7 +137,7 @@ internal sealed partial record Update
         };
     }
 
-    private bool HasUnconfirmedText(OrganisationId centre, int read) =>
+    private bool HasUnconfirmedCorrection(OrganisationId centre, int read) =>
         Unconfirmed.Any(it => it.Centre == centre && it.Writing < read);
 
     private ConsentGiven CreateConsentEvent(
@@ -216,7 +216,7 @@ internal sealed partial record Update
             return refusal;
         }
 
-        var hasUnread = CentresWithUnread.Contains(centre) || (centre == Owner && HasUnreadRemoval);
+        var hasUnread = CentresWithUnreadChanges.Contains(centre) || (centre == Owner && HasUnreadRemoval);
         return hasUnread ? new AnswersRead(centre) : Decision.AlreadySo;
     }
 
@@ -298,7 +298,7 @@ internal sealed partial record Update
             DeclinedEarlierText = DeclinedEarlierText.Remove(given.Centre),
             Unconfirmed = [.. Unconfirmed.Where(other => other.Centre != given.Centre), .. OutdatedConsentsFrom(given)],
             Answered = given.IsNews is true && !Answered.Contains(given.Centre) ? Answered.Add(given.Centre) : Answered,
-            AnswerNumbers = given.IsNews is true ? WithNextAnswerNumber(given.Centre) : AnswerNumbers,
+            AnswerNumbers = given.IsNews is true ? AnswerNumbersWithNextFor(given.Centre) : AnswerNumbers,
             Comments =
             [
                 .. Comments.Where(other => other.Centre != given.Centre),
@@ -306,7 +306,7 @@ internal sealed partial record Update
             ],
         };
 
-    private ImmutableSortedDictionary<string, int> WithNextAnswerNumber(OrganisationId centre) =>
+    private ImmutableSortedDictionary<string, int> AnswerNumbersWithNextFor(OrganisationId centre) =>
         AnswerNumbers.SetItem(centre.Value, AnswerNumbers.Values.DefaultIfEmpty().Max() + 1);
 
     /// <summary>

@@ -61,7 +61,7 @@ internal sealed partial record Update
         ];
 
         // Only an editor of a picture's owner may change its alternative text, and the text must be within its limit.
-        var decision = context.AltTextChanges.AddTo<UpdateEvent>(events, now);
+        var decision = context.AltTextChanges.ValidateAndAddToDecision<UpdateEvent>(events, now);
 
         // Neither the owner nor an invited centre may have closed down.
         return decision.RefuseIfCentreClosed(context.ClosedCentres, CentresJoiningWith);
@@ -131,15 +131,17 @@ internal sealed partial record Update
                 string.Join(", ", context.UnknownNetworks)
             ),
             { InvitesNonMember: true } => MemberRefusals.NotInvitable,
-            { LacksPicture: true } => UpdateRefusals.NoSuchPicture,
-            { LacksFile: true } => UpdateRefusals.NoSuchFile,
+            { IsRequestedPictureMissing: true } => UpdateRefusals.NoSuchPicture,
+            { IsRequestedFileMissing: true } => UpdateRefusals.NoSuchFile,
 
             // Operators may import updates of networks that have ended, and of former members.
             _ when by.IsOperator => null,
             { ClosedNetworks.IsEmpty: false } => UpdateRefusals.NetworkClosed(
                 string.Join(", ", context.ClosedNetworks)
             ),
-            { ForeignNetworks.IsEmpty: false } => UpdateRefusals.NotAMember(string.Join(", ", context.ForeignNetworks)),
+            { NetworksOwnerHasNotJoined.IsEmpty: false } => UpdateRefusals.NotAMember(
+                string.Join(", ", context.NetworksOwnerHasNotJoined)
+            ),
             { IsOwnedByMember: true, HasCentresOnlyNetwork: true } => NetworkRefusals.CentresOnly,
             _ => null,
         };

@@ -25,7 +25,7 @@ internal sealed partial record Update
             return refusal;
         }
 
-        var texts = context.Texts.RemoveAll(it => IsRedacted(it.Hash));
+        var texts = context.TextsToErase.RemoveAll(it => IsRedacted(it.Hash));
         var stillCurrent = Hashes.Texts.Where(it => texts.Any(text => text.Hash == it.Hash)).ToArray();
         if (redaction.Revision != Revision && stillCurrent.Length > 0)
         {
@@ -46,11 +46,16 @@ internal sealed partial record Update
         return new TextsRedacted(
             redaction.Revision,
             Languages: [.. texts.Select(it => it.Language).Distinct()],
-            Hashes: [.. texts.Select(it => it.Hash).Distinct(), .. context.OriginsToErase, .. context.AttachmentHashes],
+            Hashes:
+            [
+                .. texts.Select(it => it.Hash).Distinct(),
+                .. context.OriginsToErase,
+                .. context.AttachmentHashesToErase,
+            ],
             reasonHash,
             now,
-            Pictures: context.Pictures.IsEmpty ? null : context.Pictures,
-            Files: context.Files.IsEmpty ? null : context.Files
+            Pictures: context.PicturesToErase.IsEmpty ? null : context.PicturesToErase,
+            Files: context.FilesToErase.IsEmpty ? null : context.FilesToErase
         );
     }
 
@@ -66,7 +71,7 @@ internal sealed partial record Update
             return UpdateRefusals.NoRevision;
         }
 
-        return context.Texts.IsEmpty
+        return context.TextsToErase.IsEmpty
             ? UpdateRefusals.NoSuchText
             : CommandTextFields.RedactionReason.Check(redaction.Reason);
     }
@@ -90,7 +95,7 @@ internal sealed partial record Update
     /// <summary>The event that follows the deletion of a picture; null if no gallery has anything of it left.</summary>
     /// <param name="writings">Every content that the update has had.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
-    public TextsRedacted? RedactionOfPicture(
+    public TextsRedacted? RedactionEventForDeletedPicture(
         PictureId picture,
         IEnumerable<ContentHashes> writings,
         string reasonHash,

@@ -25,7 +25,7 @@ internal sealed partial record Update
         var hasNewLink = from.LinkHash is not null && from.LinkHash != Imported?.LinkHash;
         var newOrigin = isOtherSource || hasNewLink ? from : null;
         var revised = Hashes with { Texts = hashes.Texts };
-        var unmarkedHash = WrittenText.Hash(news.Text.Title, ExcerptMark.RemoveFrom(news.Text.Body));
+        var unmarkedHash = StoredTextFactory.Hash(news.Text.Title, ExcerptMark.RemoveFrom(news.Text.Body));
         var wasErased = IsRedacted(from.Said.Hash) || IsRedacted(unmarkedHash);
         return State switch
         {
@@ -84,11 +84,11 @@ internal sealed partial record Update
     }
 
     /// <summary>Remembers a replaced URL, so that it is erased with the earlier texts.</summary>
-    private Update WithOrigin(ImportedFrom? origin) =>
+    private Update WithImportOrigin(ImportedFrom? origin) =>
         this with
         {
             Imported = origin,
-            FormerOrigins = FormerOriginsWith(Imported?.LinkHash).RemoveAll(it => it == origin?.LinkHash),
+            FormerOrigins = FormerOriginHashesPlus(Imported?.LinkHash).RemoveAll(it => it == origin?.LinkHash),
         };
 
     private ImportedFrom? OriginAfterEdit(bool isAtSource, ContentHashes hashes) =>

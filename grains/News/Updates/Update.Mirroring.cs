@@ -19,7 +19,7 @@ namespace NetworkBackend.Updates;
 internal sealed partial record Update
 {
     /// <summary>Null unless it is mirrored.</summary>
-    public ExternalOrigin? External { get; init; }
+    public MirrorState? External { get; init; }
 
     /// <summary>
     /// The hashes of the URLs and the external ids that it had before it was corrected or taken over.
@@ -43,10 +43,11 @@ internal sealed partial record Update
     /// shows no history, so whoever removes a name there expects it to be gone.
     /// </summary>
     [JsonIgnore]
-    public bool HasPrivateHistory => FirstPublished is not null || External is not null;
+    public bool HidesEarlierRevisionsFromPublic => FirstPublished is not null || External is not null;
 
     /// <summary>The oldest revision that a caller who sees the update may read.</summary>
-    public int OldestRevisionFor(Caller by) => HasPrivateHistory && !IsInvolved(by) ? Revision : 1;
+    public int OldestRevisionReadableBy(Caller by) =>
+        HidesEarlierRevisionsFromPublic && !HasInsiderAccess(by) ? Revision : 1;
 
     /// <summary>The refusal does not depend on any update, so that others cannot try out an owner's ids.</summary>
     public static Refusal? CheckCanMirror(Caller by, OrganisationId owner)
@@ -75,19 +76,19 @@ internal sealed partial record Update
     public Refusal? CheckCanMirror(Caller by) => External is null ? UpdateRefusals.NotFound : CheckCanMirror(by, Owner);
 
     /// <summary>The hashes of all URLs and ids that sources and mirrors have given it.</summary>
-    public ImmutableArray<string> OriginHashes() => FormerOriginsWith(Imported?.LinkHash, External?.IdHash);
+    public ImmutableArray<string> OriginHashes() => FormerOriginHashesPlus(Imported?.LinkHash, External?.IdHash);
 
     /// <summary>A URL or an external id can contain the title, so they are erased with the last text.</summary>
     public ImmutableArray<string> OriginHashesErasedWith(ImmutableArray<TextHash> texts) =>
         UnredactedTexts.All(texts.Contains) ? OriginHashes() : [];
 
-    public bool IgnoresPost(ExternalPost post) =>
+    public bool ShouldIgnoreMirroredPost(ExternalPost post) =>
         IsLockedAgainstMirroring || post.Draft.Content.Texts.ToTextHashes().Any(it => IsRedacted(it.Hash));
 
     /// <summary>
     /// The change that makes the update like a post. It leaves out what would be refused night after night.
     /// </summary>
-    public UpdateChange ChangeToMatch(ExternalPost post)
+    public UpdateChange ChangeNeededToMatchPost(ExternalPost post)
     {
         var draft = post.Draft;
         var content = draft.Content;
@@ -148,7 +149,7 @@ internal sealed partial record Update
 
         return decision with
         {
-            Events = ImmutableArray.CreateRange(events, MarkAsAtSource),
+            Events = ImmutableArray.CreateRange(events, MarkEditAsFromSource),
         };
     }
 
@@ -171,7 +172,7 @@ internal sealed partial record Update
             _ => new UpdateMerged(into, now),
         };
 
-    private static UpdateEvent MarkAsAtSource(UpdateEvent change) =>
+    private static UpdateEvent MarkEditAsFromSource(UpdateEvent change) =>
         change switch
         {
             UpdateEdited edited => edited with { AtSource = true },
@@ -179,16 +180,16 @@ internal sealed partial record Update
             _ => change,
         };
 
-    private ImmutableArray<string> FormerOriginsWith(params string?[] hashes) =>
+    private ImmutableArray<string> FormerOriginHashesPlus(params string?[] hashes) =>
         FormerOrigins.AddRange(hashes.OfType<string>());
 
     private Update With(ExternalIdAssigned assigned)
     {
-        ExternalOrigin external = new(assigned.IdHash, [.. Others.Select(it => it.Id)], assigned.Locked is true)
+        MirrorState external = new(assigned.IdHash, [.. Others.Select(it => it.Id)], assigned.Locked is true)
         {
             Alias = assigned.Alias,
         };
-        return this with { External = external, FormerOrigins = FormerOriginsWith(External?.IdHash) };
+        return this with { External = external, FormerOrigins = FormerOriginHashesPlus(External?.IdHash) };
     }
 
     private Update WithReinstatement(DateTimeOffset at)

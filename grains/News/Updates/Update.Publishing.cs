@@ -66,7 +66,7 @@ internal sealed partial record Update
     /// Publishes at the scheduled time. Permission and closed centres were checked when it was scheduled; other rules
     /// apply now.
     /// </summary>
-    public Decision<UpdateEvent> PublishAsScheduled(UpdateContext context, DateTimeOffset now)
+    public Decision<UpdateEvent> PublishIfScheduledTimeReached(UpdateContext context, DateTimeOffset now)
     {
         if (PublishAt is null || PublishAt > now)
         {
@@ -117,7 +117,7 @@ internal sealed partial record Update
         State == UpdateState.Withdrawn && (Published is null || command.Expected is null);
 
     private static (DateTimeOffset Time, Refusal? Refusal) ResolveFutureTime(Moment moment, DateTimeOffset now) =>
-        Oslo.InstantOf(moment) switch
+        Oslo.InstantOrRefusalOf(moment) switch
         {
             (_, { } refusal) => (default, refusal),
             ({ } at, _) when at <= now => (default, UpdateRefusals.SchedulePast),

@@ -36,7 +36,7 @@ internal sealed partial record Update
         };
 
     /// <summary>Only the owner's staff can read a deleted draft.</summary>
-    public Refusal? CheckReadingDeleted(Caller by)
+    public Refusal? CheckCanReadDeletedDraft(Caller by)
     {
         var isDeleted = State == UpdateState.Deleted && EraseAt is not null;
         return isDeleted && by.MayReadFor(Owner) && by.MayReadUpdates() ? null : UpdateRefusals.NotFound;

@@ -95,11 +95,11 @@ internal sealed partial record Update
     /// True for callers who see more than the public: staff of the owner and of invited centres, and operators, within
     /// their scopes.
     /// </summary>
-    public bool IsInvolved(Caller by) =>
-        State != UpdateState.Unknown && IsInvolved(by, Owner, Others, Imported is not null);
+    public bool HasInsiderAccess(Caller by) =>
+        State != UpdateState.Unknown && HasInsiderAccess(by, Owner, Others, Imported is not null);
 
     /// <summary>The same for a row of a list.</summary>
-    public static bool IsInvolved(
+    public static bool HasInsiderAccess(
         Caller by,
         OrganisationId owner,
         ImmutableArray<CentreConsent> others,
@@ -120,8 +120,8 @@ internal sealed partial record Update
         State switch
         {
             UpdateState.Unknown => UpdateRefusals.NotFound,
-            UpdateState.Deleted => IsInvolved(viewer.By) ? UpdateRefusals.Deleted : UpdateRefusals.NotFound,
-            _ when IsInvolved(viewer.By) => null,
+            UpdateState.Deleted => HasInsiderAccess(viewer.By) ? UpdateRefusals.Deleted : UpdateRefusals.NotFound,
+            _ when HasInsiderAccess(viewer.By) => null,
             _ when IsForMembers && !viewer.IsNetworkMember => UpdateRefusals.NotFound,
             UpdateState.Published => null,
             UpdateState.Merged when Published is not null => null,
@@ -134,10 +134,11 @@ internal sealed partial record Update
     public Caller SystemEditor => new(Person: null, Owner, Role.Editor, Scopes: [], Key: null);
 
     /// <summary>True for a merged update, whose texts only its own centre still sees.</summary>
-    public bool HidesTextsFrom(Caller by) => State == UpdateState.Merged && !IsInvolved(by);
+    public bool HidesTextsFrom(Caller by) => State == UpdateState.Merged && !HasInsiderAccess(by);
 
     /// <summary>True if a caller who sees the update may also read this revision.</summary>
-    public bool IsRevisionVisibleTo(Caller by, int number) => !HidesTextsFrom(by) && number >= OldestRevisionFor(by);
+    public bool IsRevisionVisibleTo(Caller by, int number) =>
+        !HidesTextsFrom(by) && number >= OldestRevisionReadableBy(by);
 
     /// <summary>True if the text was redacted.</summary>
     public bool IsRedacted(string hash) =>
@@ -183,7 +184,7 @@ internal sealed partial record Update
         change switch
         {
             ExternalIdAssigned assigned => With(assigned),
-            WriterChanged => this with { Imported = null, FormerOrigins = FormerOriginsWith(Imported?.LinkHash) },
+            WriterChanged => this with { Imported = null, FormerOrigins = FormerOriginHashesPlus(Imported?.LinkHash) },
             UpdateReinstated reinstated => WithReinstatement(reinstated.At),
             UpdateDrafted drafted => this with
             {
@@ -200,9 +201,9 @@ internal sealed partial record Update
                 IsOfMember = drafted.OfMember is true,
             },
             UpdateEdited edited => WithContent(edited.Said, edited.Kind)
-                .WithOrigin(edited.Imported ?? OriginAfterEdit(edited.AtSource, edited.Said)),
+                .WithImportOrigin(edited.Imported ?? OriginAfterEdit(edited.AtSource, edited.Said)),
             UpdateRevised revised => WithContent(revised.Said, revised.Kind)
-                .WithOrigin(revised.Imported ?? OriginAfterEdit(revised.AtSource, revised.Said)) with
+                .WithImportOrigin(revised.Imported ?? OriginAfterEdit(revised.AtSource, revised.Said)) with
             {
                 Revision = revised.Revision,
                 Revised = revised.At,

@@ -39,38 +39,38 @@ internal sealed record UpdateContext(
     public ImmutableArray<NetworkId> ClosedNetworks { get; init; } = [];
 
     /// <summary>The named networks of which the owner is not a member.</summary>
-    public ImmutableArray<NetworkId> ForeignNetworks { get; init; } = [];
+    public ImmutableArray<NetworkId> NetworksOwnerHasNotJoined { get; init; } = [];
 
     /// <summary>True if the owner does not have the requested picture.</summary>
-    public bool LacksPicture { get; init; }
+    public bool IsRequestedPictureMissing { get; init; }
 
     /// <summary>True if the owner does not have one of the requested files.</summary>
-    public bool LacksFile { get; init; }
+    public bool IsRequestedFileMissing { get; init; }
 }
 
 /// <summary>The facts for the answer to an invitation.</summary>
 /// <param name="ReadWritingNumber">The number of the text that the centre has read; null for the current one.</param>
 /// <param name="CommentHash">The hash of its comment to the owner; null for none.</param>
-/// <param name="ClosedCentres">The answering centre, if it has closed down.</param>
+/// <param name="AnsweringCentreIfClosedDown">The answering centre, if it has closed down.</param>
 internal sealed record ConsentContext(
     int? ReadWritingNumber,
     string? CommentHash,
-    ImmutableArray<OrganisationId> ClosedCentres
+    ImmutableArray<OrganisationId> AnsweringCentreIfClosedDown
 );
 
 /// <summary>What a redaction erases, as found in the update's history.</summary>
-/// <param name="Texts">All texts that the revision ever had in the requested languages.</param>
+/// <param name="TextsToErase">All texts that the revision ever had in the requested languages.</param>
 /// <param name="SearchedWritingCount">The number of writings that were searched.</param>
-internal sealed record RedactionContext(ImmutableArray<TextHash> Texts, int SearchedWritingCount)
+internal sealed record RedactionContext(ImmutableArray<TextHash> TextsToErase, int SearchedWritingCount)
 {
     /// <summary>The pictures that the revision ever had, except those that a later revision shows.</summary>
-    public ImmutableArray<PictureId> Pictures { get; init; } = [];
+    public ImmutableArray<PictureId> PicturesToErase { get; init; } = [];
 
     /// <summary>The same for files.</summary>
-    public ImmutableArray<FileId> Files { get; init; } = [];
+    public ImmutableArray<FileId> FilesToErase { get; init; } = [];
 
     /// <summary>The same for the hashes of captions and <see cref="Attachments"/>.</summary>
-    public ImmutableArray<string> AttachmentHashes { get; init; } = [];
+    public ImmutableArray<string> AttachmentHashesToErase { get; init; } = [];
 
     /// <summary>The <see cref="Update.OriginHashes"/>, if no text is left that they belong to.</summary>
     public ImmutableArray<string> OriginsToErase { get; init; } = [];

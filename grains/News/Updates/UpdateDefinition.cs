@@ -19,7 +19,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public Update InitialState => Update.None;
 
-    public ImmutableArray<string> Tables { get; } =
+    public ImmutableArray<string> ReadModelTableNames { get; } =
     [
         ExternalUpdateQueries.Table,
         "update_row",
@@ -52,7 +52,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
                 $"revised the update {id}, now revision {revised.Revision}, as its source did",
             UpdateEdited => $"edited the draft of the update {id}",
             UpdateRevised revised => $"revised the update {id}, now revision {revised.Revision}",
-            CentresInvited invited => $"invited {Actor.JoinWithAnd(invited.Centres)} to co-publish the update {id}",
+            CentresInvited invited =>
+                $"invited {AuditActorText.JoinWithAnd(invited.Centres)} to co-publish the update {id}",
             ConsentGiven { Consent: ConsentState.Accepted, Centre: var centre } =>
                 $"accepted for {centre} to co-publish the update {id}",
             ConsentGiven { Consent: ConsentState.Declined, Centre: var centre } =>
@@ -72,7 +73,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             TextsRedacted { Languages.IsEmpty: true, Pictures: not null } => $"erased pictures of the update {id}",
             TextsRedacted { Languages.IsEmpty: true } => $"erased replaced files of the update {id}",
             TextsRedacted redacted =>
-                $"redacted the text of revision {redacted.Revision} in {Actor.JoinWithAnd(redacted.Languages)} of the update {id}",
+                $"redacted the text of revision {redacted.Revision} in {AuditActorText.JoinWithAnd(redacted.Languages)} of the update {id}",
             UpdateNetworkRemoved removed => $"removed the update {id} from the network {removed.Network}",
             ExternalIdAssigned => $"gave the update {id} the id that it has on another website",
             WriterChanged { Writer: PostWriter.Mirror } => $"let the update {id} follow the mirror of its website",
@@ -127,18 +128,18 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Update, UpdateEvent> applied) =>
         [
-            UpsertUpdateRow(applied),
+            UpsertUpdateRowStatement(applied),
             .. LanguageVariantRows(applied),
             .. UpdateLabels.RowsFor(applied),
-            .. ExternalUpdateQueries.StatementsFor(applied),
+            .. ExternalUpdateQueries.ExternalUpdateRowStatements(applied),
             .. ChangeLogRows(applied),
-            .. UpdateMedia.PictureRows(applied),
+            .. UpdateMedia.PictureUseStatements(applied),
             .. applied
                 .After.RemovedNetworksWithReasons()
                 .OwnerTaskRows($"update/u:{applied.Id}", applied.Id, applied.Before.Owner, applied.After.Owner),
             .. GalleryRows.StatementsFor(applied),
-            .. UpdateMedia.FileRows(applied),
-            .. SearchDocument.RowsForChange(
+            .. UpdateMedia.FileUseStatements(applied),
+            .. SearchDocument.IndexStatementsForChange(
                 $"update/u:{applied.Id}",
                 applied.Id,
                 SearchDocumentOf(applied.Before),
@@ -151,7 +152,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             ),
         ];
 
-    private static Statement UpsertUpdateRow(AppliedEvent<Update, UpdateEvent> applied)
+    private static Statement UpsertUpdateRowStatement(AppliedEvent<Update, UpdateEvent> applied)
     {
         var after = applied.After;
         var id = applied.Id;
@@ -166,7 +167,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         var material = after.Hashes.Material is null ? null : JournalJson.Write(after.Hashes.Material);
 
         // Only the command that creates the row counts.
-        var source = AnnouncementSources.SourceOfEvent(applied);
+        var source = AnnouncementSources.AnnouncedItemCausingEvent(applied);
         var upsert = Statement.Of(
             $"""
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, revised, withdrawn, reason_hash, others, topics, tags, networks,
@@ -244,7 +245,10 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         var isGone = type is "update.redacted" or "update.withdrawn" or "update.merged";
         if (!applied.After.IsForMembers)
         {
-            return [PublicChanges.InsertPublic(type, "update", applied.Id, revision, applied.At, isGone)];
+            return
+            [
+                PublicChanges.InsertPublicChangeStatement(type, "update", applied.Id, revision, applied.At, isGone),
+            ];
         }
 
         // Networks that were removed get a deletion.
@@ -253,10 +257,18 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         return
         [
             .. networks.Select(network =>
-                PublicChanges.InsertForMembers(network.Value, type, "update", applied.Id, revision, applied.At, isGone)
+                PublicChanges.InsertMembersOnlyChangeStatement(
+                    network.Value,
+                    type,
+                    "update",
+                    applied.Id,
+                    revision,
+                    applied.At,
+                    isGone
+                )
             ),
             .. left.Select(network =>
-                PublicChanges.InsertForMembers(
+                PublicChanges.InsertMembersOnlyChangeStatement(
                     network.Value,
                     type,
                     "update",
@@ -299,14 +311,14 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             Networks = update.Hashes.Networks,
             Topics = update.Hashes.Topics,
             Tags = update.Hashes.Tags,
-            Readers = update.IsForMembers ? MemberAndStaffLabels(update) : [SearchLabels.Public],
+            Readers = update.IsForMembers ? MembersOnlySearchLabels(update) : [SearchLabelTerms.Public],
         };
     }
 
-    private static ImmutableArray<string> MemberAndStaffLabels(Update update) =>
+    private static ImmutableArray<string> MembersOnlySearchLabels(Update update) =>
         [
-            .. update.Hashes.Networks.Select(SearchLabels.NetworkMembersOnlyTerm),
-            SearchLabels.CentreStaffOnlyTerm(update.Owner),
-            .. update.Others.Select(it => SearchLabels.CentreStaffOnlyTerm(it.Id)),
+            .. update.Hashes.Networks.Select(SearchLabelTerms.NetworkMembersOnlyTerm),
+            SearchLabelTerms.CentreStaffOnlyTerm(update.Owner),
+            .. update.Others.Select(it => SearchLabelTerms.CentreStaffOnlyTerm(it.Id)),
         ];
 }

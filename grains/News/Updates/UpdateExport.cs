@@ -15,7 +15,8 @@ internal sealed class UpdateExport(
             async past =>
             {
                 // Anybody can ask for an export at an earlier position.
-                var isSuperseded = past.StateAtPosition.Revision < past.CurrentState.OldestRevisionFor(Caller.Public);
+                var isSuperseded =
+                    past.StateAtPosition.Revision < past.CurrentState.OldestRevisionReadableBy(Caller.Public);
                 var view = await UpdateViews.Create(
                     new UpdateId(past.Id),
                     new Versioned<Update>(isSuperseded ? past.CurrentState : past.StateAtPosition, past.Version),
@@ -24,7 +25,7 @@ internal sealed class UpdateExport(
                     new UpdateTexts(store),
                     cancellation
                 );
-                return await sources.AddSourceToView(view, Caller.Public, cancellation);
+                return await sources.AddAnnouncedItemToView(view, Caller.Public, cancellation);
             },
             it => it.Content.Texts.Sum(text => text.Title.Length + text.Body.Length),
             cancellation

@@ -82,7 +82,7 @@ internal sealed partial class UpdateFeeds(
                 var stands = after.IsBackdated
                     ? late.ToDictionary(feed => feed, feed => _sortKeys[(feed, after.Published!.Value)])
                     : null;
-                return FeedChanges.AddToDecision(id, before, decision, stands);
+                return FeedChanges.AddFeedEventsToDecision(id, before, decision, stands);
             }
         }
     }

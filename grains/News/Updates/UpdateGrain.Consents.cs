@@ -12,11 +12,13 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var comment = string.IsNullOrWhiteSpace(answer.Comment) ? null : WrittenText.ToSalted(answer.Comment.Trim());
+        var comment = string.IsNullOrWhiteSpace(answer.Comment)
+            ? null
+            : StoredTextFactory.ToSalted(answer.Comment.Trim());
         ConsentContext context = new(
             ReadWritingNumber: await WritingNumberAt(answer.Version, cancellation),
             CommentHash: comment?.Hash,
-            ClosedCentres: await GrainFactory.ClosedAmong([answer.Centre], command.By, cancellation)
+            AnsweringCentreIfClosedDown: await GrainFactory.ClosedAmong([answer.Centre], command.By, cancellation)
         );
         var extras = AppendExtras.None with { Texts = comment is null ? [] : [comment] };
         return await RecordAndView(command, (it, viewer) => it.Answer(viewer, answer, context), extras, cancellation);
@@ -40,7 +42,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var update = Committed;
         if (CheckVisible(await LoadViewer(by, cancellation)) is { } hidden)
         {
@@ -97,7 +99,7 @@ internal sealed partial class UpdateGrain
         var outcome = await RecordAndView(
             command,
             (it, viewer) => it.RedactComments(viewer, centre, hashes, Clock.Now()),
-            ErasedTexts.ExtrasForErasure(Journal.Stream, hashes),
+            ErasedTexts.ErasureAppendExtras(Journal.Stream, hashes),
             cancellation
         );
         if (outcome.Succeeded)

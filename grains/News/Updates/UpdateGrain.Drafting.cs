@@ -98,7 +98,7 @@ internal sealed partial class UpdateGrain
         var extras = AppendExtras.None with
         {
             Texts = externalId is null ? texts : texts.Add(externalId),
-            BeginsStream = true,
+            IsLikelyFirstAppend = true,
         };
 
         var outcome = await RecordAndView(
@@ -107,7 +107,7 @@ internal sealed partial class UpdateGrain
             extras,
             cancellation
         );
-        await context.AltTextChanges.AnnounceIfSaved(outcome.Succeeded);
+        await context.AltTextChanges.InvalidateCachesIfSaved(outcome.Succeeded);
         if (outcome is { Replayed: false, Value.State: UpdateState.Published })
         {
             // Feeds show it from the read model. Kept for a minute, it would only make garbage collection expensive.

@@ -19,9 +19,9 @@ internal sealed partial class UpdateGrain
 
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
-            var reason = WrittenText.FromBody("Et bilde er slettet.");
+            var reason = StoredTextFactory.FromBody("Et bilde er slettet.");
             var writings = (await history.ListWritings(cancellation)).Select(it => it.Said);
-            return before.RedactionOfPicture(picture, writings, reason.Hash, Clock.Now()) is { } redaction
+            return before.RedactionEventForDeletedPicture(picture, writings, reason.Hash, Clock.Now()) is { } redaction
                 ? new(redaction, new AppendExtras([reason], [.. ErasureStatementsFor(redaction)]))
                 : new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
@@ -33,22 +33,22 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var reason = WrittenText.FromBody(redaction.Reason);
+        var reason = StoredTextFactory.FromBody(redaction.Reason);
         var context = await history.LoadRedactionContext(redaction.Revision, redaction.Languages, cancellation);
         var before = Committed;
-        context = context with { OriginsToErase = before.OriginHashesErasedWith(context.Texts) };
+        context = context with { OriginsToErase = before.OriginHashesErasedWith(context.TextsToErase) };
         ImmutableArray<string> hashes =
         [
-            .. context.Texts.Select(it => it.Hash),
+            .. context.TextsToErase.Select(it => it.Hash),
             .. context.OriginsToErase,
-            .. context.AttachmentHashes,
+            .. context.AttachmentHashesToErase,
         ];
         AppendExtras extras = new(
             [reason],
             [
                 ErasedTexts.EraseStatement(Journal.Stream, hashes),
-                .. context.Pictures.SelectMany(it => StoredPictures.EraseUnlessUsedElsewhere(it, Id)),
-                .. FileTables.EraseUnlessUsedElsewhere(context.Files, Id),
+                .. context.PicturesToErase.SelectMany(it => StoredPictures.EraseIfUnusedStatements(it, Id)),
+                .. FileTables.EraseUnusedFilesStatements(context.FilesToErase, Id),
                 .. before.State == UpdateState.Withdrawn
                     ? new[] { UnsavedCopies.DeleteFormsStatement(Journal.Stream) }
                     : [],
@@ -89,7 +89,7 @@ internal sealed partial class UpdateGrain
 
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
-            var reason = WrittenText.FromBody(ErasedTexts.AfterCorrection);
+            var reason = StoredTextFactory.FromBody(ErasedTexts.AfterCorrection);
             var redactions = await RedactionsOfEarlierContent(before.With(events), revision, reason.Hash, cancellation);
             return new(
                 redactions.ToImmutableArray<UpdateEvent>(),
@@ -110,7 +110,7 @@ internal sealed partial class UpdateGrain
             return;
         }
 
-        foreach (var copy in await lookup.FindMergedInto(Id, update.Owner, CancellationToken.None))
+        foreach (var copy in await lookup.FindCopiesMergedInto(Id, update.Owner, CancellationToken.None))
         {
             // An erasure takes the external id along, which the mirror needs to delete the post.
             if (copy.IsMirrored && update.State != UpdateState.Withdrawn)
@@ -145,8 +145,8 @@ internal sealed partial class UpdateGrain
     private IEnumerable<Statement> ErasureStatementsFor(TextsRedacted redaction) =>
         [
             ErasedTexts.EraseStatement(Journal.Stream, redaction.Hashes),
-            .. (redaction.Pictures ?? []).SelectMany(it => StoredPictures.EraseUnlessUsedElsewhere(it, Id)),
-            .. FileTables.EraseUnlessUsedElsewhere(redaction.Files ?? [], Id),
+            .. (redaction.Pictures ?? []).SelectMany(it => StoredPictures.EraseIfUnusedStatements(it, Id)),
+            .. FileTables.EraseUnusedFilesStatements(redaction.Files ?? [], Id),
         ];
 
     private async Task<Outcome<UpdateView>> CorrectWithdrawalReason(

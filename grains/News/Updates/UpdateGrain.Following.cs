@@ -8,8 +8,10 @@ internal sealed partial class UpdateGrain
 {
     public async Task Follow(Command command, Announcement announcement, CancellationToken cancellation)
     {
-        active.MarkUsed();
-        var sourceTexts = announcement.ReplacesEdits ? [] : await history.TextsWrittenBySource(Id, cancellation);
+        active.MarkUsedAndEvictOldest();
+        var sourceTexts = announcement.ReplacesEdits
+            ? []
+            : await history.TextHashesWrittenByAnnouncedItem(Id, cancellation);
         AnnouncementDecision decision = new(announcement, sourceTexts, Clock.Now());
         var outcome = await RecordAndErase(
             command,
@@ -38,8 +40,8 @@ internal sealed partial class UpdateGrain
                 return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents with { Texts = texts });
             }
 
-            var reason = WrittenText.FromBody(ErasedTexts.AfterCorrection);
-            var redactions = await RedactionsFollowingSource(after, reason.Hash, cancellation);
+            var reason = StoredTextFactory.FromBody(ErasedTexts.AfterCorrection);
+            var redactions = await RedactionsRequestedByAnnouncedItem(after, reason.Hash, cancellation);
             AppendExtras extras = new(
                 texts.Add(reason),
                 [.. redactions.SelectMany(ErasureStatementsFor)],
@@ -49,7 +51,7 @@ internal sealed partial class UpdateGrain
         }
     }
 
-    private async Task<TextsRedacted[]> RedactionsFollowingSource(
+    private async Task<TextsRedacted[]> RedactionsRequestedByAnnouncedItem(
         Update update,
         string reasonHash,
         CancellationToken cancellation

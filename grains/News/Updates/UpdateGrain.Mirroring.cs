@@ -23,10 +23,10 @@ internal sealed partial class UpdateGrain
         var sent = post;
         post = WithAbsoluteLinks(sent);
         var texts = post.Draft.Content.Texts.AddRange(sent.Draft.Content.Texts);
-        await KeepRemovedPostAway(post.Draft.Owner, texts, source: null, post.ExternalId, cancellation);
+        await BlockReimportOfRemovedPost(post.Draft.Owner, texts, source: null, post.ExternalId, cancellation);
         for (var attempt = 0; attempt < OptimisticWrite.MostAttempts; attempt++)
         {
-            await Journal.WaitUntilSettled(cancellation);
+            await Journal.WaitForCommitsInFlight(cancellation);
             var outcome = Exists
                 ? await TryCorrectFromPost(command, post, sent, cancellation)
                 : await TryCreateFromPost(command, post, cancellation);
@@ -41,7 +41,7 @@ internal sealed partial class UpdateGrain
 
     public async Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var past = await lookup.LoadPostHistory(Id, cancellation);
         if (past.Update.UnredactedTexts.IsEmpty)
         {
@@ -49,7 +49,7 @@ internal sealed partial class UpdateGrain
             return;
         }
 
-        var identity = WrittenText.ToSalted(externalId);
+        var identity = StoredTextFactory.ToSalted(externalId);
         var extras = AppendExtras.SkipIfNoEvents with { Texts = [identity] };
         Command command = new(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: "");
         var outcome = await Record(
@@ -70,7 +70,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var past = await lookup.LoadPostHistory(Id, cancellation);
         if (Update.CheckExportMayOverwrite(past) is { } refusal)
         {
@@ -98,7 +98,7 @@ internal sealed partial class UpdateGrain
             );
         }
 
-        var reason = WrittenText.FromBody(WithdrawalReasons.OfCopy);
+        var reason = StoredTextFactory.FromBody(WithdrawalReasons.OfCopy);
         UpdateWithdrawn withdrawn = new(reason.Hash, Clock.Now());
         return RecordRemovedPostPlaceholder(editor, owner, source: null, externalId, withdrawn, reason, cancellation);
     }
@@ -113,7 +113,7 @@ internal sealed partial class UpdateGrain
 
     public async Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
         var durable = Journal.LastCommit;
         if (durable.State.CheckCanMirror(by) is { } refusal)
@@ -121,13 +121,13 @@ internal sealed partial class UpdateGrain
             return refusal;
         }
 
-        var view = await history.ViewFor(Id, durable, by, cancellation);
+        var view = await history.LoadViewForCaller(Id, durable, by, cancellation);
         return new ExternalUpdate(view, durable.State.IsLockedAgainstMirroring, Result: null);
     }
 
     public Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation)
     {
-        var reason = WrittenText.FromBody(WithdrawalReasons.AtSource);
+        var reason = StoredTextFactory.FromBody(WithdrawalReasons.AtSource);
         var extras = AppendExtras.SkipIfNoEvents with { Texts = [reason] };
         return RecordAndView(
             command,
@@ -166,7 +166,7 @@ internal sealed partial class UpdateGrain
             post.Draft,
             source: null,
             cancellation,
-            WrittenText.ToSalted(post.ExternalId)
+            StoredTextFactory.ToSalted(post.ExternalId)
         );
         return created.Refusal == UpdateRefusals.Exists
             ? null
@@ -185,7 +185,12 @@ internal sealed partial class UpdateGrain
         var past = await lookup.LoadPostHistory(Id, cancellation);
         var before = past.Update;
         var isHeldBack = !post.Draft.Publish && !past.AcceptsChangesFromDraftPost;
-        if (before.IgnoresPost(post) || before.IgnoresPost(sent) || !past.CanBeOverwrittenByMirror || isHeldBack)
+        if (
+            before.ShouldIgnoreMirroredPost(post)
+            || before.ShouldIgnoreMirroredPost(sent)
+            || !past.CanBeOverwrittenByMirror
+            || isHeldBack
+        )
         {
             // Nothing is recorded, because even the request's fingerprint would be a digest of erased content.
             var current = await GetExternal(command.By, cancellation);
@@ -194,7 +199,7 @@ internal sealed partial class UpdateGrain
 
         var (revised, isOutdated) = await TryReviseFromPost(
             command,
-            before.ChangeToMatch(post),
+            before.ChangeNeededToMatchPost(post),
             past,
             PostWriter.Mirror,
             cancellation

@@ -18,7 +18,7 @@ internal sealed partial class UpdateGrain
 
         Task<Outcome<Versioned<Update>>> Remove(StoredText reason)
         {
-            var withdrawal = WrittenText.FromBody(WithoutNetwork);
+            var withdrawal = StoredTextFactory.FromBody(WithoutNetwork);
             var extras = AppendExtras.SkipIfNoEvents with { Texts = [withdrawal, reason] };
             return Record(
                 command,
@@ -40,7 +40,7 @@ internal sealed partial class UpdateGrain
         var outcome = await RecordAndView(
             command,
             (it, viewer) => it.AcknowledgeRemoval(viewer, hashes, Clock.Now()),
-            ErasedTexts.ExtrasForErasure(Journal.Stream, hashes),
+            ErasedTexts.ErasureAppendExtras(Journal.Stream, hashes),
             cancellation
         );
         if (outcome.Succeeded)

@@ -13,7 +13,7 @@ internal sealed partial class UpdateGrain
     /// <summary>
     /// Records a withdrawn update without the post's text in its place, which imports and mirrors leave alone.
     /// </summary>
-    private async Task KeepRemovedPostAway(
+    private async Task BlockReimportOfRemovedPost(
         OrganisationId owner,
         ImmutableArray<UpdateText> sent,
         SourceId? source,
@@ -28,7 +28,14 @@ internal sealed partial class UpdateGrain
 
         var hashes = sent.ToTextHashes().Select(it => it.Hash);
         UpdateWithdrawn withdrawn = new(RemovalContext.PlaceholderReason.Hash, Clock.Now());
-        if (!await lost.WasRemovedOrErased(Journal.Stream, UpdateRemovals.EndingSteps, hashes, cancellation))
+        if (
+            !await lost.WasRemovedOrErased(
+                Journal.Stream,
+                UpdateRemovals.WithdrawalAndDeletionSteps,
+                hashes,
+                cancellation
+            )
+        )
         {
             // Only the mirror may undo its own deletion.
             string[] deletion = [UpdateRemovals.WithdrawnAtSource];
@@ -64,7 +71,7 @@ internal sealed partial class UpdateGrain
         var (content, texts) = UpdateTexts.ToHashesAndTexts(
             new UpdateContent([new("nb", ErasedTexts.Untitled, Body: "")], Topics: [], Tags: [], Networks: [])
         );
-        var identity = externalId is null ? null : WrittenText.ToSalted(externalId);
+        var identity = externalId is null ? null : StoredTextFactory.ToSalted(externalId);
         var context = await lookup.LoadPublisherContext(owner, [owner], networks: [], cancellation);
         if (context.NonCentres.Contains(owner))
         {

@@ -16,22 +16,22 @@ internal sealed partial class UpdateGrain
 
     public async Task<Outcome<DeletedUpdate>> GetDeleted(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
         var durable = Journal.LastCommit;
-        if (durable.State.CheckReadingDeleted(by) is { } refusal)
+        if (durable.State.CheckCanReadDeletedDraft(by) is { } refusal)
         {
             return refusal;
         }
 
-        var view = await history.ViewFor(Id, durable, by, cancellation);
+        var view = await history.LoadViewForCaller(Id, durable, by, cancellation);
         return new DeletedUpdate(view, durable.State.EraseAt!.Value);
     }
 
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
     private Task<Outcome<UpdateView>> WithdrawForErasure(Command command, string reason, CancellationToken cancellation)
     {
-        var stored = WrittenText.FromBody(reason);
+        var stored = StoredTextFactory.FromBody(reason);
         var extras = AppendExtras.None with { Texts = [stored] };
         return RecordAndView(
             command,
@@ -43,7 +43,7 @@ internal sealed partial class UpdateGrain
 
     private async Task EraseDeletedDraft(Update update, CancellationToken cancellation)
     {
-        var stored = WrittenText.FromBody(NotRestored);
+        var stored = StoredTextFactory.FromBody(NotRestored);
         var extras = AppendExtras.None with { Texts = [stored] };
         Command command = new(update.SystemEditor, $"{Id}@{update.EraseAt:O}", "") { IsExpiry = true };
         var outcome = await RecordAndView(

@@ -9,7 +9,7 @@ namespace NetworkBackend.Updates;
 internal sealed partial class UpdateGrain
 {
     /// <summary>The recorded reason, for readers and staff.</summary>
-    private static readonly StoredText fileReplaced = WrittenText.FromBody("Fila er erstattet av en ny versjon.");
+    private static readonly StoredText fileReplaced = StoredTextFactory.FromBody("Fila er erstattet av en ny versjon.");
 
     public Task<Outcome<UpdateView>> Revise(Command command, UpdateChange change, CancellationToken cancellation) =>
         OptimisticWrite.RetryWhileOutdated(() => TryRevise(command, change, post: null, cancellation));
@@ -25,8 +25,8 @@ internal sealed partial class UpdateGrain
         var outcome = change.ErasesEarlier
             ? await EraseEarlier(command, Decide, revision.Content.TextsToStore, revision: null, cancellation)
             : await RecordAndView(command, Decide, AppendExtrasFor(revision), cancellation);
-        await revision.Context.AltTextChanges.AnnounceIfSaved(outcome.Succeeded);
-        return outcome.OutdatedIfRefusedWith(UpdateRefusals.WrittenMeanwhile);
+        await revision.Context.AltTextChanges.InvalidateCachesIfSaved(outcome.Succeeded);
+        return outcome.ToAttemptOutdatedOnConflict(UpdateRefusals.WrittenMeanwhile);
 
         Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer) =>
             revision.Decide(update, viewer, Clock.Now());
@@ -41,7 +41,7 @@ internal sealed partial class UpdateGrain
     {
         var before = Committed;
         change = await ResolveConflictingPictures(change, before, cancellation);
-        change = post?.MergeWithOthersParts(change) ?? change;
+        change = post?.MergeWithOtherWritersParts(change) ?? change;
         ImmutableArray<AttachedFile>? files = change.Files is { } ids
             ? await lookup.FindFiles(before.Owner, ids, cancellation)
             : null;
@@ -56,14 +56,14 @@ internal sealed partial class UpdateGrain
         );
         var centres = mayPublish ? invited.Add(before.Owner) : invited;
         var replaced = erasesOnlyFiles
-            ? await history.FilesReplacedBy(content.ApplyTo(before.Hashes), fileReplaced.Hash, cancellation)
+            ? await history.FilesReplacedBy(content.ApplyChangeToHashes(before.Hashes), fileReplaced.Hash, cancellation)
             : null;
         context = context with
         {
             ClosedCentres = await GrainFactory.ClosedAmong(centres, by, cancellation),
             AltTextChanges = await AltTextChange.Prepare(GrainFactory, by, altTexts, cancellation),
         };
-        return new(before, content, context) { PostChange = post, FilesToErase = replaced };
+        return new(before, content, context) { MirrorOrImportRevision = post, FilesToErase = replaced };
     }
 
     private AppendExtras AppendExtrasFor(RevisionDecision revision)
@@ -71,14 +71,18 @@ internal sealed partial class UpdateGrain
         var texts = revision.Content.TextsToStore;
         if (revision.FilesToErase?.Attachments is not { } replaced)
         {
-            return AppendExtras.None with { Texts = texts, SkipsEmptyCommand = revision.PostChange is not null };
+            return AppendExtras.None with
+            {
+                Texts = texts,
+                SkipsEmptyCommand = revision.MirrorOrImportRevision is not null,
+            };
         }
 
         return new(
             texts.Add(fileReplaced),
             [
                 ErasedTexts.EraseStatement(Journal.Stream, replaced.AttachmentHashes),
-                .. FileTables.EraseUnlessUsedElsewhere(replaced.Files, Id),
+                .. FileTables.EraseUnusedFilesStatements(replaced.Files, Id),
             ]
         );
     }

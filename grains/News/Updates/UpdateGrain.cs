@@ -46,10 +46,12 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var viewer = await LoadViewer(by, cancellation);
         var durable = Journal.LastCommit;
-        return CheckVisible(viewer) is { } hidden ? hidden : await history.ViewFor(Id, durable, by, cancellation);
+        return CheckVisible(viewer) is { } hidden
+            ? hidden
+            : await history.LoadViewForCaller(Id, durable, by, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(
@@ -59,13 +61,13 @@ internal sealed partial class UpdateGrain(
         CancellationToken cancellation
     )
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         if (CheckVisible(await LoadViewer(by, cancellation)) is { } hidden)
         {
             return hidden;
         }
 
-        var lastHidden = Committed.OldestRevisionFor(by) - 1;
+        var lastHidden = Committed.OldestRevisionReadableBy(by) - 1;
         return Committed.HidesTextsFrom(by)
             ? ImmutableArray<RevisionSummary>.Empty
             : await history.ListRevisions(by, Math.Max(after, lastHidden), limit, cancellation);
@@ -73,7 +75,7 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateRevision>> Revision(Caller by, int number, CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         if (CheckVisible(await LoadViewer(by, cancellation)) is { } hidden)
         {
             return hidden;
@@ -100,7 +102,7 @@ internal sealed partial class UpdateGrain(
             cancellation
         ) with
         {
-            ClosedCentres = await OwnerIfClosed(command.By, cancellation),
+            ClosedCentres = await OwnerIfClosedDown(command.By, cancellation),
         };
         return await RecordAndView(
             command,
@@ -112,7 +114,7 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Schedule(Command command, Moment at, CancellationToken cancellation)
     {
-        var context = UpdateContext.None with { ClosedCentres = await OwnerIfClosed(command.By, cancellation) };
+        var context = UpdateContext.None with { ClosedCentres = await OwnerIfClosedDown(command.By, cancellation) };
         return await RecordAndView(
             command,
             (it, viewer) => it.Schedule(viewer, at, context, Clock.Now()),
@@ -137,7 +139,7 @@ internal sealed partial class UpdateGrain(
         Command command = new(update.SystemEditor, $"{Id}@{update.PublishAt:O}", "");
         await RecordAndView(
             command,
-            (it, _) => it.PublishAsScheduled(context, Clock.Now()),
+            (it, _) => it.PublishIfScheduledTimeReached(context, Clock.Now()),
             AppendExtras.None,
             cancellation
         );
@@ -158,7 +160,7 @@ internal sealed partial class UpdateGrain(
 
     public Task<Outcome<UpdateView>> Withdraw(Command command, string reason, CancellationToken cancellation)
     {
-        var stored = WrittenText.FromBody(reason);
+        var stored = StoredTextFactory.FromBody(reason);
         if (Committed.State == UpdateState.Withdrawn)
         {
             return CorrectWithdrawalReason(command, stored, cancellation);
@@ -225,14 +227,20 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
     {
         var unmarked = news.Text with { Body = ExcerptMark.RemoveFrom(news.Text.Body) };
-        await KeepRemovedPostAway(news.Owner, [news.Text, unmarked], news.Source, externalId: null, cancellation);
+        await BlockReimportOfRemovedPost(
+            news.Owner,
+            [news.Text, unmarked],
+            news.Source,
+            externalId: null,
+            cancellation
+        );
         var (hashes, stored) = UpdateTexts.ToHashesAndTexts(
             new UpdateContent([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture)
             {
                 Media = news.Media,
             }
         );
-        var link = news.Link is null ? null : WrittenText.FromBody(news.Link);
+        var link = news.Link is null ? null : StoredTextFactory.FromBody(news.Link);
         ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);
         return await RecordAndView(
             command,
@@ -275,7 +283,7 @@ internal sealed partial class UpdateGrain(
     /// </summary>
     private async Task<UpdateViewer> LoadViewer(Caller by, CancellationToken cancellation)
     {
-        active.MarkUsed();
+        active.MarkUsedAndEvictOldest();
         while (true)
         {
             var update = Committed;
@@ -287,7 +295,7 @@ internal sealed partial class UpdateGrain(
         }
     }
 
-    private Task<ImmutableArray<OrganisationId>> OwnerIfClosed(Caller by, CancellationToken cancellation) =>
+    private Task<ImmutableArray<OrganisationId>> OwnerIfClosedDown(Caller by, CancellationToken cancellation) =>
         GrainFactory.ClosedAmong([Committed.Owner], by, cancellation);
 
     private async Task<Outcome<UpdateView>> RecordAndView(
@@ -313,6 +321,6 @@ internal sealed partial class UpdateGrain(
             return stale with { Since = await history.ChangesSince(known, cancellation) };
         }
 
-        return await outcome.Then(it => history.ViewFor(Id, it, command.By, cancellation));
+        return await outcome.Then(it => history.LoadViewForCaller(Id, it, command.By, cancellation));
     }
 }

@@ -15,20 +15,27 @@ internal sealed class UpdateHistory(
     private const int MostChanges = 50;
 
     /// <summary>The update as a caller may see it.</summary>
-    public async Task<UpdateView> ViewFor(
+    public async Task<UpdateView> LoadViewForCaller(
         UpdateId id,
         Versioned<Update> versioned,
         Caller by,
         CancellationToken cancellation
     )
     {
-        var view = await UpdateViews.Create(id, versioned, by, journal.Stream, UnredactedTexts(), cancellation);
-        return await sources.AddSourceToView(view, by, cancellation);
+        var view = await UpdateViews.Create(
+            id,
+            versioned,
+            by,
+            journal.Stream,
+            TextReaderWithRedactedEvicted(),
+            cancellation
+        );
+        return await sources.AddAnnouncedItemToView(view, by, cancellation);
     }
 
     /// <summary>The current texts.</summary>
     public Task<UpdateContent> CurrentContent(CancellationToken cancellation) =>
-        UnredactedTexts().ReadContent(journal.Stream, journal.LastCommit.State.Hashes, cancellation);
+        TextReaderWithRedactedEvicted().ReadContent(journal.Stream, journal.LastCommit.State.Hashes, cancellation);
 
     /// <summary>Caches texts that will probably be needed next, except redacted ones.</summary>
     public void CacheTexts(ImmutableArray<StoredText> stored) => texts.AddToCache(stored);
@@ -44,13 +51,14 @@ internal sealed class UpdateHistory(
         var page = ImmutableArray.CreateBuilder<RevisionSummary>();
         foreach (var (recorded, state) in (await RevisionsAfter(after, cancellation)).Take(limit))
         {
-            var beginnings = await UnredactedTexts().ReadTitlesAndSummaries(journal.Stream, state.Hashes, cancellation);
+            var beginnings = await TextReaderWithRedactedEvicted()
+                .ReadTitlesAndSummaries(journal.Stream, state.Hashes, cancellation);
             var writer = recorded.ToAuthorship();
             page.Add(
                 new RevisionSummary(
                     state.Revision,
                     writer.At,
-                    state.IsInvolved(by) ? writer.Person : null,
+                    state.HasInsiderAccess(by) ? writer.Person : null,
                     writer.Organisation,
                     beginnings,
                     RedactedLanguagesOf(state.Hashes)
@@ -72,14 +80,14 @@ internal sealed class UpdateHistory(
 
         var writer = recorded.ToAuthorship();
         var redacted = RedactedLanguagesOf(state.Hashes);
-        var content = await UnredactedTexts().ReadContent(journal.Stream, state.Hashes, cancellation);
+        var content = await TextReaderWithRedactedEvicted().ReadContent(journal.Stream, state.Hashes, cancellation);
 
         // Tags stay in the event log, and can have the very name that was erased.
         var shown = redacted.IsEmpty ? content : content with { Tags = [] };
         return new UpdateRevision(
             number,
             writer.At,
-            state.IsInvolved(by) ? writer.Person : null,
+            state.HasInsiderAccess(by) ? writer.Person : null,
             writer.Organisation,
             shown,
             redacted
@@ -131,9 +139,9 @@ internal sealed class UpdateHistory(
 
         return context with
         {
-            Pictures = [.. pictures],
-            AttachmentHashes = [.. attached],
-            Files = [.. files],
+            PicturesToErase = [.. pictures],
+            AttachmentHashesToErase = [.. attached],
+            FilesToErase = [.. files],
         };
 
         bool IsRequested(TextHash text) => languages.IsEmpty || languages.Contains(text.Language);
@@ -187,9 +195,12 @@ internal sealed class UpdateHistory(
         ];
 
     /// <summary>The texts of an announcement that its source has written.</summary>
-    public async Task<ImmutableArray<TextHash>> TextsWrittenBySource(UpdateId id, CancellationToken cancellation)
+    public async Task<ImmutableArray<TextHash>> TextHashesWrittenByAnnouncedItem(
+        UpdateId id,
+        CancellationToken cancellation
+    )
     {
-        var versions = await log.VersionsBySource(id, cancellation);
+        var versions = await log.VersionsWrittenByAnnouncedItem(id, cancellation);
         List<TextHash> written = [];
         var before = Update.None;
         await foreach (var (recorded, after) in journal.ReadHistory(cancellation))
@@ -212,10 +223,11 @@ internal sealed class UpdateHistory(
         {
             if (state.Writings == writing)
             {
-                var content = await UnredactedTexts().ReadContent(journal.Stream, state.Hashes, cancellation);
+                var content = await TextReaderWithRedactedEvicted()
+                    .ReadContent(journal.Stream, state.Hashes, cancellation);
                 if (content.Files.IsEmpty)
                 {
-                    return content with { Files = await FilesAfterErasure(state.Hashes, cancellation) };
+                    return content with { Files = await FilesOfErasedAttachmentList(state.Hashes, cancellation) };
                 }
 
                 return content;
@@ -275,7 +287,7 @@ internal sealed class UpdateHistory(
     /// <summary>
     /// The files of a writing whose list of names was erased. Those that are gone have only their ids.
     /// </summary>
-    private async Task<ImmutableArray<AttachedFile>> FilesAfterErasure(
+    private async Task<ImmutableArray<AttachedFile>> FilesOfErasedAttachmentList(
         ContentHashes contentHashes,
         CancellationToken cancellation
     )
@@ -309,7 +321,7 @@ internal sealed class UpdateHistory(
     /// The texts without those that were redacted, from the moment when that is recorded. The command itself returns
     /// later, when no gateway shows them any more.
     /// </summary>
-    private UpdateTexts UnredactedTexts()
+    private UpdateTexts TextReaderWithRedactedEvicted()
     {
         texts.EvictFromCache(
             journal

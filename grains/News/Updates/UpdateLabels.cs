@@ -24,18 +24,18 @@ internal static class UpdateLabels
     /// <summary>True for the kinds of labels that selections ask for.</summary>
     public static bool IsSelectable(string kind) =>
         kind
-            is Criterion.Centre
-                or Criterion.Member
-                or Criterion.Network
-                or Criterion.Topic
-                or Criterion.Tag
-                or Criterion.ForWhom
+            is LabelCriterion.Centre
+                or LabelCriterion.Member
+                or LabelCriterion.Network
+                or LabelCriterion.Topic
+                or LabelCriterion.Tag
+                or LabelCriterion.ForWhom
                 or Joint
                 or "material";
 
     /// <summary>A criterion in terms of these labels: the kind of an update is that of its material.</summary>
-    public static Criterion ToLabelCriterion(Criterion criterion) =>
-        criterion.LabelKind == Criterion.OfKind ? criterion with { LabelKind = "material" } : criterion;
+    public static LabelCriterion ToLabelCriterion(LabelCriterion criterion) =>
+        criterion.LabelKind == LabelCriterion.OfKind ? criterion with { LabelKind = "material" } : criterion;
 
     public static IEnumerable<Statement> RowsFor(AppliedEvent<Update, UpdateEvent> applied)
     {
@@ -91,18 +91,18 @@ internal static class UpdateLabels
 
     private static IEnumerable<(string Kind, string Value)> LabelsForPublic(Update update) =>
         [
-            .. update.PublishingCentres.Select(it => (Criterion.Centre, it.Value)),
-            .. update.PublishingMembers.Select(it => (Criterion.Member, it.Value)),
+            .. update.PublishingCentres.Select(it => (LabelCriterion.Centre, it.Value)),
+            .. update.PublishingMembers.Select(it => (LabelCriterion.Member, it.Value)),
             .. update.PublishingCentres.Skip(1).Take(1).Select(_ => (Joint, "")),
             ("party", update.Owner.Value),
             .. update.Others.Select(it => ("party", it.Id.Value)),
             .. update.State is UpdateState.Inviting or UpdateState.Published
                 ? update.Others.Where(it => it.Consent == ConsentState.Invited).Select(it => ("asked", it.Id.Value))
                 : [],
-            .. update.CentresWithUnread.Select(it => ("unread", it.Value)),
+            .. update.CentresWithUnreadChanges.Select(it => ("unread", it.Value)),
             .. update.Hashes.Topics.Select(it => ("topic", it)),
             .. update.Hashes.Material is { } material ? LabelsOf(material, update) : [],
-            .. SuggestedTag.PeopleIn(update.Hashes.Tags).Select(it => (Criterion.ForWhom, it.LowerCaseName())),
+            .. SuggestedTag.PeopleIn(update.Hashes.Tags).Select(it => (LabelCriterion.ForWhom, it.LowerCaseName())),
             .. update.Hashes.Tags.Select(it => ("tag", SuggestedTag.KeyOf(it))),
             .. update.Hashes.Networks.Select(it => ("network", it.Value)),
             .. update.Source is { } source ? new[] { (MadeFrom, source.Activity.Value) } : [],
@@ -116,7 +116,7 @@ internal static class UpdateLabels
             ("material", AnyMaterial),
             ("material", material.Kind.LowerCaseName()),
             .. (material.ForWhom.IsEmpty ? [.. Enum.GetValues<ForWhom>()] : material.ForWhom).Select(it =>
-                (Criterion.ForWhom, it.LowerCaseName())
+                (LabelCriterion.ForWhom, it.LowerCaseName())
             ),
             .. update.UnredactedTexts.Select(it => ("language", it.Language)),
         ];

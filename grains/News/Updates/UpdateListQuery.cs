@@ -20,15 +20,17 @@ internal sealed class UpdateListQuery
         UpdateFilter filter,
         UpdateCursor? before,
         int limit,
-        IEnumerable<Criterion>? selected = null
+        IEnumerable<LabelCriterion>? selected = null
     )
     {
         var visible = VisibilityFor(by, filter.State);
-        Criterion[] labels =
+        LabelCriterion[] labels =
         [
             .. LabelCriteriaOf(filter),
             .. (selected ?? []).Select(UpdateLabels.ToLabelCriterion),
-            .. Criterion.FromLabels(("party", visible == Visibility.OfParty ? by.Organisation!.Value.Value : null)),
+            .. LabelCriterion.FromLabels(
+                ("party", visible == VisibleUpdateScope.OfParty ? by.Organisation!.Value.Value : null)
+            ),
         ];
         var first = labels.FirstOrDefault(it => it.LabelValues.Length <= MostMerged);
         var (dated, id) = first is null ? ("u.dated", "u.id") : ("l.dated", "l.update_id");
@@ -42,7 +44,7 @@ internal sealed class UpdateListQuery
 
         // The order comes from the index of the label, or else of the owner, or else of the state.
         var isByState = first is null && filter.Owner is null;
-        if (visible == Visibility.Public)
+        if (visible == VisibleUpdateScope.Public)
         {
             AddCondition(Public, isByState);
         }
@@ -53,7 +55,7 @@ internal sealed class UpdateListQuery
 
         RestrictToVisible(visible, by);
         RestrictToScopes(visible, by);
-        if (visible == Visibility.Everything && filter.State is null)
+        if (visible == VisibleUpdateScope.Everything && filter.State is null)
         {
             _where.Add("u.state <> 'deleted'"); // only staff of the owner see these, at the desk
         }
@@ -69,7 +71,7 @@ internal sealed class UpdateListQuery
 
         if (filter is { Owner: null, MadeFrom: null } && !labels.Any(it => it.AdmitsMemberOnlyItems))
         {
-            RestrictToCentreNewsOrOwn(visible == Visibility.Public ? null : by.Organisation);
+            RestrictToCentreNewsOrOwn(visible == VisibleUpdateScope.Public ? null : by.Organisation);
         }
 
         if (!filter.NotAnnouncing.IsDefaultOrEmpty)
@@ -83,7 +85,7 @@ internal sealed class UpdateListQuery
             $"SELECT u.* FROM {it} {_where} ORDER BY {dated} DESC, {id} DESC LIMIT {most}"
         );
         var merged = string.Join(" UNION ", pages.Select(it => $"SELECT * FROM ({it}) page"));
-        IsEmpty = visible == Visibility.Nothing || labels.Any(it => it.LabelValues.IsEmpty);
+        HasNothingVisible = visible == VisibleUpdateScope.Nothing || labels.Any(it => it.LabelValues.IsEmpty);
         Statement = _where.ToStatement(
             $"""
             SELECT u.id AS id, u.version AS version, u.state AS state, u.owner AS owner, u.revision AS revision, u.created AS created, u.published AS published,
@@ -99,7 +101,7 @@ internal sealed class UpdateListQuery
         );
     }
 
-    private enum Visibility
+    private enum VisibleUpdateScope
     {
         Nothing,
         Public,
@@ -111,25 +113,25 @@ internal sealed class UpdateListQuery
     public Statement Statement { get; }
 
     /// <summary>True if the caller may see none of the requested updates, so that no query is needed.</summary>
-    public bool IsEmpty { get; }
+    public bool HasNothingVisible { get; }
 
-    private static Visibility VisibilityFor(Caller by, UpdateState? state) =>
+    private static VisibleUpdateScope VisibilityFor(Caller by, UpdateState? state) =>
         (by, state) switch
         {
             (_, null or UpdateState.Published) when !by.MayReadInvitations() && !by.MayReadImports() =>
-                Visibility.Public,
-            _ when !by.MayReadInvitations() && !by.MayReadImports() => Visibility.Nothing,
-            ({ IsOperator: true }, _) => Visibility.Everything,
+                VisibleUpdateScope.Public,
+            _ when !by.MayReadInvitations() && !by.MayReadImports() => VisibleUpdateScope.Nothing,
+            ({ IsOperator: true }, _) => VisibleUpdateScope.Everything,
             ({ Organisation: not null, Role: >= Role.Reader }, null or UpdateState.Published) =>
-                Visibility.PublicOrForCaller,
-            ({ Organisation: not null, Role: >= Role.Reader }, _) => Visibility.OfParty,
-            (_, null or UpdateState.Published) => Visibility.Public,
-            _ => Visibility.Nothing,
+                VisibleUpdateScope.PublicOrForCaller,
+            ({ Organisation: not null, Role: >= Role.Reader }, _) => VisibleUpdateScope.OfParty,
+            (_, null or UpdateState.Published) => VisibleUpdateScope.Public,
+            _ => VisibleUpdateScope.Nothing,
         };
 
     /// <summary>The labels, those that are likely to be the most selective first.</summary>
-    private static IEnumerable<Criterion> LabelCriteriaOf(UpdateFilter filter) =>
-        Criterion.FromLabels(
+    private static IEnumerable<LabelCriterion> LabelCriteriaOf(UpdateFilter filter) =>
+        LabelCriterion.FromLabels(
             ("material", filter.Material?.LowerCaseName() ?? (filter.IsMaterial ? UpdateLabels.AnyMaterial : null)),
             ("for", filter.ForWhom?.LowerCaseName()),
             ("language", filter.Language),
@@ -148,9 +150,9 @@ internal sealed class UpdateListQuery
     private void AddCondition(string condition, bool usesIndex) =>
         _where.Add(usesIndex ? condition : Conditions.WithoutIndex(condition));
 
-    private void RestrictToVisible(Visibility visible, Caller by)
+    private void RestrictToVisible(VisibleUpdateScope visible, Caller by)
     {
-        if (visible == Visibility.PublicOrForCaller)
+        if (visible == VisibleUpdateScope.PublicOrForCaller)
         {
             var caller = _where.AddParameter(by.Organisation!.Value.Value);
             _where.Add(
@@ -168,9 +170,9 @@ internal sealed class UpdateListQuery
     /// A key that answers invitations or manages sources sees these updates in addition to the public ones, and no
     /// others.
     /// </summary>
-    private void RestrictToScopes(Visibility visible, Caller by)
+    private void RestrictToScopes(VisibleUpdateScope visible, Caller by)
     {
-        if (visible is Visibility.Public or Visibility.Nothing || by.MayReadUpdates())
+        if (visible is VisibleUpdateScope.Public or VisibleUpdateScope.Nothing || by.MayReadUpdates())
         {
             return;
         }

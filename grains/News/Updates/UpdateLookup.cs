@@ -33,7 +33,7 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
             IsOwnedByMember = !members.IsEmpty,
             HasCentresOnlyNetwork = byPosting.Contains(PostingPermission.CentresOnly),
             ClosedNetworks = [.. byPosting[PostingPermission.Closed]],
-            ForeignNetworks = [.. byPosting[PostingPermission.NotAMember]],
+            NetworksOwnerHasNotJoined = [.. byPosting[PostingPermission.NotAMember]],
         };
     }
 
@@ -46,9 +46,9 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         var altTexts = draft.AltTexts.AddRange(AltTextChange.RequestedAltTexts(content.Picture, draft.PictureAlt));
         return await LoadPublisherContext(draft.Owner, centres, content.Networks, cancellation) with
         {
-            InvitesNonMember = await HasNonMember(draft.InviteMembers, cancellation),
-            LacksPicture = await MissingPictures(draft.Owner, pictures, cancellation) is not [],
-            LacksFile = content.Files.Length < draft.Files.Distinct().Count(),
+            InvitesNonMember = await IncludesNonMemberOrganisation(draft.InviteMembers, cancellation),
+            IsRequestedPictureMissing = await MissingPictures(draft.Owner, pictures, cancellation) is not [],
+            IsRequestedFileMissing = content.Files.Length < draft.Files.Distinct().Count(),
             AltTextChanges = await AltTextChange.Prepare(grains, by, altTexts, cancellation),
             ClosedCentres = await grains.ClosedAmong(centres, by, cancellation),
         };
@@ -67,14 +67,15 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         var networksToCheck = publishes ? networks : [.. networks.Except(before.Hashes.Networks)];
         return await LoadPublisherContext(before.Owner, change.Invite ?? [], networksToCheck, cancellation) with
         {
-            InvitesNonMember = await HasNonMember(change.InviteMembers, cancellation),
-            LacksPicture = await MissingPictures(before.Owner, AddedPictureIds(change, before), cancellation) is not [],
-            LacksFile = foundFiles?.Length < change.Files?.Distinct().Count(),
+            InvitesNonMember = await IncludesNonMemberOrganisation(change.InviteMembers, cancellation),
+            IsRequestedPictureMissing =
+                await MissingPictures(before.Owner, AddedPictureIds(change, before), cancellation) is not [],
+            IsRequestedFileMissing = foundFiles?.Length < change.Files?.Distinct().Count(),
         };
     }
 
     /// <summary>Returns the owner's updates that were merged into one.</summary>
-    public Task<ImmutableArray<(UpdateId Id, int Revision, bool IsMirrored)>> FindMergedInto(
+    public Task<ImmutableArray<(UpdateId Id, int Revision, bool IsMirrored)>> FindCopiesMergedInto(
         UpdateId update,
         OrganisationId owner,
         CancellationToken cancellation
@@ -139,15 +140,17 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         new(
             by,
             update.IsForMembers
-                && !update.IsInvolved(by)
+                && !update.HasInsiderAccess(by)
                 && by.MayReadUpdates()
                 && by is { Organisation: { } organisation, Role: >= Role.Reader }
                 && await grains.NetworkQueries.IsMember(update.Hashes.Networks, organisation, cancellation)
         );
 
     /// <summary>True if one of the organisations is no member organisation.</summary>
-    public async Task<bool> HasNonMember(ImmutableArray<OrganisationId> invited, CancellationToken cancellation) =>
-        invited.Except(await grains.MembersAmong(invited, cancellation)).Any();
+    public async Task<bool> IncludesNonMemberOrganisation(
+        ImmutableArray<OrganisationId> invited,
+        CancellationToken cancellation
+    ) => invited.Except(await grains.MembersAmong(invited, cancellation)).Any();
 
     /// <summary>A client may send back the list that it has read, although one of these pictures was deleted.</summary>
     private static IEnumerable<PictureId> AddedPictureIds(UpdateChange change, Update before)

@@ -6,14 +6,14 @@ namespace NetworkBackend.Updates;
 /// <summary>The rows that say which pictures and files an update shows, and to whom.</summary>
 internal static class UpdateMedia
 {
-    public static ImmutableArray<Statement> PictureRows(AppliedEvent<Update, UpdateEvent> applied)
+    public static ImmutableArray<Statement> PictureUseStatements(AppliedEvent<Update, UpdateEvent> applied)
     {
         var before = (applied.Before.Hashes.PictureIds(), AudienceOf(applied.Before));
         var after = (applied.After.Hashes.PictureIds(), AudienceOf(applied.After));
         return PictureUses.StatementsFor("update", applied.Id, before, after);
     }
 
-    public static ImmutableArray<Statement> FileRows(AppliedEvent<Update, UpdateEvent> applied)
+    public static ImmutableArray<Statement> FileUseStatements(AppliedEvent<Update, UpdateEvent> applied)
     {
         if (!applied.After.HadFiles)
         {

@@ -31,7 +31,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
             limit,
             await selector.CriteriaFor(filter.Selection, cancellation)
         );
-        if (query.IsEmpty)
+        if (query.HasNothingVisible)
         {
             return [];
         }
@@ -49,21 +49,24 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
     }
 
     public Task<Announced?> Announced(UpdateId update, CancellationToken cancellation) =>
-        sources.FindSourceIncludingUnlisted(update, cancellation);
+        sources.FindAnnouncedItemIncludingUnlisted(update, cancellation);
 
     public async Task<Announced?> AnnouncedTo(
         Caller by,
         OrganisationId organisation,
         UpdateId update,
         CancellationToken cancellation
-    ) => by.MayReadFor(organisation) ? await sources.FindSourceKnownTo(organisation, update, cancellation) : null;
+    ) =>
+        by.MayReadFor(organisation)
+            ? await sources.FindAnnouncedItemVisibleTo(organisation, update, cancellation)
+            : null;
 
     public async Task<ImmutableArray<ActivityId?>> AnnouncedActivities(
         ImmutableArray<UpdateId> updates,
         CancellationToken cancellation
     )
     {
-        var announced = await sources.PublicSourcesOf(updates, cancellation);
+        var announced = await sources.PublicAnnouncedItemsByUpdate(updates, cancellation);
         return [.. updates.Select(it => announced.GetValueOrDefault(it)?.Activity)];
     }
 
@@ -85,7 +88,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
         OrganisationId owner = new(row.Text("owner"));
         var others = JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"));
         var source = row.TextOrNull("imported_from");
-        var isFull = Update.IsInvolved(by, owner, others, source is not null);
+        var isFull = Update.HasInsiderAccess(by, owner, others, source is not null);
         var (files, media) = Attachments.Of(row.TextOrNull("attached"));
         return new(
             Id: new UpdateId(row.Text("id")),
@@ -107,7 +110,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
                 Material = row.TextOrNull("material") is { } material ? JournalJson.Read<Material>(material) : null,
             },
             Redactions: JournalJson.Read<ImmutableArray<Redaction>>(row.Text("redactions")),
-            Centres: others.VisibleWithOwner(owner, isFull),
+            Centres: others.VisibleConsentsIncludingOwner(owner, isFull),
             Created: row.Time("created"),
             PublishAt: row.TimeOrNull("publish_at"),
             Missed: null,
@@ -121,7 +124,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
             MergedInto: row.TextOrNull("merged_into") is { } into ? new(into) : null
         )
         {
-            Announces = AnnouncementSources.ReadSource(row),
+            Announces = AnnouncementSources.ReadAnnouncedItem(row),
         };
     }
 

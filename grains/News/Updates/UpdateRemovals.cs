@@ -22,7 +22,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     private const string MembersOnly = "members-only";
 
     /// <summary>The steps by which staff take a whole update away.</summary>
-    public static ImmutableArray<string> EndingSteps { get; } = [Withdrawn, Deleted];
+    public static ImmutableArray<string> WithdrawalAndDeletionSteps { get; } = [Withdrawn, Deleted];
 
     public IEnumerable<Removal> RemovalsIn(Transition<Update, UpdateEvent> change)
     {
@@ -60,13 +60,16 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
                 before.External is { IsTakenOver: true },
                 after.External is { IsTakenOver: true }
             ),
-            .. Removal.DifferenceBetween(ScheduleRemovals(before), ScheduleRemovals(after)),
+            .. Removal.RemovalsAndReversalsBetween(
+                RemovalsForScheduledPublication(before),
+                RemovalsForScheduledPublication(after)
+            ),
             .. Removal.ForFlagChange(MembersOnly, before.IsForMembers, after.IsForMembers),
         ];
     }
 
-    public Decision<UpdateEvent> RepeatRemoval(Update state, Removal removal, RemovalContext context) =>
-        removal.Kind switch
+    public Decision<UpdateEvent> DecideRepeatedRemoval(Update state, Removal removal, RemovalContext context) =>
+        removal.ActionCode switch
         {
             _ when state.IsPermanentlyWithdrawn => Decision.AlreadySo,
             Withdrawn => new UpdateWithdrawn(RemovalContext.PlaceholderReason.Hash, context.Now),
@@ -85,15 +88,15 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
 
             // Only a draft can change its audience. Its networks may be lost, so it waits for staff.
             MembersOnly when !state.IsForMembers => state.Unschedule(state.SystemEditor),
-            InvitationEnded when state.Others.ConsentOf(new OrganisationId(removal.Subject)) is not null =>
-                new InvitationTakenBack(new OrganisationId(removal.Subject)),
-            ConsentEnded => EndConsent(state, new OrganisationId(removal.Subject)),
-            RemovedNetworks.Step => new UpdateNetworkRemoved(new(removal.Subject), CommentHash: null),
-            NetworkRemoved => LeaveNetwork(state, new NetworkId(removal.Subject), context.Now),
+            InvitationEnded when state.Others.ConsentOf(new OrganisationId(removal.AffectedIdsOrDates)) is not null =>
+                new InvitationTakenBack(new OrganisationId(removal.AffectedIdsOrDates)),
+            ConsentEnded => EndConsent(state, new OrganisationId(removal.AffectedIdsOrDates)),
+            RemovedNetworks.Step => new UpdateNetworkRemoved(new(removal.AffectedIdsOrDates), CommentHash: null),
+            NetworkRemoved => LeaveNetwork(state, new NetworkId(removal.AffectedIdsOrDates), context.Now),
             _ => Decision.AlreadySo,
         };
 
-    public OrganisationId? OwnerOfErased(Update state, ImmutableArray<string> hashes, string id)
+    public OrganisationId? OrganisationThatMustRewrite(Update state, ImmutableArray<string> hashes, string id)
     {
         string?[] shown =
         [
@@ -104,7 +107,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         return shown.Intersect(hashes).Any() ? state.Owner : null;
     }
 
-    private static Removal[] ScheduleRemovals(Update update) =>
+    private static Removal[] RemovalsForScheduledPublication(Update update) =>
         update.PublishAt is { } time ? [new(Delayed, $"{time.ToUnixTimeSeconds()}")] : [];
 
     private static Decision<UpdateEvent> EndConsent(Update update, OrganisationId party) =>

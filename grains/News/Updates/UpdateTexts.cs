@@ -33,7 +33,7 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
                 Gallery = gallery,
             },
             [
-                .. content.Texts.Select(it => WrittenText.ToSearchable(it.Title, it.Body)),
+                .. content.Texts.Select(it => StoredTextFactory.ToSearchable(it.Title, it.Body)),
                 .. attached is null ? [] : new[] { attached },
                 .. captions,
             ]
@@ -141,14 +141,14 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     }
 
     public async Task<string?> ReadBodyText(string stream, string hash, CancellationToken cancellation) =>
-        (await _texts.Read(stream, [hash], cancellation)).GetValueOrDefault(hash)?.Body;
+        (await _texts.ReadUnerasedByHash(stream, [hash], cancellation)).GetValueOrDefault(hash)?.Body;
 
     private Task<ImmutableDictionary<string, StoredText>> Read(
         string stream,
         ContentHashes contentHashes,
         CancellationToken cancellation
     ) =>
-        _texts.Read(
+        _texts.ReadUnerasedByHash(
             stream,
             [
                 .. contentHashes.Texts.Select(it => it.Hash),

@@ -17,7 +17,7 @@ internal static class UpdateViews
     )
     {
         var update = versioned.State;
-        var isFull = update.IsInvolved(by);
+        var isFull = update.HasInsiderAccess(by);
         var isForOwner = isFull && by.MayReadFor(update.Owner);
         var hidesContent = update.State == UpdateState.Merged && !isFull;
         var content = hidesContent
@@ -38,7 +38,9 @@ internal static class UpdateViews
             Revision: update.Revision,
             Content: content,
             Redactions: await LoadRedactions(update, stream, texts, cancellation),
-            Centres: invited.WithOwnerIfMember(update.Owner, update.IsOfMember).VisibleWithOwner(update.Owner, isFull),
+            Centres: invited
+                .WithOwnerIfMember(update.Owner, update.IsOfMember)
+                .VisibleConsentsIncludingOwner(update.Owner, isFull),
             Created: update.Created,
             PublishAt: isFull ? update.PublishAt : null,
             Missed: isFull ? update.Missed : null,
@@ -56,8 +58,8 @@ internal static class UpdateViews
             Removals = isForOwner ? await LoadNetworkRemovals(update, stream, texts, cancellation) : [],
             DeclinedEarlierText = isForOwner ? update.DeclinedEarlierText : [],
             IsMirrored = isFull && update.External is not null,
-            HasPrivateHistory = isFull && update.HasPrivateHistory,
-            Unread = isFull ? update.CentresWithUnread : [],
+            HasPrivateHistory = isFull && update.HidesEarlierRevisionsFromPublic,
+            Unread = isFull ? update.CentresWithUnreadChanges : [],
             Answered = isForOwner ? update.Answered : [],
             UnreadAnswers = isForOwner ? update.UnreadAnswers : [],
         };

@@ -6,15 +6,17 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Centres;
 
 /// <summary>The facts that <see cref="Centre.Put"/> needs from other grains.</summary>
-/// <param name="IsPictureForeign">The profile's picture is unknown, or belongs to another organisation.</param>
-/// <param name="IsLogoForeign">The new logo is unknown, or the caller may not edit for its owner.</param>
+/// <param name="IsPictureUnknownOrNotOwned">
+/// The profile's picture is unknown, or belongs to another organisation.
+/// </param>
+/// <param name="IsLogoUnknownOrNotOwned">The new logo is unknown, or the caller may not edit for its owner.</param>
 /// <param name="IsNameTaken">
-/// A member or a network has the name. Looked up only if <see cref="Centre.NeedsUnusedName"/>.
+/// A member or a network has the name. Looked up only if <see cref="Centre.RequiresNameUniquenessCheck"/>.
 /// </param>
 /// <param name="NewPictureAlt">The picture's new alternative text; null if it does not change.</param>
 internal readonly record struct CentreContext(
-    bool IsPictureForeign,
-    bool IsLogoForeign,
+    bool IsPictureUnknownOrNotOwned,
+    bool IsLogoUnknownOrNotOwned,
     bool IsNameTaken,
     string? NewPictureAlt
 );
@@ -22,8 +24,12 @@ internal readonly record struct CentreContext(
 /// <summary>The facts that <see cref="Centre.Close"/> needs from other grains.</summary>
 /// <param name="HasUpcomingItems">The centre has coming activities, or offerings that have not ended.</param>
 /// <param name="HasNewsSources">News is still imported for it.</param>
-/// <param name="IsSuccessorOpen">The successor exists and is not closed, or none is named.</param>
-internal readonly record struct ClosingContext(bool HasUpcomingItems, bool HasNewsSources, bool IsSuccessorOpen);
+/// <param name="IsSuccessorActiveOrAbsent">The successor exists and is not closed, or none is named.</param>
+internal readonly record struct ClosingContext(
+    bool HasUpcomingItems,
+    bool HasNewsSources,
+    bool IsSuccessorActiveOrAbsent
+);
 
 /// <summary>The state of a centre, and the rules for changing it. The first rule that applies decides.</summary>
 internal sealed record Centre
@@ -40,21 +46,22 @@ internal sealed record Centre
     /// Creates the centre or replaces its profile. Omitted contact details, picture, logo and language stay unchanged.
     /// </summary>
     /// <remarks>
-    /// The database adds one rule: a new centre cannot have the id of a member (<see cref="Organisations.ReserveId"/>).
+    /// The database adds one rule: a new centre cannot have the id of a member
+    /// (<see cref="Organisations.ReserveIdStatement"/>).
     /// </remarks>
     public Decision<CentreEvent> Put(Caller by, OrganisationId id, CentreProfile sent, CentreContext context)
     {
         var profile = FillOmittedFields(sent);
         return Profile switch
         {
-            _ when CheckPictureIsOwn(context.IsPictureForeign) is { } refusal => refusal,
+            _ when CheckPictureIsOwn(context.IsPictureUnknownOrNotOwned) is { } refusal => refusal,
             null when !by.IsOperator => CentreRefusals.NotTheOperator,
             not null when !by.MayEditFor(id) => CentreRefusals.NotAnEditor,
             _ when string.IsNullOrWhiteSpace(profile.Name) => CentreRefusals.NoName,
             _ when profile.Site is { } site && !HttpUrl.IsValid(site) => CentreRefusals.SiteNotAnAddress,
             _ when profile.Board?.Seats is < 1 => CentreRefusals.NoSeats,
             _ when CentreProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
-            _ when context.IsLogoForeign => PictureRefusals.NoSuchLogo,
+            _ when context.IsLogoUnknownOrNotOwned => PictureRefusals.NoSuchLogo,
             _ when context.IsNameTaken => MemberRefusals.NameTaken,
             _ when CheckAltText(context.NewPictureAlt) is { } tooLong => tooLong,
             null => new CentreCreated(profile),
@@ -72,7 +79,7 @@ internal sealed record Centre
     /// True if staff give the centre another name, not just another spelling. No member or network may have that name.
     /// Another centre may, as after a merger. Operators can choose any name.
     /// </summary>
-    public bool NeedsUnusedName(Caller by, string name) =>
+    public bool RequiresNameUniquenessCheck(Caller by, string name) =>
         !by.IsOperator
         && Profile is not null
         && NetworkNames.ComparisonKeyOf(Profile.Name) != NetworkNames.ComparisonKeyOf(name);
@@ -131,7 +138,7 @@ internal sealed record Centre
             { Profile: null } => CentreRefusals.NotFound,
             _ when !by.IsOperator => CentreRefusals.OperatorsClose,
             { Closing: { } closing } when closing.Successor == successor => Decision.AlreadySo,
-            _ when successor == id || !context.IsSuccessorOpen => CentreRefusals.NoSuccessor,
+            _ when successor == id || !context.IsSuccessorActiveOrAbsent => CentreRefusals.NoSuccessor,
             _ when context.HasUpcomingItems => CentreRefusals.ExpectsPeople,
             _ when context.HasNewsSources => CentreRefusals.HasSources,
             _ => new CentreClosed(new CentreClosing(Closing?.At ?? now, successor)),

@@ -13,13 +13,13 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
 
     public Centre InitialState => Centre.None;
 
-    public ImmutableArray<string> Tables { get; } =
+    public ImmutableArray<string> ReadModelTableNames { get; } =
     ["organisation", "centre_row", FormerRegions.Table, "change", PictureUses.Table, SearchDocument.Table];
 
     public ImmutableArray<string> EditEventTypes { get; } = ["centre.created", "centre.changed"];
 
     public EventTexts TextLocations { get; } =
-        EventTexts.AtPaths([.. CentreProfileFields.All.ErasablePaths("profile"), "reason"]);
+        EventTexts.FromJsonPaths([.. CentreProfileFields.All.ErasablePaths("profile"), "reason"]);
 
     public int SnapshotFormatVersion => 1;
 

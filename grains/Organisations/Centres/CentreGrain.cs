@@ -36,7 +36,11 @@ internal sealed class CentreGrain(
     {
         var stored = Committed.Profile?.Contact ?? CentreContact.None;
         var shown = (await GrainFactory.CentreQueries.Shown(Id, cancellation))?.Profile.Contact ?? CentreContact.None;
-        var (contact, forHours) = HoursContact.ApplyEdit(profile.Contact ?? CentreContact.None, shown, stored);
+        var (contact, forHours) = HoursContact.SplitEditIntoProfileAndHours(
+            profile.Contact ?? CentreContact.None,
+            shown,
+            stored
+        );
         var saved = await WriteProfile(
             command,
             profile with
@@ -70,7 +74,7 @@ internal sealed class CentreGrain(
         var outcome = await Record(command, it => it.ChangeContact(command.By, Id, change), cancellation);
 
         // Not awaited: the message goes to the hours grain, which is waiting for this call to return.
-        outbox.DispatchSoon(Id, Journal, CancellationToken.None).Ignore();
+        outbox.DispatchAndWaitBriefly(Id, Journal, CancellationToken.None).Ignore();
         return outcome.Select(ToView);
     }
 
@@ -106,7 +110,7 @@ internal sealed class CentreGrain(
             it => it.Close(command.By, Id, successor, context, clock.GetUtcNow()),
             cancellation
         );
-        await outbox.DispatchSoon(Id, Journal, cancellation);
+        await outbox.DispatchAndWaitBriefly(Id, Journal, cancellation);
         return outcome.Select(ToView);
     }
 
@@ -128,7 +132,7 @@ internal sealed class CentreGrain(
     )
     {
         var by = command.By;
-        var isPictureForeign = await IsForeignPicture(profile.Picture, cancellation);
+        var isPictureForeign = await IsPictureUnknownOrNotOwned(profile.Picture, cancellation);
         if (Centre.CheckPictureIsOwn(isPictureForeign) is { } refusal)
         {
             return refusal;
@@ -145,19 +149,19 @@ internal sealed class CentreGrain(
             ? await RecordAndEraseEarlierProfiles(command, Decide, ErasedTexts.AfterCorrection, cancellation)
             : await Record(command, Decide, cancellation);
 
-        await alt.AnnounceIfSaved(outcome.Succeeded);
-        await outbox.DispatchSoon(Id, Journal, cancellation);
+        await alt.InvalidateCachesIfSaved(outcome.Succeeded);
+        await outbox.DispatchAndWaitBriefly(Id, Journal, cancellation);
         return outcome.Select(ToView);
 
         Decision<CentreEvent> Decide(Centre centre) =>
-            alt.AddStatementsTo(centre.Put(by, Id, profile, context), clock.Now());
+            alt.AddToDecisionUnchecked(centre.Put(by, Id, profile, context), clock.Now());
     }
 
-    private async Task<bool> IsForeignPicture(PictureId? picture, CancellationToken cancellation) =>
+    private async Task<bool> IsPictureUnknownOrNotOwned(PictureId? picture, CancellationToken cancellation) =>
         picture is { Value.Length: > 0 } id && (await GrainFactory.Picture(id).Get(cancellation)).Value?.Owner != Id;
 
     private async Task<bool> IsNameTaken(Caller by, string name, CancellationToken cancellation) =>
-        Committed.NeedsUnusedName(by, name) && await names.IsTakenByMemberOrNetwork(name, cancellation);
+        Committed.RequiresNameUniquenessCheck(by, name) && await names.IsTakenByMemberOrNetwork(name, cancellation);
 
     /// <summary>
     /// Clients send back what they read, including the computed summary of the opening hours. Stored as text, it would
@@ -213,7 +217,7 @@ internal sealed class CentreGrain(
             );
             return new(
                 before.Redact(command.By, Id, replaced, reason),
-                ErasedTexts.ExtrasForErasure(Journal.Stream, replaced)
+                ErasedTexts.ErasureAppendExtras(Journal.Stream, replaced)
             );
         }
     }

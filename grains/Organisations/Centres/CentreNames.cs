@@ -13,11 +13,11 @@ internal static class CentreNames
             CancellationToken cancellation
         ) =>
             LookUpInBatches(centres, async it =>
-                await grains.NameOf(it, cancellation) ?? await grains.NameOfMember(it, cancellation) ?? it.Value
+                await grains.NameOfCentre(it, cancellation) ?? await grains.NameOfMember(it, cancellation) ?? it.Value
             );
 
         /// <summary>The names of centres and members. An unknown organisation is represented by its id.</summary>
-        public async Task<ImmutableDictionary<OrganisationId, string>> NamesOfAny(
+        public async Task<ImmutableDictionary<OrganisationId, string>> NamesByOrganisationId(
             IEnumerable<OrganisationId> organisations,
             CancellationToken cancellation
         )
@@ -27,7 +27,7 @@ internal static class CentreNames
             return all.Zip(names).ToImmutableDictionary(it => it.First, it => it.Second);
         }
 
-        private async Task<string?> NameOf(OrganisationId centre, CancellationToken cancellation) =>
+        private async Task<string?> NameOfCentre(OrganisationId centre, CancellationToken cancellation) =>
             await grains.Centre(centre).Get(cancellation) is { Succeeded: true } found
                 ? found.Value.Profile.Name
                 : null;

@@ -6,7 +6,7 @@ namespace NetworkBackend.Centres;
 /// <summary>
 /// The outbox message that says which of a centre's telephone number and address has changed, or who succeeds it.
 /// </summary>
-internal sealed record CentreMessage(bool Telephone, bool Address, OrganisationId? Successor = null);
+internal sealed record CentreChangeMessage(bool Telephone, bool Address, OrganisationId? Successor = null);
 
 /// <summary>
 /// Notifies a centre's opening hours of a new telephone number or address, and its joint texts of a successor. One
@@ -22,7 +22,7 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
     /// </summary>
     public static string? OutboxMessageForChange(CentreProfile? before, CentreProfile? after)
     {
-        CentreMessage message = new(
+        CentreChangeMessage message = new(
             before?.Contact?.Telephone != after?.Contact?.Telephone,
             before?.Contact?.Address != after?.Contact?.Address
         );
@@ -32,14 +32,18 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
     /// <summary>The message for a closing; null if it names no new successor.</summary>
     public static string? OutboxMessageForChange(CentreClosing? before, CentreClosing? after) =>
         after?.Successor is { } successor && successor != before?.Successor
-            ? JournalJson.Write(new CentreMessage(Telephone: false, Address: false, successor))
+            ? JournalJson.Write(new CentreChangeMessage(Telephone: false, Address: false, successor))
             : null;
 
     /// <summary>
     /// Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest. Never
     /// throws.
     /// </summary>
-    public Task DispatchSoon(OrganisationId id, IJournal<Centre, CentreEvent> journal, CancellationToken cancellation)
+    public Task DispatchAndWaitBriefly(
+        OrganisationId id,
+        IJournal<Centre, CentreEvent> journal,
+        CancellationToken cancellation
+    )
     {
         if (journal.UndeliveredMessages.IsEmpty)
         {
@@ -72,15 +76,15 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
 
     private Task DeliverMessage(OrganisationId id, long version, string message)
     {
-        var changed = JournalJson.Read<CentreMessage>(message);
+        var changed = JournalJson.Read<CentreChangeMessage>(message);
         return changed.Successor is { } successor
-            ? PassLeadsToSuccessor(id, successor)
+            ? TransferLedConsultationsToSuccessor(id, successor)
             : grains
                 .Hours(id)
                 .FollowContact(new ContactChanged(version, changed.Telephone, changed.Address), CancellationToken.None);
     }
 
-    private async Task PassLeadsToSuccessor(OrganisationId closed, OrganisationId successor)
+    private async Task TransferLedConsultationsToSuccessor(OrganisationId closed, OrganisationId successor)
     {
         foreach (var consultation in await grains.ConsultationQueries.Unsubmitted(closed, CancellationToken.None))
         {

@@ -11,28 +11,31 @@ internal sealed class CentreRemovals : IRemovals<Centre, CentreEvent>
     public IEnumerable<Removal> RemovalsIn(Transition<Centre, CentreEvent> change) =>
         [
             .. Removal.ForFlagChange(ClosedDown, change.Before.Closing is not null, change.After.Closing is not null),
-            .. Removal.DifferenceBetween(SuccessorRemovals(change.Before), SuccessorRemovals(change.After)),
+            .. Removal.RemovalsAndReversalsBetween(
+                RemovalsForNamedSuccessor(change.Before),
+                RemovalsForNamedSuccessor(change.After)
+            ),
         ];
 
-    public Decision<CentreEvent> RepeatRemoval(Centre state, Removal removal, RemovalContext context) =>
-        (removal.Kind, state.Closing) switch
+    public Decision<CentreEvent> DecideRepeatedRemoval(Centre state, Removal removal, RemovalContext context) =>
+        (removal.ActionCode, state.Closing) switch
         {
             (ClosedDown, null) => new CentreClosed(new CentreClosing(context.Now, Successor: null)),
-            (SucceededBy, { } closing) when closing.Successor?.Value != removal.Subject => new CentreClosed(
+            (SucceededBy, { } closing) when closing.Successor?.Value != removal.AffectedIdsOrDates => new CentreClosed(
                 closing with
                 {
-                    Successor = new(removal.Subject),
+                    Successor = new(removal.AffectedIdsOrDates),
                 }
             ),
             _ => Decision.AlreadySo,
         };
 
     public OrganisationId? RequiredOpenCentre(Removal removal) =>
-        removal.Kind == SucceededBy ? new(removal.Subject) : null;
+        removal.ActionCode == SucceededBy ? new(removal.AffectedIdsOrDates) : null;
 
-    public OrganisationId? OwnerOfErased(Centre state, ImmutableArray<string> hashes, string id) =>
+    public OrganisationId? OrganisationThatMustRewrite(Centre state, ImmutableArray<string> hashes, string id) =>
         state.Profile is { Name: "" } ? new(id) : null;
 
-    private static Removal[] SuccessorRemovals(Centre centre) =>
+    private static Removal[] RemovalsForNamedSuccessor(Centre centre) =>
         centre.Closing?.Successor is { } successor ? [new(SucceededBy, successor.Value)] : [];
 }

@@ -17,14 +17,14 @@ internal static class CentreRows
         List<Statement> rows = [];
         if (applied.Change is CentreCreated)
         {
-            rows.Add(Organisations.ReserveId(id, "centre"));
+            rows.Add(Organisations.ReserveIdStatement(id, "centre"));
         }
 
-        rows.Add(Upsert(id, applied.Version, after, applied.After.Closing));
+        rows.Add(UpsertCentreStatement(id, applied.Version, after, applied.After.Closing));
         if (applied.Change is not CentreRedacted)
         {
             rows.Add(
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     applied.Change is CentreCreated ? "centre.created" : "centre.changed",
                     "centre",
                     id,
@@ -34,17 +34,29 @@ internal static class CentreRows
             );
         }
 
-        rows.AddRange(PictureUses.StatementsFor("centre", id, PictureOf(applied.Before), PictureOf(applied.After)));
+        rows.AddRange(
+            PictureUses.StatementsFor(
+                "centre",
+                id,
+                PictureAndAudienceOf(applied.Before),
+                PictureAndAudienceOf(applied.After)
+            )
+        );
         rows.AddRange(FormerRegions.RowsForChange(id, before?.Region, after.Region));
-        rows.AddRange(Logos.UseStatements("centre", id, before?.Logo, after.Logo));
+        rows.AddRange(Logos.LogoUseStatements("centre", id, before?.Logo, after.Logo));
 
         var documentBefore = SearchDocumentOf(id, applied.Before);
         var documentAfter = SearchDocumentOf(id, applied.After);
-        rows.AddRange(SearchDocument.RowsForChange($"centre/o:{id}", id, documentBefore, documentAfter));
+        rows.AddRange(SearchDocument.IndexStatementsForChange($"centre/o:{id}", id, documentBefore, documentAfter));
         return rows;
     }
 
-    private static Statement Upsert(string id, long version, CentreProfile profile, CentreClosing? closing)
+    private static Statement UpsertCentreStatement(
+        string id,
+        long version,
+        CentreProfile profile,
+        CentreClosing? closing
+    )
     {
         var profileJson = JournalJson.Write(profile);
         var closingJson = closing is null ? null : JournalJson.Write(closing);
@@ -74,6 +86,6 @@ internal static class CentreRows
         };
     }
 
-    private static (PictureId?, PictureAudience) PictureOf(Centre centre) =>
+    private static (PictureId?, PictureAudience) PictureAndAudienceOf(Centre centre) =>
         (centre.Profile?.Picture, PictureAudience.Everybody);
 }

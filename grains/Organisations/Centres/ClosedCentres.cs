@@ -34,7 +34,7 @@ internal static class ClosedCentres
 
             // The usual case needs no round trip to the database. For many, one query is cheaper than activating them
             // all.
-            { Length: <= MaxGrainCalls } => await FilterClosed(grains, named, cancellation),
+            { Length: <= MaxGrainCalls } => await SelectClosedCentres(grains, named, cancellation),
             _ => await grains.CentreQueries.Closed(named, cancellation),
         };
     }
@@ -52,11 +52,11 @@ internal static class ClosedCentres
     )
     {
         var refused = decision.Events.IsDefault ? [] : decision.Events.SelectMany(joining).Intersect(closed).ToArray();
-        return refused.Length == 0 ? decision : RefusalFor(refused);
+        return refused.Length == 0 ? decision : CentresClosedRefusal(refused);
     }
 
     /// <summary>The refusal <c>centre.closed</c>, with the centres' ids in its text.</summary>
-    public static Refusal RefusalFor(params OrganisationId[] refused) =>
+    public static Refusal CentresClosedRefusal(params OrganisationId[] refused) =>
         CentreRefusals.Closed with
         {
             Detail =
@@ -64,7 +64,7 @@ internal static class ClosedCentres
                 + "Leave them out, or ask an operator to open them again.",
         };
 
-    private static async Task<ImmutableArray<OrganisationId>> FilterClosed(
+    private static async Task<ImmutableArray<OrganisationId>> SelectClosedCentres(
         IGrainFactory grains,
         ImmutableArray<OrganisationId> centres,
         CancellationToken cancellation

@@ -84,7 +84,7 @@ internal sealed record ApiKey
             _ when request.Organisation is null && request.Role != Role.Operator => by.IsOperator
                 ? KeyRefusals.NoOrganisation
                 : KeyRefusals.NotAllowed,
-            _ when ExceedsScopes(by, request) => KeyRefusals.BeyondOwnScopes,
+            _ when ExceedsCallersScopes(by, request) => KeyRefusals.BeyondOwnScopes,
             _ when request is { Organisation: not null, Role: Role.Operator } => KeyRefusals.OperatorOfAnOrganisation,
             _ when request.Role == Role.None => KeyRefusals.NoRole,
             _ when string.IsNullOrWhiteSpace(request.Label) => KeyRefusals.NoLabel,
@@ -168,7 +168,7 @@ internal sealed record ApiKey
         };
 
     /// <summary>The public key of a passkey that signs in: it is valid, and still gives its person a role.</summary>
-    public Outcome<string> ValidPublicKey(Role? personsRole, DateTimeOffset now) =>
+    public Outcome<string> PublicKeyIfPasskeyValid(Role? personsRole, DateTimeOffset now) =>
         Passkey is { } passkey && IsValidAt(now) && personsRole != Role.None ? passkey : KeyRefusals.LinkEnded;
 
     /// <summary>The permissions of a session: one device, with the person's role at the time of each request.</summary>
@@ -189,7 +189,7 @@ internal sealed record ApiKey
     /// True for the caller's own sessions and passkeys, which they can revoke themselves. Only those for the same
     /// organisation count, because a leader of one organisation must not affect another.
     /// </summary>
-    private bool IsOwnSignIn(Caller by) =>
+    private bool IsCallersOwnSessionOrPasskey(Caller by) =>
         Request
             is { Purpose: KeyPurpose.Session or KeyPurpose.Passkey, Person: { } person, Organisation: var organisation }
         && by.Person == person
@@ -202,7 +202,7 @@ internal sealed record ApiKey
         Request switch
         {
             null => KeyRefusals.NotFound,
-            _ when !MayRevoke(by) && !IsOwnSignIn(by) => KeyRefusals.NotFound,
+            _ when !MayRevoke(by) && !IsCallersOwnSessionOrPasskey(by) => KeyRefusals.NotFound,
             _ when Revoked is not null => Decision.AlreadySo,
             _ => new KeyRevoked(now),
         };
@@ -234,7 +234,7 @@ internal sealed record ApiKey
     private static KeyRequest WithoutLabel(KeyRequest request) => request with { Label = "" };
 
     /// <summary>No scopes means no limit, for the caller as for the new key.</summary>
-    private static bool ExceedsScopes(Caller by, KeyRequest request) =>
+    private static bool ExceedsCallersScopes(Caller by, KeyRequest request) =>
         !by.Scopes.IsDefaultOrEmpty
         && (request.Scopes.IsDefaultOrEmpty || request.Scopes.Except(by.Scopes).Except(Caller.NoPermissions).Any());
 

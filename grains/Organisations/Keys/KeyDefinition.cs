@@ -10,7 +10,7 @@ internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
 
     public ApiKey InitialState => ApiKey.None;
 
-    public ImmutableArray<string> Tables { get; } = ["key_row"];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["key_row"];
 
     public int SnapshotFormatVersion => 4;
 

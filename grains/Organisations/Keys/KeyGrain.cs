@@ -183,7 +183,7 @@ internal sealed class KeyGrain(
         var target = found.Value;
         if (link.Request?.SignInAddress is { } address)
         {
-            var page = await SignInAddressRows.ReadRequestedPage(readModel, address, Id, cancellation);
+            var page = await SignInAddressRows.ReadReturnPathOfLink(readModel, address, Id, cancellation);
             target = target with { IsMailed = true, Page = page };
         }
 
@@ -230,7 +230,7 @@ internal sealed class KeyGrain(
         DeactivateSoonIfUnknown();
 
         var role = await LoadPersonRole(key.Request, cancellation);
-        return key.ValidPublicKey(role, clock.Now());
+        return key.PublicKeyIfPasskeyValid(role, clock.Now());
     }
 
     public async Task<Outcome<KeyView>> SignInWithPasskey(
@@ -244,7 +244,7 @@ internal sealed class KeyGrain(
         DeactivateSoonIfUnknown();
 
         var role = await LoadPersonRole(key.Request, cancellation);
-        if (key.ValidPublicKey(role, clock.Now()).Refusal is { } refusal)
+        if (key.PublicKeyIfPasskeyValid(role, clock.Now()).Refusal is { } refusal)
         {
             return refusal;
         }
@@ -322,7 +322,7 @@ internal sealed class KeyGrain(
         return await ToIssuedKeyView(outcome, secret, command, cancellation);
     }
 
-    private AppendExtras ExtrasWithLabel(KeyRequest request) => new([], [KeyLabels.InsertLabel(Id, request)]);
+    private AppendExtras ExtrasWithLabel(KeyRequest request) => new([], [KeyLabels.InsertLabelStatement(Id, request)]);
 
     /// <summary>The new key. A repeated request returns it again, unless it has been revoked.</summary>
     private Task<Outcome<KeyView>> ToIssuedKeyView(

@@ -9,7 +9,7 @@ namespace NetworkBackend.Keys;
 internal static class KeyLabels
 {
     /// <summary>Stores the label of a new key, unless its person was erased in the meantime.</summary>
-    public static Statement InsertLabel(KeyId key, KeyRequest request)
+    public static Statement InsertLabelStatement(KeyId key, KeyRequest request)
     {
         if (request.Person is not { } person)
         {
@@ -39,12 +39,12 @@ internal static class KeyLabels
     }
 
     /// <summary>Erases the labels of a person's keys, and the digests of the requests that had them.</summary>
-    public static ImmutableArray<Statement> EraseForPerson(PersonId person) =>
+    public static ImmutableArray<Statement> EraseForPersonStatements(PersonId person) =>
         [
-            Statement.Erasing(
+            Statement.OfErasure(
                 $"DELETE FROM key_label WHERE id IN (SELECT id FROM key_row WHERE person = {person.Value})"
             ),
-            Statement.Erasing(
+            Statement.OfErasure(
                 $"""
                 UPDATE command SET fingerprint = '' WHERE id IN (
                   SELECT j.command FROM journal j JOIN key_row k ON j.stream = 'key/k:' || k.id WHERE k.person = {person.Value} AND j.version = 1)

@@ -16,14 +16,14 @@ internal sealed class KeyRemovals : IRemovals<ApiKey, KeyEvent>
                 .Select(it => new Removal(Replaced, $"{it.Successor},{it.Until.ToUnixTimeSeconds()}")),
         ];
 
-    public Decision<KeyEvent> RepeatRemoval(ApiKey state, Removal removal, RemovalContext context)
+    public Decision<KeyEvent> DecideRepeatedRemoval(ApiKey state, Removal removal, RemovalContext context)
     {
         if (state.Revoked is not null)
         {
             return Decision.AlreadySo;
         }
 
-        if (removal is not { Kind: Replaced, SubjectParts: [var successor, _] })
+        if (removal is not { ActionCode: Replaced, SubjectParts: [var successor, _] })
         {
             return new KeyRevoked(context.Now);
         }

@@ -7,10 +7,10 @@ namespace NetworkBackend.Members;
 
 /// <summary>The facts that <see cref="Member.Put"/> needs from other grains.</summary>
 /// <param name="IsNameTaken">
-/// An organisation or a network has the name. Looked up only if <see cref="Member.NeedsUnusedName"/>.
+/// An organisation or a network has the name. Looked up only if <see cref="Member.RequiresNameUniquenessCheck"/>.
 /// </param>
-/// <param name="IsLogoForeign">The new logo is unknown, or the caller may not edit for its owner.</param>
-internal readonly record struct MemberContext(bool IsNameTaken, bool IsLogoForeign);
+/// <param name="IsLogoUnknownOrNotOwned">The new logo is unknown, or the caller may not edit for its owner.</param>
+internal readonly record struct MemberContext(bool IsNameTaken, bool IsLogoUnknownOrNotOwned);
 
 /// <summary>
 /// The state of a member organisation, and the rules for changing it. The first rule that applies decides.
@@ -62,7 +62,7 @@ internal sealed record Member
             _ when profile.Site is { } site && !HttpUrl.IsValid(site) => MemberRefusals.NotASite,
             _ when context.IsNameTaken => MemberRefusals.NameTaken,
             _ when MemberProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
-            _ when context.IsLogoForeign => PictureRefusals.NoSuchLogo,
+            _ when context.IsLogoUnknownOrNotOwned => PictureRefusals.NoSuchLogo,
             null => new MemberCreated(profile),
             _ when profile == Profile => Decision.AlreadySo,
             _ => new MemberChanged(profile),
@@ -73,7 +73,7 @@ internal sealed record Member
     /// True if a leader gives it another name, not just another spelling. Operators may add two municipalities called
     /// Våler.
     /// </summary>
-    public bool NeedsUnusedName(Caller by, string name) =>
+    public bool RequiresNameUniquenessCheck(Caller by, string name) =>
         !by.IsOperator
         && Profile is not null
         && NetworkNames.ComparisonKeyOf(Profile.Name) != NetworkNames.ComparisonKeyOf(name);

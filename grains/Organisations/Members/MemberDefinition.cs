@@ -12,13 +12,13 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
 
     public Member InitialState => Member.None;
 
-    public ImmutableArray<string> Tables { get; } =
+    public ImmutableArray<string> ReadModelTableNames { get; } =
     ["organisation", "organisation_number", "member_row", "network_count", "change", PictureUses.Table];
 
     public ImmutableArray<string> EditEventTypes { get; } = ["member.created", "member.changed"];
 
     public EventTexts TextLocations { get; } =
-        EventTexts.AtPaths([.. MemberProfileFields.All.ErasablePaths("profile")]);
+        EventTexts.FromJsonPaths([.. MemberProfileFields.All.ErasablePaths("profile")]);
 
     public int SnapshotFormatVersion => 1;
 

@@ -9,8 +9,13 @@ internal sealed class MemberEdits : IEditedTexts<Member, MemberEvent>
 {
     private static readonly ImmutableArray<TextField<MemberProfile>> erasable = MemberProfileFields.All.Erasable();
 
-    public Statement AddEmptiedFieldTask(Member state, RemovalContext context, string field) =>
-        RemovalRows.AddStaffTask(new OrganisationId(context.ResourceId), RestoreTaskTypes.Texts, context.Stream, field);
+    public Statement EmptiedFieldTaskStatement(Member state, RemovalContext context, string field) =>
+        RemovalRows.StaffTaskStatement(
+            new OrganisationId(context.ResourceId),
+            RestoreTaskTypes.Texts,
+            context.Stream,
+            field
+        );
 
     public IEnumerable<MemberEvent> RedactionEvents(ImmutableArray<string> hashes) => [new MemberRedacted(hashes)];
 
@@ -18,9 +23,9 @@ internal sealed class MemberEdits : IEditedTexts<Member, MemberEvent>
         Member state,
         ImmutableDictionary<string, StoredText> texts,
         DateOnly today
-    ) => FieldText.ListFrom(erasable, state.Profile!);
+    ) => FieldText.ExtractFieldTexts(erasable, state.Profile!);
 
-    public (MemberEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
+    public (MemberEvent Change, ImmutableArray<StoredText> Texts) EmptyingEventAndTexts(
         Member state,
         ImmutableDictionary<string, StoredText> texts,
         string field,

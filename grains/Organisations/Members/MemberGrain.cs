@@ -21,7 +21,7 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         };
         var storedLogo = Committed.Profile?.Logo;
         var isLogoForeign = await GrainFactory.IsForeignLogo(command.By, profile.Logo, storedLogo, cancellation);
-        var needsUnusedName = Committed.NeedsUnusedName(command.By, profile.Name);
+        var needsUnusedName = Committed.RequiresNameUniquenessCheck(command.By, profile.Name);
         var isNameTaken = needsUnusedName && await names.IsTaken(profile.Name, cancellation);
         MemberContext context = new(isNameTaken, isLogoForeign);
 
@@ -72,6 +72,6 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
     {
         var replaced = await ErasedTexts.FindReplacedHashes(Journal, events, _ => true, cancellation);
         ImmutableArray<MemberEvent> redactions = replaced.IsEmpty ? [] : [new MemberRedacted(replaced)];
-        return new(redactions, ErasedTexts.ExtrasForErasure(Journal.Stream, replaced));
+        return new(redactions, ErasedTexts.ErasureAppendExtras(Journal.Stream, replaced));
     }
 }

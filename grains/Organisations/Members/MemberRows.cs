@@ -15,25 +15,25 @@ internal static class MemberRows
         List<Statement> rows = [];
         if (applied.Change is MemberCreated)
         {
-            rows.Add(Organisations.ReserveId(id, "member"));
+            rows.Add(Organisations.ReserveIdStatement(id, "member"));
         }
 
         if (before?.OrganisationNumber != after.OrganisationNumber)
         {
-            rows.AddRange(ReplaceOrganisationNumber(id, after.OrganisationNumber));
+            rows.AddRange(ReplaceOrganisationNumberStatements(id, after.OrganisationNumber));
         }
 
-        rows.Add(Upsert(id, applied.Version, after));
+        rows.Add(UpsertMemberStatement(id, applied.Version, after));
         if (before is not null && before.Kind != after.Kind)
         {
             rows.AddRange(NetworkCounts.KindChangeStatements(id, before.Kind, after.Kind));
         }
 
-        rows.AddRange(Logos.UseStatements("member", id, before?.Logo, after.Logo));
+        rows.AddRange(Logos.LogoUseStatements("member", id, before?.Logo, after.Logo));
         if (applied.Change is not MemberRedacted)
         {
             rows.Add(
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     applied.Change is MemberCreated ? "member.created" : "member.changed",
                     "member",
                     id,
@@ -46,7 +46,7 @@ internal static class MemberRows
         return rows;
     }
 
-    private static Statement Upsert(string id, long version, MemberProfile profile) =>
+    private static Statement UpsertMemberStatement(string id, long version, MemberProfile profile) =>
         Statement.Of(
             $"""
             INSERT INTO member_row (id, version, kind, profile, name_key)
@@ -59,7 +59,7 @@ internal static class MemberRows
         );
 
     /// <summary>Refuses the whole command if another member has the organisation number.</summary>
-    private static IEnumerable<Statement> ReplaceOrganisationNumber(string id, string? number)
+    private static IEnumerable<Statement> ReplaceOrganisationNumberStatements(string id, string? number)
     {
         yield return Statement.Of($"DELETE FROM organisation_number WHERE organisation = {id}");
         if (number is not null)

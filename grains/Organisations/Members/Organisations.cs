@@ -4,7 +4,7 @@ namespace NetworkBackend.Members;
 internal static class Organisations
 {
     /// <summary>Reserves an id for an organisation. Fails if it is taken.</summary>
-    public static Statement ReserveId(string id, string kind) =>
+    public static Statement ReserveIdStatement(string id, string kind) =>
         Statement.Of(
             $"INSERT INTO organisation (id, kind) VALUES ({id}, {kind}) ON CONFLICT (id) DO NOTHING",
             "organisation.id_taken"

@@ -13,7 +13,7 @@ namespace NetworkBackend.Networks;
 /// </param>
 /// <param name="MayActForMember">The caller may act for the organisation.</param>
 /// <param name="IsOperator">The caller is an operator, who may import past memberships.</param>
-/// <param name="ClosedCentre">The organisation, if it is a centre that has closed down.</param>
+/// <param name="MemberIfClosedCentre">The organisation, if it is a centre that has closed down.</param>
 /// <param name="HasNoEditorOrLeader">
 /// The organisation has no editor or leader. Loaded only for recording its acceptance of an invitation.
 /// </param>
@@ -24,7 +24,7 @@ internal sealed record MembershipContext(
     bool MayActForNetwork,
     bool MayActForMember,
     bool IsOperator,
-    OrganisationId? ClosedCentre = null,
+    OrganisationId? MemberIfClosedCentre = null,
     bool HasNoEditorOrLeader = false
 );
 
@@ -33,7 +33,7 @@ internal sealed record Membership
 {
     public static Membership None { get; } = new();
 
-    public static ImmutableArray<string> Roles => MembershipView.Roles;
+    public static ImmutableArray<string> AllowedRoles => MembershipView.Roles;
 
     public MembershipState State { get; init; }
     public string Role { get; init; } = "member";
@@ -58,14 +58,14 @@ internal sealed record Membership
     public Decision<MembershipEvent> Invite(MembershipContext context, string role) =>
         State switch
         {
-            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when CheckNetworkAndMemberExist(context) is { } refusal => refusal,
             _ when !context.MayActForNetwork => MembershipRefusals.NotForTheNetwork,
-            _ when !Roles.Contains(role) => MembershipRefusals.UnknownRole,
+            _ when !AllowedRoles.Contains(role) => MembershipRefusals.UnknownRole,
             _ when context.IsNetworkClosed && !context.IsOperator => MembershipRefusals.Closed,
             MembershipState.Invited when Role == role => Decision.AlreadySo,
             MembershipState.Active => MembershipRefusals.IsMember,
             MembershipState.Applied => MembershipRefusals.HasApplied,
-            _ when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
+            _ when context.MemberIfClosedCentre is { } closed => ClosedCentres.CentresClosedRefusal(closed),
             _ => new MemberInvited(role),
         };
 
@@ -73,14 +73,14 @@ internal sealed record Membership
     public Decision<MembershipEvent> Apply(MembershipContext context, string role) =>
         State switch
         {
-            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when CheckNetworkAndMemberExist(context) is { } refusal => refusal,
             _ when !context.MayActForMember => MembershipRefusals.NotForTheMember,
-            _ when !Roles.Contains(role) => MembershipRefusals.UnknownRole,
+            _ when !AllowedRoles.Contains(role) => MembershipRefusals.UnknownRole,
             _ when context.IsNetworkClosed => MembershipRefusals.Closed,
             MembershipState.Applied when Role == role => Decision.AlreadySo,
             MembershipState.Active => MembershipRefusals.IsMember,
             MembershipState.Invited => MembershipRefusals.IsInvited,
-            _ when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
+            _ when context.MemberIfClosedCentre is { } closed => ClosedCentres.CentresClosedRefusal(closed),
             _ => new MemberApplied(role),
         };
 
@@ -90,7 +90,7 @@ internal sealed record Membership
     public Decision<MembershipEvent> Accept(MembershipContext context, DateOnly? since, DateOnly today) =>
         State switch
         {
-            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when CheckNetworkAndMemberExist(context) is { } refusal => refusal,
             _ when since is not null && !context.IsOperator => MembershipRefusals.SinceNotAllowed,
             _ when since > today => MembershipRefusals.SinceInTheFuture,
             MembershipState.Active when context.MayActForMember || context.MayActForNetwork => Decision.AlreadySo,
@@ -99,7 +99,7 @@ internal sealed record Membership
             not (MembershipState.Invited or MembershipState.Applied) => MembershipRefusals.NothingToAccept,
             _ when context.IsNetworkClosed && !context.IsOperator => MembershipRefusals.Closed,
             _ when OverlapsPreviousPeriod(since) => MembershipRefusals.SinceOverlaps,
-            _ when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
+            _ when context.MemberIfClosedCentre is { } closed => ClosedCentres.CentresClosedRefusal(closed),
             _ => new MembershipAgreed(since ?? today),
         };
 
@@ -110,15 +110,17 @@ internal sealed record Membership
     /// </summary>
     public Decision<MembershipEvent> Sync(MembershipContext context, string role, DateOnly? since, DateOnly today)
     {
-        var decision = AssignRole(context, role, since, today);
+        var decision = ChangeRoleInviteOrAdmit(context, role, since, today);
         var joins = decision.Events.Any(it => it is MemberInvited or MembershipAgreed);
-        return joins && context.ClosedCentre is { } closed ? ClosedCentres.RefusalFor(closed) : decision;
+        return joins && context.MemberIfClosedCentre is { } closed
+            ? ClosedCentres.CentresClosedRefusal(closed)
+            : decision;
     }
 
     /// <summary>Gives an active member another role.</summary>
     public Decision<MembershipEvent> ChangeRole(MembershipContext context, string role, DateOnly today) =>
-        AssignRole(context, role, since: null, today)
-            .UnlessRefused(State == MembershipState.Active ? null : MembershipRefusals.NotFound);
+        ChangeRoleInviteOrAdmit(context, role, since: null, today)
+            .WithFallbackRefusal(State == MembershipState.Active ? null : MembershipRefusals.NotFound);
 
     /// <summary>
     /// The network records the organisation's acceptance. It can take that back also after its last day.
@@ -126,14 +128,14 @@ internal sealed record Membership
     public Decision<MembershipEvent> RecordYes(MembershipContext context, RecordedYes yes) =>
         yes.TakesPart switch
         {
-            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when CheckNetworkAndMemberExist(context) is { } refusal => refusal,
             _ when !context.MayActForNetwork => MembershipRefusals.NotForTheNetwork,
             _ when State == MembershipState.None => MembershipRefusals.NotFound,
             _ when yes.TakesPart == HasRecordedYes => Decision.AlreadySo,
             false => new YesRecorded(TakesPart: false),
             _ when CheckCanRecordAcceptance(context.HasNoEditorOrLeader) is { } refusal => refusal,
             _ when context.IsNetworkClosed && !context.IsOperator => MembershipRefusals.Closed,
-            _ when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
+            _ when context.MemberIfClosedCentre is { } closed => ClosedCentres.CentresClosedRefusal(closed),
             _ => new YesRecorded(TakesPart: true),
         };
 
@@ -153,7 +155,7 @@ internal sealed record Membership
     public Decision<MembershipEvent> Leave(MembershipContext context, DateOnly today) =>
         State switch
         {
-            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when CheckNetworkAndMemberExist(context) is { } refusal => refusal,
             _ when !context.MayActForMember && !context.MayActForNetwork => MembershipRefusals.NotForTheMember,
             MembershipState.Left => Decision.AlreadySo,
             MembershipState.None => MembershipRefusals.NotFound,
@@ -232,7 +234,7 @@ internal sealed record Membership
     public MembershipView ToView(NetworkId network, OrganisationId member, long version) =>
         new(network, member, version, Role, State, Since, Until) { HasRecordedYes = HasRecordedYes };
 
-    private Decision<MembershipEvent> AssignRole(
+    private Decision<MembershipEvent> ChangeRoleInviteOrAdmit(
         MembershipContext context,
         string role,
         DateOnly? since,
@@ -240,9 +242,9 @@ internal sealed record Membership
     ) =>
         State switch
         {
-            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when CheckNetworkAndMemberExist(context) is { } refusal => refusal,
             _ when !context.MayActForNetwork => MembershipRefusals.NotForTheNetwork,
-            _ when !Roles.Contains(role) => MembershipRefusals.UnknownRole,
+            _ when !AllowedRoles.Contains(role) => MembershipRefusals.UnknownRole,
             _ when since is not null && !context.IsOperator => MembershipRefusals.SinceNotAllowed,
             _ when since > today => MembershipRefusals.SinceInTheFuture,
             _ when context.IsNetworkClosed && !context.IsOperator => MembershipRefusals.Closed,
@@ -266,7 +268,7 @@ internal sealed record Membership
     /// <summary>True if the date lies before the end of the previous membership.</summary>
     private bool OverlapsPreviousPeriod(DateOnly? since) => Periods is [.., { Until: { } until }] && since < until;
 
-    private static Refusal? CheckBothExist(MembershipContext context) =>
+    private static Refusal? CheckNetworkAndMemberExist(MembershipContext context) =>
         context switch
         {
             { NetworkExists: false } => NetworkRefusals.NotFound,

@@ -9,7 +9,7 @@ internal sealed class MembershipDefinition : IAggregateDefinition<Membership, Me
 
     public Membership InitialState => Membership.None;
 
-    public ImmutableArray<string> Tables { get; } = ["membership_row", "network_count", "change"];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["membership_row", "network_count", "change"];
 
     public int SnapshotFormatVersion => 2;
 

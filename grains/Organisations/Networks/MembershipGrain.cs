@@ -92,7 +92,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
 
         return decision with
         {
-            ExtraStatements = [MembershipRows.RequireOtherCoordinator(Network, Member)],
+            ExtraStatements = [MembershipRows.RequireOtherCoordinatorStatement(Network, Member)],
         };
     }
 
@@ -142,7 +142,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
             MayActForNetwork: actsForNetwork,
             MayActForMember: by.MayLead(Member),
             IsOperator: by.IsOperator,
-            ClosedCentre: closed.IsEmpty ? null : Member
+            MemberIfClosedCentre: closed.IsEmpty ? null : Member
         );
     }
 }

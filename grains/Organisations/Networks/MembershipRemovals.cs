@@ -51,14 +51,16 @@ internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent
         }
     }
 
-    public Decision<MembershipEvent> RepeatRemoval(Membership state, Removal removal, RemovalContext context) =>
-        removal.Kind switch
+    public Decision<MembershipEvent> DecideRepeatedRemoval(Membership state, Removal removal, RemovalContext context) =>
+        removal.ActionCode switch
         {
             Declined when !state.HasDeclined => new MemberLeft(state.Until ?? context.Today) { IsDeclined = true },
             YesTakenBack when state.HasRecordedYes => new YesRecorded(TakesPart: false),
             _ when state.State == MembershipState.Left => Decision.AlreadySo,
             Ended => new MemberLeft(context.Today),
-            RoleLowered when state.Role != removal.Subject => new MembershipRoleChanged(removal.Subject),
+            RoleLowered when state.Role != removal.AffectedIdsOrDates => new MembershipRoleChanged(
+                removal.AffectedIdsOrDates
+            ),
             _ => Decision.AlreadySo,
         };
 }

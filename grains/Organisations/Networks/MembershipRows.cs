@@ -10,15 +10,19 @@ internal static class MembershipRows
         var (network, member) = MembershipDefinition.SplitId(applied.Id);
         var before = applied.Before;
         var after = applied.After;
-        List<Statement> rows = [Upsert(network, member, applied.Version, after)];
+        List<Statement> rows = [UpsertMembershipStatement(network, member, applied.Version, after)];
         if (before.TookPartAs != after.TookPartAs)
         {
-            rows.AddRange(NetworkCounts.CountRoleStatements(network, member, before.TookPartAs, after.TookPartAs!));
+            rows.AddRange(
+                NetworkCounts.JoinOrRoleChangeStatements(network, member, before.TookPartAs, after.TookPartAs!)
+            );
         }
 
         if (PublicChangeType(applied.Change, before.State) is { } type)
         {
-            rows.Add(PublicChanges.InsertPublic(type, "membership", applied.Id, applied.Version, applied.At));
+            rows.Add(
+                PublicChanges.InsertPublicChangeStatement(type, "membership", applied.Id, applied.Version, applied.At)
+            );
         }
 
         return rows;
@@ -27,7 +31,7 @@ internal static class MembershipRows
     /// <summary>
     /// Changes nothing, but refuses the whole command unless the network has another coordinator that is not closed.
     /// </summary>
-    public static Statement RequireOtherCoordinator(NetworkId network, OrganisationId member) =>
+    public static Statement RequireOtherCoordinatorStatement(NetworkId network, OrganisationId member) =>
         Statement.Of(
             $"""
             UPDATE membership_row SET role = role
@@ -37,7 +41,12 @@ internal static class MembershipRows
             "membership.last_coordinator"
         );
 
-    private static Statement Upsert(string network, string member, long version, Membership membership)
+    private static Statement UpsertMembershipStatement(
+        string network,
+        string member,
+        long version,
+        Membership membership
+    )
     {
         var tookPart = membership.TookPartAs is not null;
         var json = JournalJson.Write(membership);

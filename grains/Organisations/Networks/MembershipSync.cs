@@ -61,7 +61,7 @@ internal sealed record MembershipSync
 
     private static Refusal? CheckEntries(SyncContext context, ImmutableArray<SyncEntry> entries, DateOnly today) =>
         CheckEachEntry(entries, MembershipRefusals.SinceNotAllowed, it => it.Since is not null && !context.IsOperator)
-        ?? CheckEachEntry(entries, MembershipRefusals.UnknownRole, it => !Membership.Roles.Contains(it.Role))
+        ?? CheckEachEntry(entries, MembershipRefusals.UnknownRole, it => !Membership.AllowedRoles.Contains(it.Role))
         ?? CheckEachEntry(entries, MembershipRefusals.SinceInTheFuture, it => it.Since > today)
         ?? CheckDuplicates(entries)
         ?? CheckOrganisationsExist(entries, context.UnknownOrganisations);

@@ -8,7 +8,7 @@ internal sealed class MembershipSyncDefinition : IAggregateDefinition<Membership
 
     public MembershipSync InitialState => MembershipSync.None;
 
-    public ImmutableArray<string> Tables { get; } = [];
+    public ImmutableArray<string> ReadModelTableNames { get; } = [];
 
     public int SnapshotFormatVersion => 1;
 

@@ -6,16 +6,16 @@ namespace NetworkBackend.Networks;
 
 /// <summary>The facts that <see cref="Network.Put"/> needs from the clock and from other grains.</summary>
 /// <param name="Today">The day in Norway.</param>
-/// <param name="LeadsCoordinator">The caller leads one of its coordinators.</param>
+/// <param name="IsCallerLeaderOfCoordinator">The caller leads one of its coordinators.</param>
 /// <param name="IsNameTaken">Another network or an organisation has the requested name.</param>
-/// <param name="IsLogoForeign">The new logo is unknown, or the caller may not edit for its owner.</param>
-/// <param name="ClosedCentre">The caller's organisation, if it is a centre that has closed down.</param>
+/// <param name="IsLogoUnknownOrNotOwned">The new logo is unknown, or the caller may not edit for its owner.</param>
+/// <param name="CallersCentreIfClosedDown">The caller's organisation, if it is a centre that has closed down.</param>
 internal readonly record struct NetworkContext(
     DateOnly Today,
-    bool LeadsCoordinator,
+    bool IsCallerLeaderOfCoordinator,
     bool IsNameTaken,
-    bool IsLogoForeign = false,
-    OrganisationId? ClosedCentre = null
+    bool IsLogoUnknownOrNotOwned = false,
+    OrganisationId? CallersCentreIfClosedDown = null
 );
 
 /// <summary>The state of a network, and the rules for changing it. The first rule that applies decides.</summary>
@@ -49,8 +49,8 @@ internal sealed record Network
             _ when profile.To < profile.From => NetworkRefusals.EndsBeforeItBegins,
             _ when profile is { Kind: NetworkKind.Learning, To: null } => NetworkRefusals.NoEnd,
             _ when NetworkProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
-            _ when context.IsLogoForeign => PictureRefusals.NoSuchLogo,
-            null when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
+            _ when context.IsLogoUnknownOrNotOwned => PictureRefusals.NoSuchLogo,
+            null when context.CallersCentreIfClosedDown is { } closed => ClosedCentres.CentresClosedRefusal(closed),
             null => new NetworkCreated(profile, Founder: by.IsOperator ? null : by.Organisation),
             _ when profile == Profile => Decision.AlreadySo,
             _ => new NetworkChanged(profile),
@@ -74,7 +74,8 @@ internal sealed record Network
         Profile switch
         {
             null when by.Role != Role.Leader || profile.Kind == NetworkKind.National => NetworkRefusals.NotTheOperator,
-            { } current when !context.LeadsCoordinator || IsOperatorOnlyChange(current, profile, context.Today) =>
+            { } current
+                when !context.IsCallerLeaderOfCoordinator || IsOperatorOnlyChange(current, profile, context.Today) =>
                 NetworkRefusals.NotTheOperator,
             _ when context.IsNameTaken && IsRenamedBy(profile) => NetworkRefusals.NameTaken,
 

@@ -25,7 +25,11 @@ internal static class NetworkAuthority
     /// True if the caller may edit what all centres share: an editor of a coordinator of the national network, or an
     /// operator.
     /// </summary>
-    public static async Task<bool> MayEditForAll(this IGrainFactory grains, Caller by, CancellationToken cancellation)
+    public static async Task<bool> MayEditNationalContent(
+        this IGrainFactory grains,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
         if (by.IsOperator || by.Organisation is not { } organisation || !by.MayEditFor(organisation))
         {
@@ -96,7 +100,7 @@ internal static class NetworkAuthority
             return tooLong;
         }
 
-        var outcome = await record(WrittenText.ToSalted(removal.Reason.Trim()));
+        var outcome = await record(StoredTextFactory.ToSalted(removal.Reason.Trim()));
         return outcome.Select(_ => removal);
     }
 }

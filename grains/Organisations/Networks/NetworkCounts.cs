@@ -7,7 +7,7 @@ namespace NetworkBackend.Networks;
 internal static class NetworkCounts
 {
     /// <summary>Counts an organisation that joins for the first time, or in another role than before.</summary>
-    public static ImmutableArray<Statement> CountRoleStatements(
+    public static ImmutableArray<Statement> JoinOrRoleChangeStatements(
         string network,
         string member,
         string? before,

@@ -13,12 +13,13 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
 
     public Network InitialState => Network.None;
 
-    public ImmutableArray<string> Tables { get; } = ["network_row", "change", PictureUses.Table, SearchDocument.Table];
+    public ImmutableArray<string> ReadModelTableNames { get; } =
+    ["network_row", "change", PictureUses.Table, SearchDocument.Table];
 
     public ImmutableArray<string> EditEventTypes { get; } = ["network.created", "network.changed"];
 
     public EventTexts TextLocations { get; } =
-        EventTexts.AtPaths([.. NetworkProfileFields.All.ErasablePaths("profile")]);
+        EventTexts.FromJsonPaths([.. NetworkProfileFields.All.ErasablePaths("profile")]);
 
     public int SnapshotFormatVersion => 1;
 

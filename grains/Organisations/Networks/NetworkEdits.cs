@@ -9,7 +9,7 @@ internal sealed class NetworkEdits : IEditedTexts<Network, NetworkEvent>
 {
     private static readonly ImmutableArray<TextField<NetworkProfile>> erasable = NetworkProfileFields.All.Erasable();
 
-    public Statement AddEmptiedFieldTask(Network state, RemovalContext context, string field) =>
+    public Statement EmptiedFieldTaskStatement(Network state, RemovalContext context, string field) =>
         Statement.Of(
             $"""
             INSERT INTO restore_task (organisation, type, stream, detail)
@@ -24,9 +24,9 @@ internal sealed class NetworkEdits : IEditedTexts<Network, NetworkEvent>
         Network state,
         ImmutableDictionary<string, StoredText> texts,
         DateOnly today
-    ) => FieldText.ListFrom(erasable, state.Profile!);
+    ) => FieldText.ExtractFieldTexts(erasable, state.Profile!);
 
-    public (NetworkEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
+    public (NetworkEvent Change, ImmutableArray<StoredText> Texts) EmptyingEventAndTexts(
         Network state,
         ImmutableDictionary<string, StoredText> texts,
         string field,

@@ -61,10 +61,10 @@ internal sealed class NetworkGrain(
         var storedLogo = Committed.Profile?.Logo;
         return new(
             Today: Oslo.DayOf(clock.GetUtcNow()),
-            LeadsCoordinator: await GrainFactory.MayActFor(by, Id, cancellation),
+            IsCallerLeaderOfCoordinator: await GrainFactory.MayActFor(by, Id, cancellation),
             IsNameTaken: by.Role == Role.Leader && await names.IsTaken(profile.Name, cancellation),
-            IsLogoForeign: await GrainFactory.IsForeignLogo(by, profile.Logo, storedLogo, cancellation),
-            ClosedCentre: closed is [var centre] ? centre : null
+            IsLogoUnknownOrNotOwned: await GrainFactory.IsForeignLogo(by, profile.Logo, storedLogo, cancellation),
+            CallersCentreIfClosedDown: closed is [var centre] ? centre : null
         );
     }
 
@@ -79,6 +79,6 @@ internal sealed class NetworkGrain(
     {
         var replaced = await ErasedTexts.FindReplacedHashes(Journal, events, _ => true, cancellation);
         ImmutableArray<NetworkEvent> redactions = replaced.IsEmpty ? [] : [new NetworkRedacted(replaced)];
-        return new(redactions, ErasedTexts.ExtrasForErasure(Journal.Stream, replaced));
+        return new(redactions, ErasedTexts.ErasureAppendExtras(Journal.Stream, replaced));
     }
 }

@@ -13,7 +13,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             id,
             version,
             profile,
-            profile.To is { } last && Oslo.DayOf(clock.GetUtcNow()) > last ? Oslo.EndOfDay(last) : null
+            profile.To is { } last && Oslo.DayOf(clock.GetUtcNow()) > last ? Oslo.StartOfNextDay(last) : null
         );
 
     public Task<ImmutableArray<NetworkView>> List(string? after, int limit, CancellationToken cancellation) =>
@@ -97,7 +97,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
                 .Where(it => it.What == dimension)
                 .ToImmutableSortedDictionary(it => it.Word, it => it.Number, StringComparer.Ordinal);
         var updates = await readModel.Query(
-            SelectPublicUpdates(network),
+            PublicUpdateStatisticsQuery(network),
             row => (Number: row.Long("number"), First: row.TimeOrNull("first"), Last: row.TimeOrNull("last")),
             cancellation
         );
@@ -349,7 +349,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     /// The public updates of a network, without announcements of activities, as in its list of news. The nested query
     /// looks them up by key and keeps the planner from scanning all updates.
     /// </summary>
-    private static Statement SelectPublicUpdates(NetworkId network) =>
+    private static Statement PublicUpdateStatisticsQuery(NetworkId network) =>
         Statement.Of(
             $"""
             SELECT COUNT(p.published) AS number, MIN(p.published) AS first, MAX(p.published) AS last

@@ -10,8 +10,8 @@ internal sealed class NetworkRemovals : IRemovals<Network, NetworkEvent>
     public IEnumerable<Removal> RemovalsIn(Transition<Network, NetworkEvent> change) =>
         Removal.ForFlagChange(CentresOnly, IsForCentresOnly(change.Before), IsForCentresOnly(change.After));
 
-    public Decision<NetworkEvent> RepeatRemoval(Network state, Removal removal, RemovalContext context) =>
-        removal.Kind switch
+    public Decision<NetworkEvent> DecideRepeatedRemoval(Network state, Removal removal, RemovalContext context) =>
+        removal.ActionCode switch
         {
             CentresOnly when !IsForCentresOnly(state) => new NetworkChanged(
                 state.Profile! with

@@ -14,11 +14,11 @@ internal static class NetworkRows
         var id = applied.Id;
         var before = applied.Before.Profile;
         var after = applied.After.Profile!;
-        List<Statement> rows = [Upsert(id, applied.Version, after)];
+        List<Statement> rows = [UpsertNetworkStatement(id, applied.Version, after)];
         if (applied.Change is not NetworkRedacted)
         {
             rows.Add(
-                PublicChanges.InsertPublic(
+                PublicChanges.InsertPublicChangeStatement(
                     applied.Change is NetworkCreated ? "network.created" : "network.changed",
                     "network",
                     id,
@@ -28,15 +28,15 @@ internal static class NetworkRows
             );
         }
 
-        rows.AddRange(Logos.UseStatements("network", id, before?.Logo, after.Logo));
+        rows.AddRange(Logos.LogoUseStatements("network", id, before?.Logo, after.Logo));
 
         var documentBefore = SearchDocumentOf(id, applied.Before);
         var documentAfter = SearchDocumentOf(id, applied.After);
-        rows.AddRange(SearchDocument.RowsForChange($"network/n:{id}", id, documentBefore, documentAfter));
+        rows.AddRange(SearchDocument.IndexStatementsForChange($"network/n:{id}", id, documentBefore, documentAfter));
         return rows;
     }
 
-    private static Statement Upsert(string id, long version, NetworkProfile profile)
+    private static Statement UpsertNetworkStatement(string id, long version, NetworkProfile profile)
     {
         var nameKey = NetworkNames.ComparisonKeyOf(profile.Name);
         return Statement.Of(

@@ -21,7 +21,7 @@ internal static class RemovedNetworks
     public static IEnumerable<string> ReasonHashes(this IEnumerable<RemovedNetwork> all) =>
         all.Select(it => it.ReasonHash).OfType<string>();
 
-    public static ImmutableArray<RemovedNetwork> WithoutReason(
+    public static ImmutableArray<RemovedNetwork> WithReasonErasedFor(
         this ImmutableArray<RemovedNetwork> all,
         NetworkId network
     ) => [.. all.Select(it => it.Network == network ? it with { ReasonHash = null } : it)];
@@ -29,7 +29,7 @@ internal static class RemovedNetworks
     /// <summary>
     /// Records that the owner has read a reason, and erases it: it may name somebody, and has done its job.
     /// </summary>
-    public static Decision<TEvent> AcknowledgeReason<TEvent>(
+    public static Decision<TEvent> AcknowledgeAndEraseReason<TEvent>(
         this ImmutableArray<RemovedNetwork> all,
         NetworkId network,
         string stream,

@@ -24,7 +24,7 @@ internal static class CentreOpeningStatus
         return door with
         {
             WalkIn = item,
-            IsOpenForItem = OpensCentre(item, now),
+            IsOpenForItem = MakesCentreCountAsOpen(item, now),
             ChangesAt = NextChangeTime(door, moments, now),
         };
     }
@@ -63,14 +63,14 @@ internal static class CentreOpeningStatus
     /// </summary>
     private static WalkInItem? WalkInItemToShow(IEnumerable<WalkInItem> items, DateTimeOffset now) =>
         items
-            .OrderBy(LastsForDays)
+            .OrderBy(IsMultiDayActivity)
             .ThenBy(it => it.Starts > now ? it.Starts : now)
             .ThenByDescending(IsForPeopleWithLivedExperience)
             .ThenByDescending(it => it.Ends)
             .FirstOrDefault();
 
-    private static bool OpensCentre(WalkInItem item, DateTimeOffset now) =>
-        item.Starts <= now && IsForPeopleWithLivedExperience(item) && !LastsForDays(item);
+    private static bool MakesCentreCountAsOpen(WalkInItem item, DateTimeOffset now) =>
+        item.Starts <= now && IsForPeopleWithLivedExperience(item) && !IsMultiDayActivity(item);
 
     private static bool IsForPeopleWithLivedExperience(WalkInItem item) =>
         item.ForWhom.IsEmpty || item.ForWhom.Contains(ForWhom.Users);
@@ -79,7 +79,7 @@ internal static class CentreOpeningStatus
     /// An exhibition from Monday to Friday does not say when the centre is unlocked, and would show it as open all
     /// night.
     /// </summary>
-    private static bool LastsForDays(WalkInItem item) =>
+    private static bool IsMultiDayActivity(WalkInItem item) =>
         item.Activity is not null && item.Ends - item.Starts > TimeSpan.FromDays(1);
 
     private static DateTimeOffset NextChangeTime(Door door, IEnumerable<DateTimeOffset> moments, DateTimeOffset now) =>

@@ -9,7 +9,7 @@ namespace NetworkBackend.OpenDoors;
 internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource copy) : Grain, IDoorQueries
 {
     public async Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation) =>
-        (await OpenCentresAt(now, cancellation)).InDisplayOrder;
+        (await OpenCentresAt(now, cancellation)).StatusesInDisplayOrder;
 
     public async Task<ImmutableArray<Door>> Some(
         ImmutableArray<OrganisationId> centres,
@@ -38,18 +38,20 @@ internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource c
         CentreDoors doors = house.Hours is { } hours
             ? new(
                 door,
-                OpeningDays.WeekFrom(hours, today),
+                OpeningDays.HoursForSevenDaysFrom(hours, today),
                 OpeningDays.UpcomingExceptions(hours, today),
                 hours.FirstVisit,
                 hours.Checked
             )
             : new(door, Days: [], Exceptions: [], FirstVisit: null, Checked: null);
-        return doors with { Answering = street.NearestAnsweredTelephone(house) };
+        return doors with { Answering = street.TelephoneOfNearestOpenCentre(house) };
     }
 
     public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation) =>
         PlaceLocator.FindSoughtPlace(place) is { } sought
-            ? sought.WithCentres((await OpenCentresAt(now, cancellation)).ByDistanceFrom(sought.Place))
+            ? sought.ToNearestCentresResult(
+                (await OpenCentresAt(now, cancellation)).StatusesByDistanceFrom(sought.Place)
+            )
             : null;
 
     public async Task<ImmutableArray<OpenHouse>> OpenOn(

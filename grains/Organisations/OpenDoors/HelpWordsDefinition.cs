@@ -13,7 +13,7 @@ internal sealed class HelpWordsDefinition : IAggregateDefinition<HelpWordList, H
 
     public HelpWordList InitialState => HelpWordList.None;
 
-    public ImmutableArray<string> Tables { get; } = [];
+    public ImmutableArray<string> ReadModelTableNames { get; } = [];
 
     public ImmutableArray<string> EditEventTypes { get; } = ["help.written"];
 

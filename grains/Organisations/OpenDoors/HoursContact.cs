@@ -39,7 +39,7 @@ internal static class HoursContact
         };
 
     /// <summary>What hours that were sent change: nothing that is left out, or sent back as it is shown.</summary>
-    public static ContactChange ContactChangeIn(CentreHours sent, CentreContact shown) =>
+    public static ContactChange ContactChangeInSentHours(CentreHours sent, CentreContact shown) =>
         new(
             IsGivenAndDifferent(sent.Telephone, shown.Telephone ?? "") ? sent.Telephone : null,
             IsGivenAndDifferent(sent.Address, shown.Address ?? "") ? sent.Address : null
@@ -48,14 +48,14 @@ internal static class HoursContact
     /// <summary>
     /// What the profile stores after somebody edited what was shown, and which values of the hours' own that replaces.
     /// </summary>
-    public static (CentreContact Profile, ContactChange Hours) ApplyEdit(
+    public static (CentreContact Profile, ContactChange Hours) SplitEditIntoProfileAndHours(
         CentreContact typed,
         CentreContact shown,
         CentreContact stored
     )
     {
-        var telephone = ApplyEdit(typed.Telephone, shown.Telephone, stored.Telephone);
-        var address = ApplyEdit(typed.Address, shown.Address, stored.Address);
+        var telephone = SplitEditIntoProfileAndHours(typed.Telephone, shown.Telephone, stored.Telephone);
+        var address = SplitEditIntoProfileAndHours(typed.Address, shown.Address, stored.Address);
         return (
             typed with
             {
@@ -67,7 +67,7 @@ internal static class HoursContact
     }
 
     /// <summary>What the profile has where the hours have something else; null if they agree.</summary>
-    public static CentreContact? DifferingProfileContact(CentreHours stored, CentreContact? profile)
+    public static CentreContact? ProfileContactWhereHoursDiffer(CentreHours stored, CentreContact? profile)
     {
         CentreContact other = new(
             Telephone: ProfileValueIfDifferent(profile?.Telephone, stored.Telephone),
@@ -106,7 +106,11 @@ internal static class HoursContact
         };
     }
 
-    private static (string? Profile, string? Hours) ApplyEdit(string? typed, string? shown, string? stored) =>
+    private static (string? Profile, string? Hours) SplitEditIntoProfileAndHours(
+        string? typed,
+        string? shown,
+        string? stored
+    ) =>
         typed switch
         {
             _ when typed == shown => (stored ?? typed, null),

@@ -13,7 +13,7 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
 
     public OpeningHours InitialState => OpeningHours.None;
 
-    public ImmutableArray<string> Tables { get; } = ["opening_hours", "change", Deadlines.Table];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["opening_hours", "change", Deadlines.Table];
 
     public ImmutableArray<string> EditEventTypes { get; } = ["hours.written", "hours.checked"];
 
@@ -45,14 +45,20 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
             ),
             // The centre's contact details show the hours, so the centre has changed, although its own revision is the
             // same.
-            PublicChanges.InsertPublic("hours.changed", "centre", applied.Id, applied.Version, applied.At),
+            PublicChanges.InsertPublicChangeStatement(
+                "hours.changed",
+                "centre",
+                applied.Id,
+                applied.Version,
+                applied.At
+            ),
             Statement.Of(
                 $"UPDATE change SET revision = (SELECT version FROM centre_row WHERE id = {applied.Id}) WHERE seq = {EventPosition.OfThisEvent}"
             ),
             .. Deadlines.RowsForChange(
                 $"hours/o:{applied.Id}",
-                applied.Before.Hours?.Week.NextForgetTime,
-                applied.After.Hours?.Week.NextForgetTime
+                applied.Before.Hours?.Week.NextExpiryTime,
+                applied.After.Hours?.Week.NextExpiryTime
             ),
         ];
 }

@@ -10,8 +10,13 @@ internal sealed class HoursEdits : IEditedTexts<OpeningHours, HoursEvent>
 {
     private static readonly ImmutableArray<TextField<CentreHours>> erasable = CentreHoursFields.All.Erasable();
 
-    public Statement AddEmptiedFieldTask(OpeningHours state, RemovalContext context, string field) =>
-        RemovalRows.AddStaffTask(new OrganisationId(context.ResourceId), RestoreTaskTypes.Texts, context.Stream, field);
+    public Statement EmptiedFieldTaskStatement(OpeningHours state, RemovalContext context, string field) =>
+        RemovalRows.StaffTaskStatement(
+            new OrganisationId(context.ResourceId),
+            RestoreTaskTypes.Texts,
+            context.Stream,
+            field
+        );
 
     public IEnumerable<string> TextHashesOf(OpeningHours state) =>
         state.Hours is { } hours ? HoursTexts.HashesIn(hours) : [];
@@ -25,12 +30,12 @@ internal sealed class HoursEdits : IEditedTexts<OpeningHours, HoursEvent>
         var hours = HoursTexts.WithTexts(state.Hours!, texts.GetValueOrDefault);
         return
         [
-            .. FieldText.ListFrom(hours.Week.WithoutExpiredExceptions(today)),
-            .. FieldText.ListFrom(erasable, hours with { Week = WeeklyTimes.None }),
+            .. FieldText.ExtractFieldTexts(hours.Week.WithoutExpiredExceptions(today)),
+            .. FieldText.ExtractFieldTexts(erasable, hours with { Week = WeeklyTimes.None }),
         ];
     }
 
-    public (HoursEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
+    public (HoursEvent Change, ImmutableArray<StoredText> Texts) EmptyingEventAndTexts(
         OpeningHours state,
         ImmutableDictionary<string, StoredText> texts,
         string field,
@@ -42,6 +47,6 @@ internal sealed class HoursEdits : IEditedTexts<OpeningHours, HoursEvent>
         {
             Week = FieldText.WithFieldEmptied(field, hours.Week),
         };
-        return (new HoursWritten(HoursTexts.WithHashes(left)), HoursTexts.ToStoredTexts(left));
+        return (new HoursWritten(HoursTexts.WithTextsReplacedByHashes(left)), HoursTexts.ToStoredTexts(left));
     }
 }

@@ -17,14 +17,14 @@ internal sealed class HoursGrain(
 {
     private OrganisationId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDeadline => Committed.Hours?.Week.NextForgetTime;
+    protected override DateTimeOffset? NextDeadline => Committed.Hours?.Week.NextExpiryTime;
 
     private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
 
     public async Task<Outcome<HoursView>> Put(Command command, CentreHours hours, CancellationToken cancellation)
     {
         var isCentre = Exists || (await GrainFactory.CentreQueries.Missing([Id], cancellation)).IsEmpty;
-        if (OpeningHours.CheckOwner(isCentre) is { } ownerRefusal)
+        if (OpeningHours.CheckOwnerIsCentre(isCentre) is { } ownerRefusal)
         {
             DeactivateSoonIfUnknown();
             return ownerRefusal;
@@ -33,14 +33,17 @@ internal sealed class HoursGrain(
         var today = Today;
         if (hours.Week.Check() is null)
         {
-            hours = hours with { Week = hours.Week.WithoutExpiredExceptions(Oslo.DayOf(ClockWatch.TrustedNow)) };
+            hours = hours with
+            {
+                Week = hours.Week.WithoutExpiredExceptions(Oslo.DayOf(ClockWatch.NowOrLastTrustedTime)),
+            };
         }
 
         var stored = await LoadStoredHours(cancellation);
         hours = CentreHoursFields.All.KeepOmitted(hours, stored);
         HoursContext context = new(hours, stored);
         var texts = HoursTexts.ToStoredTexts(hours);
-        var hashed = HoursTexts.WithHashes(hours);
+        var hashed = HoursTexts.WithTextsReplacedByHashes(hours);
         var contact = await ChangeProfileContact(
             command,
             hours,
@@ -59,7 +62,7 @@ internal sealed class HoursGrain(
             AppendExtras.None with
             {
                 Texts = texts,
-                ExtraStatements = [ErasedTexts.EraseAllExcept(Journal.Stream, texts.Select(it => it.Hash))],
+                ExtraStatements = [ErasedTexts.DeleteAllExceptStatement(Journal.Stream, texts.Select(it => it.Hash))],
             },
             cancellation
         );
@@ -69,7 +72,7 @@ internal sealed class HoursGrain(
     public async Task<Refusal?> Validate(Caller by, CentreHours hours, CancellationToken cancellation)
     {
         HoursContext context = new(hours, await LoadStoredHours(cancellation));
-        return Committed.Put(by, Id, HoursTexts.WithHashes(hours), Today, context).Refusal;
+        return Committed.Put(by, Id, HoursTexts.WithTextsReplacedByHashes(hours), Today, context).Refusal;
     }
 
     public async Task<Outcome<HoursView>> AddException(
@@ -153,7 +156,7 @@ internal sealed class HoursGrain(
             it => it.ForgetPastExceptions(today),
             AppendExtras.None with
             {
-                ExtraStatements = [ErasedTexts.EraseAllExcept(Journal.Stream, kept)],
+                ExtraStatements = [ErasedTexts.DeleteAllExceptStatement(Journal.Stream, kept)],
             },
             cancellation
         );
@@ -178,7 +181,7 @@ internal sealed class HoursGrain(
 
         await Journal.ReadNewEvents(cancellation);
         var (state, version) = Journal.LastCommit;
-        var change = HoursContact.ContactChangeIn(
+        var change = HoursContact.ContactChangeInSentHours(
             sent,
             HoursContact.ShownContact(state.Hours, await LoadProfileContact(cancellation))
         );
@@ -225,9 +228,9 @@ internal sealed class HoursGrain(
                 Telephone = shown.Telephone,
                 Address = shown.Address,
             },
-            Seasons.UnansweredQuestion(hours, Today),
+            Seasons.FindUnansweredSeasonQuestion(hours, Today),
             OpeningDays.AreHoursDueForCheck(hours, Today),
-            HoursContact.DifferingProfileContact(hours, profile)
+            HoursContact.ProfileContactWhereHoursDiffer(hours, profile)
         );
     }
 }

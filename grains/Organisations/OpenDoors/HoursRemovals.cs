@@ -9,10 +9,10 @@ internal sealed class HoursRemovals : IRemovals<OpeningHours, HoursEvent>
     public IEnumerable<Removal> RemovalsIn(Transition<OpeningHours, HoursEvent> change) =>
         ClosedDayRemovals.RemovalsBetween(change.Before.Hours!.Week, change.After.Hours!.Week, change.Today);
 
-    public Decision<HoursEvent> RepeatRemoval(OpeningHours state, Removal removal, RemovalContext context)
+    public Decision<HoursEvent> DecideRepeatedRemoval(OpeningHours state, Removal removal, RemovalContext context)
     {
         var hours = state.Hours!;
-        var week = ClosedDayRemovals.RepeatClosing(hours.Week, removal, context.Today);
+        var week = ClosedDayRemovals.WithDaysClosedAgain(hours.Week, removal, context.Today);
         return week == hours.Week ? Decision.AlreadySo : new HoursWritten(hours with { Week = week });
     }
 }

@@ -16,9 +16,13 @@ internal static class HoursTasks
     {
         if (hours.Question is { } question)
         {
-            yield return new(WaitingTypes.HoursInSeason, NorwegianTitle(question), NoonOf(question.From.AddDays(-1)))
+            yield return new(
+                WaitingTypes.HoursInSeason,
+                NorwegianSeasonTitle(question),
+                NoonOf(question.From.AddDays(-1))
+            )
             {
-                EnglishTitle = EnglishTitle(question),
+                EnglishTitle = EnglishSeasonTitle(question),
             };
         }
 
@@ -50,7 +54,7 @@ internal static class HoursTasks
     /// <summary>A deadline at which people are at work; midnight would be read as the next day.</summary>
     private static DateTimeOffset NoonOf(DateOnly day) => Oslo.InstantOfLocalTime(day.ToDateTime(new TimeOnly(12, 0)));
 
-    private static string NorwegianTitle(SeasonQuestion question)
+    private static string NorwegianSeasonTitle(SeasonQuestion question)
     {
         var name = question.Season switch
         {
@@ -61,7 +65,7 @@ internal static class HoursTasks
         return string.Create(CultureInfo.InvariantCulture, $"{name}: {question.From:d.M.}–{question.Until:d.M.}");
     }
 
-    private static string EnglishTitle(SeasonQuestion question)
+    private static string EnglishSeasonTitle(SeasonQuestion question)
     {
         var name = question.Season switch
         {

@@ -13,10 +13,11 @@ internal static class HoursTexts
 
     /// <summary>The texts of opening hours.</summary>
     public static ImmutableArray<StoredText> ToStoredTexts(CentreHours hours) =>
-        [.. ErasableTextsOf(hours).Select(it => WrittenText.FromBody(it)).DistinctBy(it => it.Hash)];
+        [.. ErasableTextsOf(hours).Select(it => StoredTextFactory.FromBody(it)).DistinctBy(it => it.Hash)];
 
     /// <summary>The same hours with the hash of each text.</summary>
-    public static CentreHours WithHashes(CentreHours hours) => MapTexts(hours, it => WrittenText.Hash("", it));
+    public static CentreHours WithTextsReplacedByHashes(CentreHours hours) =>
+        MapTexts(hours, it => StoredTextFactory.Hash("", it));
 
     /// <summary>The hours from an event with their texts. A text that was erased is missing.</summary>
     public static async Task<CentreHours> ReadWithTexts(

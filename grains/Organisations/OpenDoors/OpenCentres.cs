@@ -15,10 +15,10 @@ internal sealed record CentreWithHours(OrganisationId Id, CentreProfile Profile,
     public string? Address => Hours?.Address ?? Profile.Contact?.Address;
 
     /// <summary>Where it is: the post town of its address, or its town. Null if neither is known.</summary>
-    public Place? Place { get; } =
+    public Place? Location { get; } =
         PlaceLocator.Locate(Profile.Place, Hours?.Address ?? Profile.Contact?.Address, Profile.Region);
 
-    public string? Town => Profile.Place ?? Place?.Name;
+    public string? Town => Profile.Place ?? Location?.Name;
 
     /// <summary>When its profile or its hours last changed.</summary>
     public DateTimeOffset LastChanged { get; init; }
@@ -26,7 +26,7 @@ internal sealed record CentreWithHours(OrganisationId Id, CentreProfile Profile,
     /// <summary>The distance in kilometres. Without it, a centre of the same region counts as near.</summary>
     public double DistanceTo(CentreWithHours other)
     {
-        if (Place is { } here && other.Place is { } there)
+        if (Location is { } here && other.Location is { } there)
         {
             return here.DistanceTo(there);
         }
@@ -82,9 +82,9 @@ internal sealed class OpenCentres
         [
             .. all.OrderByDescending(it => it.Door.CanWalkIn)
                 .ThenBy(it => order.IndexOf(it.Door.State))
-                .Select(it => (it.Door, it.House.Place)),
+                .Select(it => (it.Door, it.House.Location)),
         ];
-        InDisplayOrder =
+        StatusesInDisplayOrder =
         [
             .. all.OrderByDescending(it => it.Door.CanWalkIn)
                 .ThenBy(it => it.Door is { State: not (DoorState.Open or DoorState.OpensLater), WalkIn: null })
@@ -93,14 +93,17 @@ internal sealed class OpenCentres
                 .ThenBy(it => it.House.Profile.Name, NorwegianAlphabet.Comparer)
                 .Select(it => it.Door),
         ];
-        positions = InDisplayOrder.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
+        positions = StatusesInDisplayOrder.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
         computed = now;
-        NextChangeAt = InDisplayOrder.Select(it => it.ChangesAt).Append(Oslo.EndOfDay(Oslo.DayOf(now))).Min();
+        NextChangeAt = StatusesInDisplayOrder
+            .Select(it => it.ChangesAt)
+            .Append(Oslo.StartOfNextDay(Oslo.DayOf(now)))
+            .Min();
 
         Door WithNeighbours(CentreWithHours house, Door door) =>
             door with
             {
-                Instead = door.Telephone is null ? NearestAnsweredTelephone(house) : null,
+                Instead = door.Telephone is null ? TelephoneOfNearestOpenCentre(house) : null,
                 SharesTown = door.Town is not null && towns[door.Town].Count() > 1,
             };
     }
@@ -108,7 +111,7 @@ internal sealed class OpenCentres
     /// <summary>
     /// First the centres to go to now, then later today, and last those that say "ring first" and have no number.
     /// </summary>
-    public ImmutableArray<Door> InDisplayOrder { get; }
+    public ImmutableArray<Door> StatusesInDisplayOrder { get; }
 
     /// <summary>When the first centre opens or closes; midnight at the latest.</summary>
     public DateTimeOffset NextChangeAt { get; }
@@ -122,16 +125,16 @@ internal sealed class OpenCentres
             .Select(it => positions[it])
             .Distinct()
             .Order()
-            .Select(it => InDisplayOrder[it]);
+            .Select(it => StatusesInDisplayOrder[it]);
 
     /// <summary>
     /// The centres that people can go to: open ones if there are any, and among them the preferred centres first.
     /// </summary>
     public IEnumerable<Door> CentresToVisit(IEnumerable<OrganisationId> preferred)
     {
-        var isAnyOpen = InDisplayOrder is [{ CanWalkIn: true }, ..];
+        var isAnyOpen = StatusesInDisplayOrder is [{ CanWalkIn: true }, ..];
         return StatusesOf(preferred)
-            .Concat(InDisplayOrder)
+            .Concat(StatusesInDisplayOrder)
             .Where(it => isAnyOpen ? it.CanWalkIn : it.TakesVisitors)
             .DistinctBy(it => it.Centre);
     }
@@ -139,12 +142,12 @@ internal sealed class OpenCentres
     /// <summary>
     /// All centres by their distance from a place, nearest first. Those of which nobody knows where they are come last.
     /// </summary>
-    public ImmutableArray<Door> ByDistanceFrom(Place here) => NearestCentres.SortByDistanceFrom(here, byState);
+    public ImmutableArray<Door> StatusesByDistanceFrom(Place here) => NearestCentres.SortByDistanceFrom(here, byState);
 
     /// <summary>
     /// The nearest centre that is open by its hours and has a telephone number; null if there is none.
     /// </summary>
-    public OtherTelephone? NearestAnsweredTelephone(CentreWithHours house) =>
+    public OtherTelephone? TelephoneOfNearestOpenCentre(CentreWithHours house) =>
         answering.MinBy(house.DistanceTo) is { Telephone: { } number } nearest ? new(nearest.Id, number) : null;
 
     /// <summary>Examples have the number 00 00 00 00, which nobody answers.</summary>

@@ -30,7 +30,7 @@ internal static class OpeningDays
     )
     {
         var today = Oslo.DayOf(now);
-        var midnight = Oslo.ToLocalTime(Oslo.EndOfDay(today));
+        var midnight = Oslo.ToLocalTime(Oslo.StartOfNextDay(today));
         if (hours is null or { Visits: Visits.RingFirst })
         {
             return (DoorState.RingFirst, Opening: null, Next: null, midnight);
@@ -47,13 +47,13 @@ internal static class OpeningDays
             return (DoorState.Open, opening, next, EarlierOf(opening.Closes, midnight));
         }
 
-        if (CheckedHoursOn(hours, today).IsUncertain)
+        if (HoursOnDayIfRecentlyChecked(hours, today).IsUncertain)
         {
             return (DoorState.RingFirst, Opening: null, next, midnight);
         }
 
         var opensLater = now < opening?.Opens;
-        if (ClosingTimeOnUnansweredEve(hours.Week, today.AddDays(-1)) is { } nightEnds && now < nightEnds)
+        if (ClosingTimeOnUncertainEve(hours.Week, today.AddDays(-1)) is { } nightEnds && now < nightEnds)
         {
             var doubtEnds = opensLater ? EarlierOf(opening!.Opens, nightEnds) : nightEnds;
             return (DoorState.RingFirst, Opening: null, next, doubtEnds);
@@ -78,11 +78,11 @@ internal static class OpeningDays
 
     /// <summary>The openings of a day, if people can walk in.</summary>
     public static ImmutableArray<Opening> WalkInHours(CentreHours? hours, DateOnly date) =>
-        hours is { Visits: Visits.WalkIn } ? CheckedHoursOn(hours, date).Openings : [];
+        hours is { Visits: Visits.WalkIn } ? HoursOnDayIfRecentlyChecked(hours, date).Openings : [];
 
     /// <summary>The seven days from one on.</summary>
-    public static ImmutableArray<DoorDay> WeekFrom(CentreHours hours, DateOnly from) =>
-        [.. Enumerable.Range(0, DaysOfWeek).Select(it => CheckedHoursOn(hours, from.AddDays(it)))];
+    public static ImmutableArray<DoorDay> HoursForSevenDaysFrom(CentreHours hours, DateOnly from) =>
+        [.. Enumerable.Range(0, DaysOfWeek).Select(it => HoursOnDayIfRecentlyChecked(hours, from.AddDays(it)))];
 
     /// <summary>
     /// The days within two months that differ from other weeks, whenever somebody last checked the hours. A closing is
@@ -123,7 +123,7 @@ internal static class OpeningDays
     /// True for 24 and 31 December and Easter Saturday if the centre is open on that weekday, and has not said whether
     /// it is then.
     /// </summary>
-    public static bool IsUnansweredEve(WeeklyTimes week, DateOnly date) =>
+    public static bool IsHolidayEveWithUnknownHours(WeeklyTimes week, DateOnly date) =>
         PublicHolidays.EveOn(date) is not null && week.ScheduleOn(date) is { Exception: null, Times.IsEmpty: false };
 
     /// <summary>
@@ -132,7 +132,7 @@ internal static class OpeningDays
     private static (Opening? Todays, Opening? Next) TodaysAndNextOpening(CentreHours hours, DateTimeOffset now)
     {
         var today = Oslo.DayOf(now);
-        var midnight = Oslo.EndOfDay(today);
+        var midnight = Oslo.StartOfNextDay(today);
         Opening? todays = null;
         foreach (var opening in UpcomingOpenings(hours, today))
         {
@@ -158,12 +158,12 @@ internal static class OpeningDays
     /// </summary>
     private static IEnumerable<Opening> UpcomingOpenings(CentreHours hours, DateOnly today)
     {
-        var dayStarts = Oslo.EndOfDay(today.AddDays(-1));
+        var dayStarts = Oslo.StartOfNextDay(today.AddDays(-1));
         Opening? joined = null;
         foreach (
             var one in Enumerable
                 .Range(-1, DaysToNextOpening + 2)
-                .SelectMany(it => CheckedHoursOn(hours, today.AddDays(it)).Openings)
+                .SelectMany(it => HoursOnDayIfRecentlyChecked(hours, today.AddDays(it)).Openings)
         )
         {
             if (joined is not null && one.Opens <= joined.Closes)
@@ -190,13 +190,13 @@ internal static class OpeningDays
     /// When the centre would close on an eve that nobody has answered for, such as the night of 31 December; null on
     /// other days.
     /// </summary>
-    private static DateTimeOffset? ClosingTimeOnUnansweredEve(WeeklyTimes week, DateOnly date) =>
-        IsUnansweredEve(week, date) ? OpeningOf(date, week.ScheduleOn(date).Times[^1]).Closes : null;
+    private static DateTimeOffset? ClosingTimeOnUncertainEve(WeeklyTimes week, DateOnly date) =>
+        IsHolidayEveWithUnknownHours(week, date) ? OpeningOf(date, week.ScheduleOn(date).Times[^1]).Closes : null;
 
     /// <summary>
     /// The opening hours of a day, if somebody has checked them recently enough for it. A closing needs no check.
     /// </summary>
-    private static DoorDay CheckedHoursOn(CentreHours hours, DateOnly date) =>
+    private static DoorDay HoursOnDayIfRecentlyChecked(CentreHours hours, DateOnly date) =>
         (hours.Checked is { } on && date.DayNumber - on.DayNumber < DaysUntilUnchecked)
         || hours.Week.ScheduleOn(date).Exception is { IsClosing: true }
             ? StatedHoursOn(hours.Week, date)
@@ -205,12 +205,12 @@ internal static class OpeningDays
     private static DoorDay StatedHoursOn(WeeklyTimes week, DateOnly date)
     {
         var day = week.ScheduleOn(date);
-        var name = day.Holiday ?? (IsUnansweredEve(week, date) ? PublicHolidays.EveOn(date) : null);
+        var name = day.Holiday ?? (IsHolidayEveWithUnknownHours(week, date) ? PublicHolidays.EveOn(date) : null);
 
         // Other times for several days say nothing about those that they leave closed.
         var exception = day is { Times.IsEmpty: true, Exception.Times.IsEmpty: false } ? null : day.Exception;
         var isUncertain =
-            IsUnansweredEve(week, date)
+            IsHolidayEveWithUnknownHours(week, date)
             || (exception is null or { AsUsual: true } && (week.Times.IsEmpty || !week.AppliesOn(date)));
         var openings = isUncertain ? [] : day.Times.Select(it => OpeningOf(date, it));
         return exception?.Reason is { } reason

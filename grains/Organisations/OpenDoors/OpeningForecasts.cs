@@ -15,7 +15,7 @@ internal static class OpeningForecasts
         return new(
             [.. StatusesByMoment(houses, now)],
             now + reach,
-            new OpenCentres(houses.Select(WithUncertainHours), now).InDisplayOrder,
+            new OpenCentres(houses.Select(WithHoursAsCallFirst), now).StatusesInDisplayOrder,
             [.. houses.Select(it => Compute(it, today))]
         );
     }
@@ -29,7 +29,7 @@ internal static class OpeningForecasts
         for (var at = now; at < now + reach; )
         {
             OpenCentres street = new(houses, at);
-            yield return new(at, [.. street.InDisplayOrder.Select(Shared)]);
+            yield return new(at, [.. street.StatusesInDisplayOrder.Select(Shared)]);
             at = street.NextChangeAt;
         }
 
@@ -38,7 +38,7 @@ internal static class OpeningForecasts
     }
 
     /// <summary>Without a check, the hours name no next opening either.</summary>
-    private static CentreWithHours WithUncertainHours(CentreWithHours house)
+    private static CentreWithHours WithHoursAsCallFirst(CentreWithHours house)
     {
         if (house.Hours is { Visits: not Visits.NoVisits } hours)
         {
@@ -50,17 +50,17 @@ internal static class OpeningForecasts
 
     private static CentreForecast Compute(CentreWithHours house, DateOnly today)
     {
-        var latitude = house.Place?.Latitude;
-        var longitude = house.Place?.Longitude;
+        var latitude = house.Location?.Latitude;
+        var longitude = house.Location?.Longitude;
         if (house.Hours is not { } hours)
         {
             return new(house.Id, Days: [], Exceptions: [], Checked: null, latitude, longitude);
         }
 
-        var week = OpeningDays.WeekFrom(hours, today);
+        var week = OpeningDays.HoursForSevenDaysFrom(hours, today);
         return new(
             house.Id,
-            [.. week, .. OpeningDays.WeekFrom(hours, today.AddDays(week.Length))],
+            [.. week, .. OpeningDays.HoursForSevenDaysFrom(hours, today.AddDays(week.Length))],
             OpeningDays.UpcomingExceptions(hours, today),
             hours.Checked,
             latitude,

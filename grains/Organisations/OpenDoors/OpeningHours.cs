@@ -55,13 +55,15 @@ internal sealed record OpeningHours
     public long CentreVersion { get; init; }
 
     /// <summary>Only centres have opening hours.</summary>
-    public static Refusal? CheckOwner(bool isCentre) => isCentre ? null : CentreRefusals.NotFound;
+    public static Refusal? CheckOwnerIsCentre(bool isCentre) => isCentre ? null : CentreRefusals.NotFound;
 
     /// <summary>
     /// Replaces the hours. Changing them is not checking them: the date stays, unless a newer one is given.
     /// </summary>
     /// <param name="hours">The hours. Their telephone number and address are not stored here.</param>
-    /// <remarks><see cref="CheckOwner"/> comes first, before the journal looks for a repeated command.</remarks>
+    /// <remarks>
+    /// <see cref="CheckOwnerIsCentre"/> comes first, before the journal looks for a repeated command.
+    /// </remarks>
     public Decision<HoursEvent> Put(
         Caller by,
         OrganisationId centre,

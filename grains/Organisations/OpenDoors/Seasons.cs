@@ -9,7 +9,7 @@ internal static class Seasons
     private const int WeeksBeforeEaster = 4;
 
     /// <summary>The question that a centre has not answered; null if there is none today.</summary>
-    public static SeasonQuestion? UnansweredQuestion(CentreHours hours, DateOnly today)
+    public static SeasonQuestion? FindUnansweredSeasonQuestion(CentreHours hours, DateOnly today)
     {
         if (hours.Visits == Visits.NoVisits || hours.Week.Times.IsEmpty)
         {
@@ -38,5 +38,5 @@ internal static class Seasons
         week.Exceptions.Any(it => it.Date <= question.Until && it.Last >= question.From)
         && !Enumerable
             .Range(question.From.DayNumber, question.Until.DayNumber - question.From.DayNumber + 1)
-            .Any(it => OpeningDays.IsUnansweredEve(week, DateOnly.FromDayNumber(it)));
+            .Any(it => OpeningDays.IsHolidayEveWithUnknownHours(week, DateOnly.FromDayNumber(it)));
 }

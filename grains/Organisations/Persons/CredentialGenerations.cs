@@ -25,18 +25,18 @@ internal sealed record CredentialGenerations(OrganisationId Organisation)
     /// <summary>The session that ended all others. It outlasts its generation and its sign-in address.</summary>
     public KeyId? KeptSession { get; init; }
 
-    public bool KeepsSession(KeyId key, KeyRequest request) =>
+    public bool IsKeptSession(KeyId key, KeyRequest request) =>
         key == KeptSession && request.Purpose == KeyPurpose.Session;
 
-    public bool HasEndedCredential(KeyRequest request)
+    public bool IsCredentialFromEndedGeneration(KeyRequest request)
     {
         var oldestValid = request.Purpose is null ? Oldest : Current;
         return (request.Generation ?? 0) < oldestValid;
     }
 
-    public CredentialGenerations EndSignIns() => this with { Current = Current + 1, KeptSession = null };
+    public CredentialGenerations WithSignInsEnded() => this with { Current = Current + 1, KeptSession = null };
 
-    public CredentialGenerations EndAll(KeyId? keptSession) =>
+    public CredentialGenerations WithAllCredentialsEnded(KeyId? keptSession) =>
         this with
         {
             Current = Current + 1,

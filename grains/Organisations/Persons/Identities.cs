@@ -50,7 +50,7 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
     /// <summary>
     /// Lets an identity count for another organisation, or for all. Fails if it is not linked any more.
     /// </summary>
-    public Statement MoveToOrganisation(string identity, OrganisationId? organisation) =>
+    public Statement MoveToOrganisationStatement(string identity, OrganisationId? organisation) =>
         Statement.Of(
             $"UPDATE identity SET organisation = {organisation?.Value} WHERE identity = {KeyedHashOf(identity)} OR identity = {identity}",
             PersonRefusals.IdentityTaken.Code
@@ -58,7 +58,7 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
 
     /// <summary>Unlinks the identities that count for the account's organisation only.</summary>
     public static Statement UnlinkStatement(StaffAccount account) =>
-        Statement.Erasing(
+        Statement.OfErasure(
             $"DELETE FROM identity WHERE person = {account.Person.Value} AND organisation = {account.Organisation.Value}"
         );
 
@@ -92,7 +92,7 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
             }
 
             var updates = plain.Select(hash =>
-                Statement.Erasing($"UPDATE identity SET identity = {KeyedHashOf(hash)} WHERE identity = {hash}")
+                Statement.OfErasure($"UPDATE identity SET identity = {KeyedHashOf(hash)} WHERE identity = {hash}")
             );
             await store.Write([.. updates], clock.GetUtcNow(), cancellation);
         }

@@ -101,9 +101,9 @@ internal sealed record Person
         var generations = CredentialGenerationsAt(organisation);
         return request switch
         {
-            _ when generations.KeepsSession(key, request) => access,
-            _ when generations.HasEndedCredential(request) => access with { Role = Role.None },
-            { SignInAddress: not null } => access with { Role = RoleByMail(key, request, option) },
+            _ when generations.IsKeptSession(key, request) => access,
+            _ when generations.IsCredentialFromEndedGeneration(request) => access with { Role = Role.None },
+            { SignInAddress: not null } => access with { Role = RoleForMailSignIn(key, request, option) },
             _ => access,
         };
     }
@@ -111,9 +111,9 @@ internal sealed record Person
     /// <summary>
     /// The role for a link or a session that comes from a sign-in address. The option ends links, but no sessions.
     /// </summary>
-    public Role RoleByMail(KeyId key, KeyRequest request, MailSignInOption option)
+    public Role RoleForMailSignIn(KeyId key, KeyRequest request, MailSignInOption option)
     {
-        var address = SignInAddresses.FirstOrDefault(it => it.CoversCredential(key, request));
+        var address = SignInAddresses.FirstOrDefault(it => it.IsOriginOfCredential(key, request));
         var isTurnedOff = request.Purpose == KeyPurpose.SignInLink && !option.IsOn;
         return address is null || isTurnedOff ? Role.None : RoleFor(address.Organisation);
     }
@@ -125,7 +125,7 @@ internal sealed record Person
     /// <param name="id">The person's id.</param>
     /// <param name="operates">The person has an operator's key.</param>
     public bool IsSelfOrOperator(Caller by, PersonId id, bool operates) =>
-        IsRegistered && (by.IsOperator || (by.Person == id && !ActsElsewhere(by.Organisation, operates)));
+        IsRegistered && (by.IsOperator || (by.Person == id && !HasOtherRoleOrOperatorKey(by.Organisation, operates)));
 
     /// <summary>
     /// Why the caller may not see the person's details; null if they may. The organisation that registered the person
@@ -140,14 +140,14 @@ internal sealed record Person
                 when by.MayLead(organisation)
                     && (
                         RoleFor(organisation) != Role.None
-                        || (RegisteredFor == organisation && !ActsElsewhere(organisation, operates))
+                        || (RegisteredFor == organisation && !HasOtherRoleOrOperatorKey(organisation, operates))
                     ) => null,
             _ => by.Person == id ? PersonRefusals.ActsElsewhere : PersonRefusals.NotFound,
         };
 
     /// <summary>True if only an operator can give the person a role in the organisation, or a higher one.</summary>
     public bool NeedsOperatorToGrantRole(OrganisationId organisation, bool operates) =>
-        RegisteredFor != organisation || ActsElsewhere(organisation, operates);
+        RegisteredFor != organisation || HasOtherRoleOrOperatorKey(organisation, operates);
 
     public Decision<PersonEvent> Register(Caller by, PersonDetails details) =>
         IsRegistered switch
@@ -176,7 +176,7 @@ internal sealed record Person
         CheckVisible(by, id, operates) switch
         {
             { } refusal => refusal,
-            _ when !by.IsOperator && ActsElsewhere(by.Organisation, operates) => PersonRefusals.NotOneself,
+            _ when !by.IsOperator && HasOtherRoleOrOperatorKey(by.Organisation, operates) => PersonRefusals.NotOneself,
             _ when IsErased => PersonRefusals.Erased,
             _ when correction.Name is not null && string.IsNullOrWhiteSpace(correction.Name) => PersonRefusals.NoName,
             _ when correction is { Name: null, Email: null } => Decision.AlreadySo,
@@ -258,7 +258,7 @@ internal sealed record Person
         CheckVisible(by, id, operates) switch
         {
             { } refusal => refusal,
-            _ when !by.IsOperator && ActsElsewhere(by.Organisation, operates) => PersonRefusals.NotOneself,
+            _ when !by.IsOperator && HasOtherRoleOrOperatorKey(by.Organisation, operates) => PersonRefusals.NotOneself,
             _ when !HasIdentity(issuer) => Decision.AlreadySo,
             _ => new IdentityUnlinked(issuer),
         };
@@ -339,7 +339,7 @@ internal sealed record Person
     /// <summary>
     /// The organisation and role for which the person acts. They must choose one if they act for several.
     /// </summary>
-    public Outcome<Authority> ChooseAuthority(OrganisationId? chosen) =>
+    public Outcome<Authority> ChooseOrganisationToActFor(OrganisationId? chosen) =>
         Authorities switch
         {
             [] => PersonRefusals.ActsForNobody,
@@ -365,7 +365,7 @@ internal sealed record Person
         };
 
     /// <summary>Refuses an export of the data unless <see cref="IsSelfOrOperator"/> holds.</summary>
-    public Refusal? CheckExport(Caller by, PersonId id, bool operates) =>
+    public Refusal? CheckMayExportPersonalData(Caller by, PersonId id, bool operates) =>
         IsSelfOrOperator(by, id, operates) ? null : CheckVisible(by, id, operates) ?? PersonRefusals.NotOneself;
 
     public Person With(PersonEvent change) =>
@@ -383,34 +383,39 @@ internal sealed record Person
             },
             AuthorityGranted granted => this with
             {
-                Authorities = [.. AuthoritiesOutside(granted.Organisation), new(granted.Organisation, granted.Role)],
+                Authorities =
+                [
+                    .. RolesAtOtherOrganisations(granted.Organisation),
+                    new(granted.Organisation, granted.Role),
+                ],
                 FormerOrganisations = FormerOrganisations.Remove(granted.Organisation),
                 Generations = GenerationsAfter(granted),
             },
             AuthorityRevoked revoked => this with
             {
-                Authorities = [.. AuthoritiesOutside(revoked.Organisation)],
+                Authorities = [.. RolesAtOtherOrganisations(revoked.Organisation)],
                 FormerOrganisations = FormerOrganisations.Add(revoked.Organisation),
-                SignInAddresses = SignInAddressesOutside(revoked.Organisation),
+                SignInAddresses = SignInAddressesAtOtherOrganisations(revoked.Organisation),
             },
             SignInAddressConfirmed confirmed => this with
             {
-                SignInAddresses = SignInAddressesOutside(confirmed.Address.Organisation).Add(confirmed.Address),
+                SignInAddresses = SignInAddressesAtOtherOrganisations(confirmed.Address.Organisation)
+                    .Add(confirmed.Address),
             },
             SignInAddressRevoked revoked => this with
             {
-                SignInAddresses = SignInAddressesOutside(revoked.Organisation),
+                SignInAddresses = SignInAddressesAtOtherOrganisations(revoked.Organisation),
             },
             SignInsEnded ended => this with
             {
-                Generations = GenerationsWith(CredentialGenerationsAt(ended.Organisation).EndSignIns()),
+                Generations = GenerationsWith(CredentialGenerationsAt(ended.Organisation).WithSignInsEnded()),
             },
             SignedOutEverywhere signedOut => this with
             {
                 Generations = GenerationsWith(
-                    CredentialGenerationsAt(signedOut.Organisation).EndAll(signedOut.KeptSession)
+                    CredentialGenerationsAt(signedOut.Organisation).WithAllCredentialsEnded(signedOut.KeptSession)
                 ),
-                SignInAddresses = SignInAddressesOutside(signedOut.Organisation),
+                SignInAddresses = SignInAddressesAtOtherOrganisations(signedOut.Organisation),
             },
             _ => this,
         };
@@ -435,15 +440,15 @@ internal sealed record Person
         Generations.RemoveAll(it => it.Organisation == changed.Organisation).Add(changed);
 
     /// <summary>True if the person has a role in another organisation, or an operator's key.</summary>
-    private bool ActsElsewhere(OrganisationId? than, bool operates) =>
+    private bool HasOtherRoleOrOperatorKey(OrganisationId? than, bool operates) =>
         operates || Authorities.Any(it => it.Organisation != than);
 
-    private ImmutableArray<SignInAddress> SignInAddressesOutside(OrganisationId organisation) =>
+    private ImmutableArray<SignInAddress> SignInAddressesAtOtherOrganisations(OrganisationId organisation) =>
         SignInAddresses.RemoveAll(it => it.Organisation == organisation);
 
     private bool HasIdentity(string issuer) => Identities.Any(it => it.Issuer == issuer);
 
-    private IEnumerable<Authority> AuthoritiesOutside(OrganisationId organisation) =>
+    private IEnumerable<Authority> RolesAtOtherOrganisations(OrganisationId organisation) =>
         Authorities.Where(it => it.Organisation != organisation);
 }
 

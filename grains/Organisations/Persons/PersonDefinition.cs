@@ -8,7 +8,7 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
 
     public Person InitialState => Person.None;
 
-    public ImmutableArray<string> Tables { get; } = ["authority_row"];
+    public ImmutableArray<string> ReadModelTableNames { get; } = ["authority_row"];
 
     public int SnapshotFormatVersion => 6;
 

@@ -47,13 +47,13 @@ internal sealed class PersonGrain(
         ImmutableArray<Statement> personal = [];
         if (correction.Name is { } name)
         {
-            personal = personal.Add(Statement.Erasing($"UPDATE person SET name = {name} WHERE id = {Id.Value}"));
+            personal = personal.Add(Statement.OfErasure($"UPDATE person SET name = {name} WHERE id = {Id.Value}"));
         }
 
         if (correction.Email is not null)
         {
             var email = correction.Email.Length == 0 ? null : correction.Email;
-            personal = personal.Add(Statement.Erasing($"UPDATE person SET email = {email} WHERE id = {Id.Value}"));
+            personal = personal.Add(Statement.OfErasure($"UPDATE person SET email = {email} WHERE id = {Id.Value}"));
         }
 
         var operates = await HasOperatorKey(command.By, cancellation);
@@ -86,9 +86,10 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         var stepsDown = authority.Role != Role.Leader && Committed.RoleFor(authority.Organisation) == Role.Leader;
-        ImmutableArray<Statement> rules = keepsLeader && stepsDown ? [RequireOtherLeader(authority.Organisation)] : [];
+        ImmutableArray<Statement> rules =
+            keepsLeader && stepsDown ? [RequireOtherLeaderStatement(authority.Organisation)] : [];
         return authority.Role == Role.None
             ? await Revoke(command, authority.Organisation, rules, cancellation)
             : await Grant(command, authority, rules, cancellation);
@@ -108,7 +109,7 @@ internal sealed class PersonGrain(
     {
         var operates = await HasOperatorKey(by, cancellation);
         var durable = Journal.LastCommit;
-        if (durable.State.CheckExport(by, Id, operates) is { } refusal)
+        if (durable.State.CheckMayExportPersonalData(by, Id, operates) is { } refusal)
         {
             return refusal;
         }
@@ -144,16 +145,16 @@ internal sealed class PersonGrain(
         // The registration's fingerprint was derived from the name and e-mail address, so it is erased too.
         ImmutableArray<Statement> personal =
         [
-            Statement.Erasing($"UPDATE person SET name = NULL, email = NULL WHERE id = {Id.Value}"),
-            Statement.Erasing(
+            Statement.OfErasure($"UPDATE person SET name = NULL, email = NULL WHERE id = {Id.Value}"),
+            Statement.OfErasure(
                 $"UPDATE command SET fingerprint = '' WHERE stream = {Journal.Stream} AND id <> {command.Id}"
             ),
-            Statement.Erasing($"DELETE FROM identity WHERE person = {Id.Value}"),
-            Statement.Erasing($"DELETE FROM attention WHERE person = {Id.Value}"),
-            SignInAddressRows.EraseForPerson(Id),
-            UnsavedTextGrain.EraseForPerson(Id),
-            .. KeyLabels.EraseForPerson(Id),
-            .. Registrants.Erase(Id),
+            Statement.OfErasure($"DELETE FROM identity WHERE person = {Id.Value}"),
+            Statement.OfErasure($"DELETE FROM attention WHERE person = {Id.Value}"),
+            SignInAddressRows.EraseForPersonStatement(Id),
+            UnsavedTextGrain.EraseForPersonStatement(Id),
+            .. KeyLabels.EraseForPersonStatements(Id),
+            .. Registrants.EraseStatements(Id),
         ];
         var operates = await HasOperatorKey(command.By, cancellation);
         var outcome = await Record(
@@ -179,7 +180,7 @@ internal sealed class PersonGrain(
             null => [identities.LinkStatement(identity, Id, issuer, organisation)],
             _ when linked.Person == Id && !linked.CountsFor(organisation) =>
             [
-                identities.MoveToOrganisation(identity, organisation),
+                identities.MoveToOrganisationStatement(identity, organisation),
             ],
             _ => [],
         };
@@ -199,7 +200,7 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        var unlink = Statement.Erasing($"DELETE FROM identity WHERE person = {Id.Value} AND issuer = {issuer}");
+        var unlink = Statement.OfErasure($"DELETE FROM identity WHERE person = {Id.Value} AND issuer = {issuer}");
         var operates = await HasOperatorKey(command.By, cancellation);
         var outcome = await Record(
             command,
@@ -247,13 +248,13 @@ internal sealed class PersonGrain(
     }
 
     public Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation) =>
-        Task.FromResult(Committed.ChooseAuthority(chosen));
+        Task.FromResult(Committed.ChooseOrganisationToActFor(chosen));
 
     public Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation) =>
         Task.FromResult(Committed.RoleFor(organisation));
 
     public Task<Role> RoleByMail(KeyId key, KeyRequest request, CancellationToken cancellation) =>
-        Task.FromResult(Committed.RoleByMail(key, request, mailSignIn));
+        Task.FromResult(Committed.RoleForMailSignIn(key, request, mailSignIn));
 
     public Task<PersonAccess> AccessTo(OrganisationId organisation, CancellationToken cancellation) =>
         Task.FromResult(Committed.AccessTo(organisation));
@@ -318,8 +319,8 @@ internal sealed class PersonGrain(
         Statement[] erasures =
         [
             AttentionGrain.ErasePersonStatement(Id, organisation),
-            SignInAddressRows.EraseForPerson(Id, organisation),
-            UnsavedTextGrain.EraseForPerson(Id, organisation),
+            SignInAddressRows.EraseForPersonStatement(Id, organisation),
+            UnsavedTextGrain.EraseForPersonStatement(Id, organisation),
         ];
         AppendExtras extras = new([], [.. rules, .. erasures]);
         var outcome = await Record(command, it => it.RevokeRole(command.By, organisation), extras, cancellation);
@@ -327,7 +328,7 @@ internal sealed class PersonGrain(
     }
 
     /// <summary>Each leader is a grain of their own, so only the transaction can know that another one stays.</summary>
-    private Statement RequireOtherLeader(OrganisationId organisation) =>
+    private Statement RequireOtherLeaderStatement(OrganisationId organisation) =>
         Statement.Of(
             $"UPDATE authority_row SET role = role WHERE organisation = {organisation.Value} AND role = 'leader' AND person <> {Id.Value}",
             "staff.last_leader"

@@ -27,7 +27,11 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
 
         return
         [
-            .. Removal.ForListChange(RoleRemoved, RoleSubjectsOf(change.Before), RoleSubjectsOf(change.After)),
+            .. Removal.ForListChange(
+                RoleRemoved,
+                RemovalSubjectsForRoles(change.Before),
+                RemovalSubjectsForRoles(change.After)
+            ),
             .. Removal.ForLostSubjects(AddressEnded, SignInAddressIds(change.Before), SignInAddressIds(change.After)),
             // Never reversed: the identity that is linked later can be another one.
             .. change.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
@@ -37,30 +41,32 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
             .. change
                 .Events.OfType<SignedOutEverywhere>()
                 .Select(it => new Removal(SignedOut, $"{it.Organisation},{it.KeptSession}")),
-            .. ReversedDemotions(change),
+            .. DoorLinkRemovalsOnPromotion(change),
         ];
     }
 
-    public Decision<PersonEvent> RepeatRemoval(Person state, Removal removal, RemovalContext context) =>
-        removal.Kind switch
+    public Decision<PersonEvent> DecideRepeatedRemoval(Person state, Removal removal, RemovalContext context) =>
+        removal.ActionCode switch
         {
-            RoleRemoved when RoleSubjectsOf(state).Contains(removal.Subject) => LowerRole(
+            RoleRemoved when RemovalSubjectsForRoles(state).Contains(removal.AffectedIdsOrDates) => LowerRole(
                 removal,
                 new PersonId(context.ResourceId)
             ),
-            SignInUnlinked when state.Identities.Any(it => it.Issuer == removal.Subject) => UnlinkIdentity(
-                removal.Subject,
+            SignInUnlinked when state.Identities.Any(it => it.Issuer == removal.AffectedIdsOrDates) => UnlinkIdentity(
+                removal.AffectedIdsOrDates,
                 context.ResourceId
             ),
-            AddressEnded => EndSignInAddress(state, new SignInAddressId(removal.Subject)),
-            EarlierSignInsEnded when state.IsRegistered => new SignInsEnded(new OrganisationId(removal.Subject)),
+            AddressEnded => EndSignInAddress(state, new SignInAddressId(removal.AffectedIdsOrDates)),
+            EarlierSignInsEnded when state.IsRegistered => new SignInsEnded(
+                new OrganisationId(removal.AffectedIdsOrDates)
+            ),
             SignedOut when state.IsRegistered => RepeatSignOutEverywhere(removal, new PersonId(context.ResourceId)),
             DoorLinksEnded => RepeatDemotion(state, removal),
             _ => Decision.AlreadySo,
         };
 
     /// <summary>A restore repeats no lowered role that was given back, but its door links must still end.</summary>
-    private static IEnumerable<Removal> ReversedDemotions(Transition<Person, PersonEvent> change) =>
+    private static IEnumerable<Removal> DoorLinkRemovalsOnPromotion(Transition<Person, PersonEvent> change) =>
         from authority in change.After.Authorities
         let before = change.Before.AccessTo(authority.Organisation)
         where before is { Role: < Role.Editor, Demotions: > 0 } && authority.Role >= Role.Editor
@@ -85,7 +91,7 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
     /// <summary>
     /// A role includes the lower ones, so a former leader who returns as a reader gets only that back.
     /// </summary>
-    private static IEnumerable<string> RoleSubjectsOf(Person person) =>
+    private static IEnumerable<string> RemovalSubjectsForRoles(Person person) =>
         from authority in person.Authorities
         from role in new[] { Role.Reader, Role.Editor, Role.Leader }
         where role <= authority.Role
@@ -106,8 +112,8 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
             ExtraStatements =
             [
                 AttentionGrain.ErasePersonStatement(person, organisation),
-                SignInAddressRows.EraseForPerson(person, organisation),
-                UnsavedTextGrain.EraseForPerson(person, organisation),
+                SignInAddressRows.EraseForPersonStatement(person, organisation),
+                UnsavedTextGrain.EraseForPersonStatement(person, organisation),
             ],
         };
     }

@@ -12,7 +12,7 @@ internal sealed record SignInAddress(SignInAddressId Id, OrganisationId Organisa
     /// <summary>
     /// The confirming session can come from the replaced address. It then continues, and ends with this one.
     /// </summary>
-    public bool CoversCredential(KeyId key, KeyRequest request) =>
+    public bool IsOriginOfCredential(KeyId key, KeyRequest request) =>
         request.Organisation == Organisation && (request.SignInAddress == Id || key == Session);
 }
 

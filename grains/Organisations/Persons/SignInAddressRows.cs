@@ -42,12 +42,12 @@ internal static class SignInAddressRows
     public static Statement DeleteStatement(SignInAddressId id) =>
         ErasingStatement($"DELETE FROM sign_in_address WHERE id = {id.Value}");
 
-    public static Statement EraseForPerson(PersonId person, OrganisationId organisation) =>
+    public static Statement EraseForPersonStatement(PersonId person, OrganisationId organisation) =>
         ErasingStatement(
             $"DELETE FROM sign_in_address WHERE organisation = {organisation.Value} AND person = {person.Value}"
         );
 
-    public static Statement EraseForPerson(PersonId person) =>
+    public static Statement EraseForPersonStatement(PersonId person) =>
         ErasingStatement($"DELETE FROM sign_in_address WHERE person = {person.Value}");
 
     public static Task<ImmutableArray<PersonSignInAddress>> ReadForPerson(
@@ -62,7 +62,7 @@ internal static class SignInAddressRows
         );
 
     /// <summary>The page for which a link was requested; null for none.</summary>
-    public static async Task<string?> ReadRequestedPage(
+    public static async Task<string?> ReadReturnPathOfLink(
         IReadModel readModel,
         SignInAddressId address,
         KeyId link,

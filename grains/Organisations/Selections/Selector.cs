@@ -7,11 +7,16 @@ namespace NetworkBackend.Selections;
 /// <summary>Turns a selection into criteria. Regions and places become the centres that are there now.</summary>
 internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel) : ISingleton
 {
-    public async Task<ImmutableArray<Criterion>> CriteriaFor(Selection selection, CancellationToken cancellation) =>
-        [.. Criterion.ExplicitIn(selection), .. await LocationCriteria(selection, cancellation)];
+    public async Task<ImmutableArray<LabelCriterion>> CriteriaFor(
+        Selection selection,
+        CancellationToken cancellation
+    ) => [.. LabelCriterion.DirectCriteriaOf(selection), .. await LocationCriteria(selection, cancellation)];
 
     /// <summary>The criteria for the regions and the place. A closed centre keeps its news, so it counts too.</summary>
-    public async Task<ImmutableArray<Criterion>> LocationCriteria(Selection selection, CancellationToken cancellation)
+    public async Task<ImmutableArray<LabelCriterion>> LocationCriteria(
+        Selection selection,
+        CancellationToken cancellation
+    )
     {
         if (!selection.IsByLocation)
         {
@@ -48,7 +53,7 @@ internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel
     }
 
     /// <summary>The criterion for the regions of a selection, if it has any.</summary>
-    public static IEnumerable<Criterion> RegionCriteria(
+    public static IEnumerable<LabelCriterion> RegionCriteria(
         Selection selection,
         IEnumerable<CentreWithHours> houses,
         IEnumerable<OrganisationId> former
@@ -65,20 +70,20 @@ internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel
     private static bool HasRegion(Selection selection, string? region) =>
         selection.Regions.Any(it => Selection.IsSameRegion(region, it));
 
-    private static IEnumerable<Criterion> AreaCriteria(Selection selection, IEnumerable<CentreWithHours> houses)
+    private static IEnumerable<LabelCriterion> AreaCriteria(Selection selection, IEnumerable<CentreWithHours> houses)
     {
         if (selection.Place is { } typed)
         {
             var area = SelectedArea.FromText(typed);
-            yield return CentreCriterionOf(houses.Where(it => area is not null && area.Contains(it.Place)));
+            yield return CentreCriterionOf(houses.Where(it => area is not null && area.Contains(it.Location)));
         }
 
         if (SelectedArea.FromCounties(selection.Counties) is { } counties)
         {
-            yield return CentreCriterionOf(houses.Where(it => counties.Contains(it.Place)));
+            yield return CentreCriterionOf(houses.Where(it => counties.Contains(it.Location)));
         }
     }
 
-    private static Criterion CentreCriterionOf(IEnumerable<CentreWithHours> houses) =>
-        new(Criterion.Centre, [.. houses.Select(it => it.Id.Value)]);
+    private static LabelCriterion CentreCriterionOf(IEnumerable<CentreWithHours> houses) =>
+        new(LabelCriterion.Centre, [.. houses.Select(it => it.Id.Value)]);
 }

@@ -64,7 +64,7 @@ internal sealed class AuditListQuery
         var known = filter is { Stream: not null, Organisation: { } organisation }
             ? $"EXISTS (SELECT 1 FROM audit_row k WHERE k.organisation = {_where.AddParameter(organisation.Value)} AND k.position = w.position)"
             : null;
-        ScanExtentQuery = _where.ToStatement(
+        ScannedCountAndOldestQuery = _where.ToStatement(
             $"SELECT COUNT(*) AS number, MIN({(known is null ? "w.position" : $"CASE WHEN {known} THEN w.position END")}) AS oldest FROM ({window}) w"
         );
 
@@ -75,7 +75,7 @@ internal sealed class AuditListQuery
         _where.AddIfGiven("w.at >=", filter.From);
         _where.AddIfGiven("w.at <", filter.To);
         _where.Add(isByRow ? "w.position = a.position" : null);
-        MatchesAllScanned =
+        FilterMatchesAllScannedEvents =
             filter is { From: null, To: null }
             && filter
                 is { Person: null, Type: null, Stream: null, Organisation: not null }
@@ -100,10 +100,10 @@ internal sealed class AuditListQuery
     /// <summary>
     /// Selects the number of scanned events, and the position of the oldest one that the caller may see.
     /// </summary>
-    public Statement ScanExtentQuery { get; }
+    public Statement ScannedCountAndOldestQuery { get; }
 
     /// <summary>True if the filter matches all scanned events, so that an incomplete page is the last one.</summary>
-    public bool MatchesAllScanned { get; }
+    public bool FilterMatchesAllScannedEvents { get; }
 
     /// <summary>Without statistics, PostgreSQL takes any range with two ends for narrow, and sorts all of it.</summary>
     private string PositionRangeCondition(long after, long before) =>

@@ -58,7 +58,10 @@ internal sealed class AuditQueries(
         found = await AuditVisibility.HideOthersUnpublishedTexts(GrainFactory, by, found, cancellation);
         return found.Length > limit
             ? new AuditPage(found[..limit], found[limit - 1].Position)
-            : new AuditPage(found, query.MatchesAllScanned ? null : await ContinuationPosition(query, cancellation));
+            : new AuditPage(
+                found,
+                query.FilterMatchesAllScannedEvents ? null : await ContinuationPosition(query, cancellation)
+            );
     }
 
     public async Task<Outcome<VerifiedSlice>> Verify(
@@ -110,7 +113,7 @@ internal sealed class AuditQueries(
             long.MaxValue,
             1
         );
-        return await readModel.Query(query.ScanExtentQuery, row => row.LongOrNull("oldest"), cancellation)
+        return await readModel.Query(query.ScannedCountAndOldestQuery, row => row.LongOrNull("oldest"), cancellation)
             is [not null];
     }
 
@@ -121,7 +124,7 @@ internal sealed class AuditQueries(
     private async Task<long?> ContinuationPosition(AuditListQuery query, CancellationToken cancellation)
     {
         var seen = await readModel.Query(
-            query.ScanExtentQuery,
+            query.ScannedCountAndOldestQuery,
             row => (Number: row.Long("number"), Oldest: row.LongOrNull("oldest")),
             cancellation
         );
@@ -136,7 +139,7 @@ internal sealed class AuditQueries(
             return (0, long.MaxValue);
         }
 
-        JournalTimes times = new(readModel);
+        JournalPositionFinder times = new(readModel);
         return (
             filter.From is { } from ? await times.PositionBefore(from, cancellation) : 0,
             filter.To is { } to ? await times.PositionAfter(to, cancellation) : long.MaxValue
@@ -160,7 +163,7 @@ internal sealed class AuditQueries(
             row.Long("position"),
             row.Long("version"),
             row.Text("type"),
-            EventTexts.WithTexts(row.Text("payload"), row.TextOrNull("texts")),
+            EventTexts.PayloadWithTextsInserted(row.Text("payload"), row.TextOrNull("texts")),
             row.TextOrNull("person"),
             row.TextOrNull("organisation"),
             row.Text("role"),
@@ -172,7 +175,7 @@ internal sealed class AuditQueries(
 
         // During a rolling upgrade, old instances can read events of the new version.
         var (sentence, data) = _concepts.GetValueOrDefault(name)?.DescribeEvent(id, recorded)
-            ?? ($"{Actor.Describe(recorded)} did what this version has no words for.", "{}");
+            ?? ($"{AuditActorText.Describe(recorded)} did what this version has no words for.", "{}");
         return new(
             Position: recorded.Position,
             At: recorded.At,
@@ -191,7 +194,7 @@ internal sealed class AuditQueries(
 /// Finds the journal positions of a point in time by binary search, without an index on time. Times increase with
 /// positions, except for the difference between the clocks of two processes, which is assumed to be less than a minute.
 /// </summary>
-internal sealed class JournalTimes(IReadModel readModel)
+internal sealed class JournalPositionFinder(IReadModel readModel)
 {
     private static readonly TimeSpan Difference = TimeSpan.FromMinutes(1);
 

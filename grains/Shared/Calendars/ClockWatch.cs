@@ -52,12 +52,13 @@ internal sealed partial class ClockWatch(
     private volatile ClockReading? _firstDoubted;
 
     /// <summary>
-    /// True if the clock is too far ahead of what the last <see cref="VerifyClock"/> found. It needs no query.
+    /// True if the clock is too far ahead of what the last <see cref="VerifyClockAndStoreTime"/> found. It needs no
+    /// query.
     /// </summary>
-    public bool IsDoubted => clock.GetUtcNow() - _trusted?.Time > limits.JumpThreshold;
+    public bool IsClockSuspectedWrong => clock.GetUtcNow() - _trusted?.WallClockTime > limits.JumpThreshold;
 
     /// <summary>The time for deletion by age: it stands still while the clock is doubted.</summary>
-    public DateTimeOffset TrustedNow => IsDoubted ? _trusted!.Time : clock.Now();
+    public DateTimeOffset NowOrLastTrustedTime => IsClockSuspectedWrong ? _trusted!.WallClockTime : clock.Now();
 
     /// <summary>The last trusted time, or that of the last event if an earlier release has stored none.</summary>
     public static async Task<DateTimeOffset?> ReadLastTrustedTime(IReadModel readModel, CancellationToken cancellation)
@@ -76,7 +77,7 @@ internal sealed partial class ClockWatch(
     }
 
     /// <summary>Returns true, and notes the time, if the clock can be trusted.</summary>
-    public async Task<bool> VerifyClock(CancellationToken cancellation)
+    public async Task<bool> VerifyClockAndStoreTime(CancellationToken cancellation)
     {
         var trusted = await ReadOrInitialiseTrustedTime(cancellation);
         var now = clock.Now();
@@ -86,12 +87,12 @@ internal sealed partial class ClockWatch(
             return false;
         }
 
-        await StoreTrustedTime(trusted, now, cancellation);
+        await StoreTrustedAndResumedTimes(trusted, now, cancellation);
         return true;
     }
 
     /// <summary>Trusts the clock if it still shows about the time that an operator has seen.</summary>
-    public async Task<bool> ConfirmClock(DateTimeOffset seen, CancellationToken cancellation)
+    public async Task<bool> AcceptOperatorConfirmedTime(DateTimeOffset seen, CancellationToken cancellation)
     {
         var now = clock.Now();
         if ((now - seen).Duration() > Tolerance)
@@ -99,7 +100,7 @@ internal sealed partial class ClockWatch(
             return false;
         }
 
-        await StoreTrustedTime(await ReadOrInitialiseTrustedTime(cancellation), now, cancellation);
+        await StoreTrustedAndResumedTimes(await ReadOrInitialiseTrustedTime(cancellation), now, cancellation);
         return true;
     }
 
@@ -128,7 +129,11 @@ internal sealed partial class ClockWatch(
         return first;
     }
 
-    private async Task StoreTrustedTime(DateTimeOffset before, DateTimeOffset now, CancellationToken cancellation)
+    private async Task StoreTrustedAndResumedTimes(
+        DateTimeOffset before,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var gap = (now - before).Duration();
         if (gap > limits.DowntimeThreshold)
@@ -157,8 +162,8 @@ internal sealed partial class ClockWatch(
     {
         if (_firstDoubted is { } first)
         {
-            var elapsed = clock.GetElapsedTime(first.Timestamp);
-            if ((now - first.Time - elapsed).Duration() <= Tolerance)
+            var elapsed = clock.GetElapsedTime(first.MonotonicTimestamp);
+            if ((now - first.WallClockTime - elapsed).Duration() <= Tolerance)
             {
                 return elapsed >= steadyRun;
             }
@@ -178,5 +183,5 @@ internal sealed partial class ClockWatch(
     [LoggerMessage(LogLevel.Information, "The clock is trusted again at {Now:u}. Deadlines and deletion by age go on")]
     private partial void TrustedAgain(DateTimeOffset now);
 
-    private sealed record ClockReading(DateTimeOffset Time, long Timestamp);
+    private sealed record ClockReading(DateTimeOffset WallClockTime, long MonotonicTimestamp);
 }

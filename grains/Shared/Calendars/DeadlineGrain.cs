@@ -45,7 +45,9 @@ internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider c
         try
         {
             // Requested erasures set their deadline at the epoch, so they never wait.
-            var by = await ClockWatch.VerifyClock(cancellation) ? Clock.Now() + Ahead : DateTimeOffset.UnixEpoch;
+            var by = await ClockWatch.VerifyClockAndStoreTime(cancellation)
+                ? Clock.Now() + Ahead
+                : DateTimeOffset.UnixEpoch;
             var after = (At: DateTimeOffset.MinValue, Stream: "");
             while (await ReadDueStreams(after, by) is { Length: > 0 } due)
             {

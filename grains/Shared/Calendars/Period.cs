@@ -8,13 +8,13 @@ namespace NetworkBackend.Shared.Calendars;
 internal readonly record struct Period(DateOnly FirstDay, DateOnly LastDay)
 {
     /// <summary>The start of the first day in Europe/Oslo.</summary>
-    public DateTimeOffset Begins => Oslo.EndOfDay(FirstDay.AddDays(-1));
+    public DateTimeOffset Begins => Oslo.StartOfNextDay(FirstDay.AddDays(-1));
 
     /// <summary>The end of the last day in Europe/Oslo.</summary>
-    public DateTimeOffset Ends => Oslo.EndOfDay(LastDay);
+    public DateTimeOffset Ends => Oslo.StartOfNextDay(LastDay);
 
     /// <summary>True if it is a few days that people can keep free; false for months and years.</summary>
-    public bool IsFewDays => LastDay.DayNumber - FirstDay.DayNumber < 28;
+    public bool IsAtMostFourWeeks => LastDay.DayNumber - FirstDay.DayNumber < 28;
 
     /// <summary>Each of its days.</summary>
     public IEnumerable<DateOnly> Days =>

@@ -27,7 +27,7 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     {
         // The sweep has read a deadline that another activation may have recorded.
         await Journal.ReadNewEvents(cancellation);
-        if (NextDeadline <= clock.Now() && !await PrepareForDeadlines(cancellation))
+        if (NextDeadline <= clock.Now() && !await TryPrepareForDeadlines(cancellation))
         {
             // No timer: the sweep calls again.
             return;
@@ -39,7 +39,7 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
         }
         else
         {
-            SetTimer();
+            RescheduleDeadlineTimer();
         }
     }
 
@@ -52,14 +52,14 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     protected virtual Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation) =>
         Task.CompletedTask;
 
-    protected override void OnRecorded(AppendExtras extras) => SetTimer();
+    protected override void OnRecorded(AppendExtras extras) => RescheduleDeadlineTimer();
 
     /// <summary>Returns false while deadlines have to wait.</summary>
-    private async Task<bool> PrepareForDeadlines(CancellationToken cancellation)
+    private async Task<bool> TryPrepareForDeadlines(CancellationToken cancellation)
     {
         if (
             ServiceProvider.GetRequiredService<LastRestore>().IsUnfinished
-            || !await ClockWatch.VerifyClock(cancellation)
+            || !await ClockWatch.VerifyClockAndStoreTime(cancellation)
         )
         {
             return false;
@@ -73,5 +73,5 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
         return true;
     }
 
-    private void SetTimer() => _timer = DeadlineTimer.Reschedule(this, _timer, NextDeadline, clock);
+    private void RescheduleDeadlineTimer() => _timer = DeadlineTimer.Reschedule(this, _timer, NextDeadline, clock);
 }

@@ -19,18 +19,18 @@ internal sealed class GatewayLeases(TimeSpan lease, TimeProvider clock)
     public void Renew(string gateway, long version)
     {
         _followers[gateway] = new(version, clock.GetTimestamp());
-        SignalChange();
+        WakeWaiters();
     }
 
     /// <summary>A gateway no longer serves its copy.</summary>
     public void Release(string gateway)
     {
         _followers.Remove(gateway);
-        SignalChange();
+        WakeWaiters();
     }
 
     /// <summary>Waits until no gateway can serve anything older than a version.</summary>
-    public async Task WaitUntilAllServe(long version)
+    public async Task WaitUntilGatewaysServeVersion(long version)
     {
         while (_followers.Where(it => it.Value.ServedVersion < version).ToArray() is { Length: > 0 } behind)
         {
@@ -50,7 +50,7 @@ internal sealed class GatewayLeases(TimeSpan lease, TimeProvider clock)
         }
     }
 
-    private void SignalChange()
+    private void WakeWaiters()
     {
         var changed = _changed;
         _changed = new();

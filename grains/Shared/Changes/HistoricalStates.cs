@@ -8,14 +8,14 @@ namespace NetworkBackend.Changes;
 /// <param name="Version">Its version at the position.</param>
 /// <param name="StateAtPosition">Its state at the position.</param>
 /// <param name="CurrentState">Its current state.</param>
-/// <param name="EventsLength">The total length of its events up to the position, in characters.</param>
+/// <param name="EventsLengthInCharacters">The total length of its events up to the position, in characters.</param>
 internal sealed record HistoricalState<TState>(
     string Stream,
     string Id,
     long Version,
     TState StateAtPosition,
     TState CurrentState,
-    int EventsLength
+    int EventsLengthInCharacters
 );
 
 /// <summary>
@@ -65,7 +65,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
                         Version: row.Long("version"),
                         Position: row.Long("position"),
                         Type: row.Text("type"),
-                        Payload: EventTexts.WithTexts(row.Text("payload"), row.TextOrNull("texts"))
+                        Payload: EventTexts.PayloadWithTextsInserted(row.Text("payload"), row.TextOrNull("texts"))
                     ),
                 cancellation
             );
@@ -96,7 +96,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
                         Version = recorded.Version,
                         StateAtPosition = state,
                         CurrentState = state,
-                        EventsLength = past.EventsLength + recorded.Payload.Length,
+                        EventsLengthInCharacters = past.EventsLengthInCharacters + recorded.Payload.Length,
                     };
                 }
                 else
@@ -153,7 +153,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
 
             last = past.Id;
             read++;
-            size += past.EventsLength;
+            size += past.EventsLengthInCharacters;
             if (isPublic(past.StateAtPosition) && isPublic(past.CurrentState))
             {
                 var seen = await view(past);

@@ -6,7 +6,7 @@ namespace NetworkBackend.Changes;
 internal static class PublicChanges
 {
     /// <summary>Records a public change.</summary>
-    public static Statement InsertPublic(
+    public static Statement InsertPublicChangeStatement(
         string type,
         string resource,
         string id,
@@ -22,7 +22,7 @@ internal static class PublicChanges
         );
 
     /// <summary>Records a change that only members of a network can see.</summary>
-    public static Statement InsertForMembers(
+    public static Statement InsertMembersOnlyChangeStatement(
         string network,
         string type,
         string resource,

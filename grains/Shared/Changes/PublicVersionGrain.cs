@@ -48,8 +48,8 @@ internal sealed class PublicVersionGrain(
 
     public Task Announce(long position, CancellationToken cancellation)
     {
-        AdvanceTo(position);
-        return _leases.WaitUntilAllServe(position).WaitAsync(cancellation);
+        AdvanceVersionAndWakeGateways(position);
+        return _leases.WaitUntilGatewaysServeVersion(position).WaitAsync(cancellation);
     }
 
     public async Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation)
@@ -57,13 +57,13 @@ internal sealed class PublicVersionGrain(
         _leases.Renew(gateway, known?.Activation == _version.Activation ? known.Position : -1);
         if (known == _version)
         {
-            diagnostics.CountLongPoll(1);
+            diagnostics.AdjustWaitingLongPollCount(1);
             await _changed
                 .Task.WaitAsync(longestPoll, clock, cancellation)
                 .ConfigureAwait(
                     ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing
                 );
-            diagnostics.CountLongPoll(-1);
+            diagnostics.AdjustWaitingLongPollCount(-1);
         }
 
         return _version;
@@ -75,7 +75,7 @@ internal sealed class PublicVersionGrain(
         return Task.CompletedTask;
     }
 
-    private void AdvanceTo(long position)
+    private void AdvanceVersionAndWakeGateways(long position)
     {
         if (position > _version.Position)
         {
@@ -100,7 +100,7 @@ internal sealed class PublicVersionGrain(
                 row => row.Long("position"),
                 cancellation
             );
-            AdvanceTo(end.SingleOrDefault());
+            AdvanceVersionAndWakeGateways(end.SingleOrDefault());
         }
         catch (StorageException)
         {

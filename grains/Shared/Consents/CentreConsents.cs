@@ -36,7 +36,7 @@ internal static class CentreConsents
             [.. others.Select(it => it.Id == centre ? new(centre, consent) { IsMember = it.IsMember } : it)];
 
         /// <summary>The owner and the others, for readers. Outsiders see only who accepted.</summary>
-        public ImmutableArray<CentreConsent> VisibleWithOwner(OrganisationId owner, bool isFull) =>
+        public ImmutableArray<CentreConsent> VisibleConsentsIncludingOwner(OrganisationId owner, bool isFull) =>
             [
                 others.FirstOrDefault(it => it.Id == owner) ?? new(owner, ConsentState.Owner),
                 .. others.Where(it => it.Id != owner && (isFull || it.Consent == ConsentState.Accepted)),

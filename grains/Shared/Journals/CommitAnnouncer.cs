@@ -18,10 +18,10 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
     private Task _call = Task.CompletedTask;
 
     /// <summary>Returns when no gateway can serve a response from before a committed position. Never throws.</summary>
-    public async Task Announce(long position)
+    public async Task AnnounceAndWaitForGateways(long position)
     {
         var started = clock.GetTimestamp();
-        while (SharedCallFor(position) is { } call)
+        while (StartOrJoinAnnouncement(position) is { } call)
         {
             var left = longestWait - clock.GetElapsedTime(started);
             if (left <= TimeSpan.Zero)
@@ -36,7 +36,7 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
     /// <summary>
     /// One call runs at a time, so that the writers of a commit share it. Null if the position is visible.
     /// </summary>
-    private Task? SharedCallFor(long position)
+    private Task? StartOrJoinAnnouncement(long position)
     {
         lock (_gate)
         {

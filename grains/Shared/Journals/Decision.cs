@@ -45,7 +45,8 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
     /// <summary>
     /// Adds a reason to refuse. The decision's own comes first, because it says whether the caller may ask at all.
     /// </summary>
-    public Decision<TEvent> UnlessRefused(Refusal? refusal) => Refusal is null && refusal is not null ? refusal : this;
+    public Decision<TEvent> WithFallbackRefusal(Refusal? refusal) =>
+        Refusal is null && refusal is not null ? refusal : this;
 }
 
 /// <summary>Nothing to do: the state is as requested.</summary>

@@ -122,7 +122,7 @@ internal sealed class Diagnostics : IDisposable
         _feedVersions.Record(version, new KeyValuePair<string, object?>("feed", feed));
 
     /// <summary>Counts long polls that wait for a feed: 1 when one starts, -1 when it ends.</summary>
-    public void CountLongPoll(int by) => _standingCalls.Add(by);
+    public void AdjustWaitingLongPollCount(int by) => _standingCalls.Add(by);
 
     /// <summary>Reports the number of undelivered outbox messages and the age of the oldest.</summary>
     public void ReportOutboxBacklog(long appends, TimeSpan oldest)

@@ -39,10 +39,10 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         CancellationToken cancellation
     )
     {
-        var stored = WrittenText.FromBody(reason);
+        var stored = StoredTextFactory.FromBody(reason);
         if (await journal.RepeatedErasureEvents(hashes, stored, cancellation) is { IsEmpty: false } events)
         {
-            var task = RemovalLog.TaskAfterErasure(journal, hashes);
+            var task = RemovalLog.RewriteTaskStatements(journal, hashes);
             var extras = AppendExtras.None with { Texts = [stored], ErasesTexts = true, ExtraStatements = task };
             await Record(command, _ => events, extras, cancellation);
         }
@@ -52,7 +52,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
 
     public async Task<bool> RemoveAgain(Command command, string removal, CancellationToken cancellation)
     {
-        await journal.WaitUntilSettled(cancellation);
+        await journal.WaitForCommitsInFlight(cancellation);
         var version = journal.LastCommit.Version;
         var plan = await RemovalLog.PlanRepetition(journal, Removal.Parse(removal), cancellation);
         var outcome = await AppendDecision(
@@ -76,7 +76,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     /// <summary>The current state with all that is committed; null if there is nothing.</summary>
     protected async Task<Versioned<TState>?> LoadCurrent(CancellationToken cancellation)
     {
-        await journal.WaitUntilSettled(cancellation);
+        await journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
         return Exists ? journal.LastCommit : null;
     }
@@ -158,7 +158,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     {
         for (var attempt = 0; attempt < ErasureAttempts; attempt++)
         {
-            await journal.WaitUntilSettled(cancellation);
+            await journal.WaitForCommitsInFlight(cancellation);
             var (before, version) = journal.LastCommit;
             var expected = decide(before);
             var erasure = expected.Refusal is null
@@ -167,7 +167,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
             var isOutdated = false;
             var extras = erasure.Extras with
             {
-                RemainingPayloads = [.. expected.Events.Select(EventJson<TEvent>.Write)],
+                PayloadsWhoseTextsAreKept = [.. expected.Events.Select(EventJson<TEvent>.Write)],
             };
             var outcome = await Record(command, Decide, extras, cancellation);
             if (outcome.Succeeded || !isOutdated)

@@ -33,7 +33,7 @@ internal sealed class EventTexts
 
     /// <summary>The texts at these places in the payloads, e.g. <c>facts.programme.title</c>. A place that has a list
     /// or an object means every string in it.</summary>
-    public static EventTexts AtPaths(params ReadOnlySpan<string> places)
+    public static EventTexts FromJsonPaths(params ReadOnlySpan<string> places)
     {
         EventTexts all = new();
         foreach (var place in places)
@@ -66,13 +66,13 @@ internal sealed class EventTexts
     /// that an erasure leaves.
     /// </summary>
     /// <param name="events">The table <c>journal</c>, or its alias.</param>
-    public static string LacksTextsSql(string events) =>
+    public static string TextsMissingConditionSql(string events) =>
         $"({events}.payload LIKE '{Start}%' AND NOT EXISTS (SELECT 1 FROM content t WHERE t.hash = {TextsHashSql(events)} AND t.stream = {events}.stream))";
 
     /// <summary>The payload with its texts. Without them it no longer names their hash either.</summary>
     /// <param name="payload">The payload as recorded.</param>
     /// <param name="texts">The stored texts; null if there are none.</param>
-    public static string WithTexts(string payload, string? texts)
+    public static string PayloadWithTextsInserted(string payload, string? texts)
     {
         if (TextsHashOf(payload) is null)
         {
@@ -107,7 +107,7 @@ internal sealed class EventTexts
             return (payload, null);
         }
 
-        var texts = WrittenText.ToSalted(taken.ToJsonString(JournalJson.Options));
+        var texts = StoredTextFactory.ToSalted(taken.ToJsonString(JournalJson.Options));
         return ($"{Start}{texts.Hash}\",{rest.ToJsonString(JournalJson.Options)[1..]}", texts);
     }
 

@@ -4,7 +4,8 @@ using Orleans.Storage;
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
-/// A grain that loads its journal itself, before every call but those with <see cref="AppendExtras.BeginsStream"/>.
+/// A grain that loads its journal itself, before every call but those with
+/// <see cref="AppendExtras.IsLikelyFirstAppend"/>.
 /// </summary>
 internal interface ILoadsOnDemand : IIncomingGrainCallFilter;
 
@@ -68,7 +69,7 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
         if (outcome.Succeeded && waits)
         {
             _announced = Math.Max(_announced, outcome.Position);
-            await _announcer.Announce(_announced);
+            await _announcer.AnnounceAndWaitForGateways(_announced);
         }
 
         return outcome;
@@ -76,7 +77,10 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
         Decision<TEvent> Decide(TState state)
         {
             var decision = decide(state);
-            waits = _definition.WaitsForGateways(command.By, decision.Events.IsDefault ? [] : decision.Events);
+            waits = _definition.ShouldWaitForGatewayCaches(
+                command.By,
+                decision.Events.IsDefault ? [] : decision.Events
+            );
             return decision;
         }
     }

@@ -21,7 +21,7 @@ internal interface IAggregateDefinition<TState, TEvent>
     TState InitialState { get; }
 
     /// <summary>The read model's tables that it writes; some are written by several concepts.</summary>
-    ImmutableArray<string> Tables { get; }
+    ImmutableArray<string> ReadModelTableNames { get; }
 
     /// <summary>
     /// The types of events with which people write it. Whoever edits it at the same time sees who did so last.
@@ -66,7 +66,7 @@ internal interface IAggregateDefinition<TState, TEvent>
     IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<TState, TEvent> happened);
 
     /// <summary>False if a command is answered at once. Cached responses then lack it for up to a second.</summary>
-    bool WaitsForGateways(Caller by, ImmutableArray<TEvent> changes) => true;
+    bool ShouldWaitForGatewayCaches(Caller by, ImmutableArray<TEvent> changes) => true;
 
     /// <summary>The outbox message after these events, as JSON with ids only; null for none.</summary>
     string? OutboxMessageFor(TState before, TState after) => null;

@@ -39,7 +39,7 @@ internal sealed class Concept<TState, TEvent>(IAggregateDefinition<TState, TEven
 
         var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
         return (
-            $"{Actor.Describe(recorded)} {definition.AuditSentence(id, change)}.",
+            $"{AuditActorText.Describe(recorded)} {definition.AuditSentence(id, change)}.",
             EventJson<TEvent>.Write(definition.WithoutSensitiveFields(change))
         );
     }

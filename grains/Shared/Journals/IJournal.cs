@@ -56,7 +56,7 @@ internal interface IJournal<TState, TEvent>
     /// Waits until <see cref="LastCommit"/> includes every append of this activation that is committed. Readers of
     /// the change log see a commit at once, and may ask for the resource before this activation knows the result.
     /// </summary>
-    Task WaitUntilSettled(CancellationToken cancellation);
+    Task WaitForCommitsInFlight(CancellationToken cancellation);
 
     /// <summary>Reads the stream before the first use. After a failed append it is read again automatically.</summary>
     Task Load(CancellationToken cancellation);
@@ -88,18 +88,18 @@ internal sealed record AppendExtras(
     /// <summary>
     /// The payloads of events that are recorded with an erasure. Unsaved forms keep the words that these still have.
     /// </summary>
-    public ImmutableArray<string> RemainingPayloads { get; init; } = [];
+    public ImmutableArray<string> PayloadsWhoseTextsAreKept { get; init; } = [];
 
     /// <summary>
     /// True if a repeated command may return the current state, so that a long stream need not be replayed.
     /// </summary>
-    public bool NeedsNoHistory { get; init; }
+    public bool RepeatMayReturnCurrentState { get; init; }
 
     /// <summary>
     /// True if the command usually begins its stream. A journal that is not loaded then tries it without a read: the
     /// append fails if there are events.
     /// </summary>
-    public bool BeginsStream { get; init; }
+    public bool IsLikelyFirstAppend { get; init; }
 
     public static AppendExtras None { get; } = new(Texts: [], ExtraStatements: []);
 

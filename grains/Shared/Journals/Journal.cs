@@ -79,10 +79,10 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
                 await _snapshots.RemoveAndSuspend();
             }
 
-            var isAssumedEmpty = extras.BeginsStream && _loading is null && _epoch == 0 && _decided.Version == 0;
+            var isAssumedEmpty = extras.IsLikelyFirstAppend && _loading is null && _epoch == 0 && _decided.Version == 0;
             for (var i = 0; i < Attempts; i++, isAssumedEmpty = false)
             {
-                while (!isAssumedEmpty && EnsureLoading() is { IsCompletedSuccessfully: false } loading)
+                while (!isAssumedEmpty && StartOrJoinLoad() is { IsCompletedSuccessfully: false } loading)
                 {
                     await loading.WaitAsync(cancellation);
                 }
@@ -94,7 +94,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
                     continue;
                 }
 
-                if (await TryRecord(command, decide, extras, cancellation) is { } outcome)
+                if (await TryDecideAndAppend(command, decide, extras, cancellation) is { } outcome)
                 {
                     _diagnostics.CountDecision(_definition.GrainTypeName, outcome);
                     return outcome;
@@ -188,7 +188,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         return _store.MarkDelivered(Stream, version, cancellation);
     }
 
-    public async Task WaitUntilSettled(CancellationToken cancellation)
+    public async Task WaitForCommitsInFlight(CancellationToken cancellation)
     {
         await _lastAppend.WaitAsync(cancellation);
         await WaitUntilUpToDate(cancellation);
@@ -201,7 +201,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     }
 
     /// <summary>One attempt; null if the state has changed and it must be repeated.</summary>
-    private async Task<Outcome<Versioned<TState>>?> TryRecord(
+    private async Task<Outcome<Versioned<TState>>?> TryDecideAndAppend(
         Command command,
         Func<TState, Decision<TEvent>> decide,
         AppendExtras extras,
@@ -222,7 +222,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         {
             if (await _store.FindCommand(command.Id, cancellation) is { } first)
             {
-                return await ReplayCommand(command, first, extras, cancellation);
+                return await OutcomeOfRepeatedCommand(command, first, extras, cancellation);
             }
 
             // Return a refusal or a no-op only after the state that it was based on is durable.
@@ -251,7 +251,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         return await appending switch
         {
             AppendResult.Appended appended => await SuccessWhenUpToDate(after, appended.Position, cancellation),
-            AppendResult.DuplicateCommand repeated => await ReplayCommand(
+            AppendResult.DuplicateCommand repeated => await OutcomeOfRepeatedCommand(
                 command,
                 repeated.OriginalCommand,
                 extras,
@@ -300,7 +300,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
                     UndeliveredMessages = UndeliveredMessages.Add(after.Version, request.OutboxJson);
                 }
 
-                _snapshots.SaveIfDue(LastCommit);
+                _snapshots.BeginSaveIfDue(LastCommit);
             }
 
             return result;
@@ -327,14 +327,14 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     /// <summary>Waits until the state in memory matches the database.</summary>
     private async Task WaitUntilUpToDate(CancellationToken cancellation)
     {
-        while (EnsureLoading() is { IsCompletedSuccessfully: false } loading)
+        while (StartOrJoinLoad() is { IsCompletedSuccessfully: false } loading)
         {
             await loading.WaitAsync(cancellation);
         }
     }
 
     /// <summary>Loads once for all callers. After a failure, the next caller tries again.</summary>
-    private Task EnsureLoading()
+    private Task StartOrJoinLoad()
     {
         if (_loading is null or { IsFaulted: true } or { IsCanceled: true })
         {
@@ -417,7 +417,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         };
     }
 
-    private async Task<Outcome<Versioned<TState>>> ReplayCommand(
+    private async Task<Outcome<Versioned<TState>>> OutcomeOfRepeatedCommand(
         Command command,
         RecordedCommand first,
         AppendExtras extras,
@@ -438,7 +438,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
 
         // Without a remembered result the current state is returned, and a long stream is not replayed.
         var state =
-            extras.SkipsEmptyCommand || extras.NeedsNoHistory
+            extras.SkipsEmptyCommand || extras.RepeatMayReturnCurrentState
                 ? LastCommit
                 : new(await ReadStateAtVersion(first.Version, cancellation), first.Version);
         return new Outcome<Versioned<TState>>(state, Refusal: null, first.Position, Replayed: true);

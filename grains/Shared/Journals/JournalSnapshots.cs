@@ -32,7 +32,7 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
     /// <summary>
     /// Begins to save a durable state if enough events have followed the last snapshot. Never throws.
     /// </summary>
-    public void SaveIfDue(Versioned<TState> durable)
+    public void BeginSaveIfDue(Versioned<TState> durable)
     {
         if (
             _suspended == 0

@@ -23,7 +23,7 @@ internal static class OptimisticWrite
     }
 
     /// <summary>The attempt of a decision that has a refusal of its own for a concurrent change.</summary>
-    public static WriteAttempt<T> OutdatedIfRefusedWith<T>(this Outcome<T> outcome, Refusal conflict) =>
+    public static WriteAttempt<T> ToAttemptOutdatedOnConflict<T>(this Outcome<T> outcome, Refusal conflict) =>
         new(outcome, outcome.Refusal?.Code == conflict.Code);
 }
 

@@ -4,7 +4,7 @@ namespace NetworkBackend.Shared.Journals;
 internal static class OutboxCall
 {
     /// <summary>The message belongs to no event of that grain, so the time takes the place of a version.</summary>
-    public static Statement Enqueue(IAddressable grain, DateTimeOffset now) =>
+    public static Statement EnqueueStatement(IAddressable grain, DateTimeOffset now) =>
         Statement.Of(
             $"""
             INSERT INTO untold (stream, version, message, at)

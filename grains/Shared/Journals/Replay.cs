@@ -19,7 +19,7 @@ internal interface IReplay
 internal interface IStreamReplay
 {
     /// <summary>The rows of the next event.</summary>
-    ImmutableArray<Statement> RowsForNextEvent(RecordedEvent recorded);
+    ImmutableArray<Statement> ApplyEventAndGetRows(RecordedEvent recorded);
 }
 
 internal sealed class Replay<TState, TEvent>(IAggregateDefinition<TState, TEvent> definition) : IReplay
@@ -27,7 +27,7 @@ internal sealed class Replay<TState, TEvent>(IAggregateDefinition<TState, TEvent
 {
     public string GrainTypeName => definition.GrainTypeName;
 
-    public ImmutableArray<string> Tables { get; } = [.. definition.Tables, AuditRows.Table];
+    public ImmutableArray<string> Tables { get; } = [.. definition.ReadModelTableNames, AuditRows.Table];
 
     public IStreamReplay StartStream(string stream) => new StreamReplay(definition, GrainAccess.IdOfStream(stream));
 
@@ -35,7 +35,7 @@ internal sealed class Replay<TState, TEvent>(IAggregateDefinition<TState, TEvent
     {
         private TState _state = definition.InitialState;
 
-        public ImmutableArray<Statement> RowsForNextEvent(RecordedEvent recorded)
+        public ImmutableArray<Statement> ApplyEventAndGetRows(RecordedEvent recorded)
         {
             var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
             var before = _state;

@@ -45,7 +45,7 @@ internal sealed record Statement(string Sql, ImmutableArray<object?> Values, str
         new(SqlByFormat.GetValue(sql.Format, _ => ToParameterisedSql(sql)), [.. sql.GetArguments()], rule);
 
     /// <summary>A statement that erases personal data or texts, see <see cref="IsErasure"/>.</summary>
-    public static Statement Erasing(FormattableString sql) => Of(sql) with { IsErasure = true };
+    public static Statement OfErasure(FormattableString sql) => Of(sql) with { IsErasure = true };
 
     /// <summary>The SQL of each format string, by reference: those in the code are always the same objects.</summary>
     private static ConditionalWeakTable<string, string> SqlByFormat { get; } = [];

@@ -45,7 +45,7 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
     /// This machine's addresses of a name, without asking a name server; empty for other machines, or if nothing may be
     /// called.
     /// </summary>
-    private IPAddress[] LoopbackAddresses(string host)
+    private IPAddress[] OfflineLoopbackAddresses(string host)
     {
         if (!options.AllowsLoopbackOffline)
         {
@@ -64,7 +64,7 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
     {
         if (options.IsOffline)
         {
-            return LoopbackAddresses(host);
+            return OfflineLoopbackAddresses(host);
         }
 
         return IPAddress.TryParse(host, out var literal) ? [literal] : await ResolveHost(host, cancellation);

@@ -39,7 +39,7 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
         Slot slot = new(this, name, host);
         try
         {
-            var wait = ReserveNextTurn(host);
+            var wait = ReserveTurnAndGetDelay(host);
             if (wait > TimeSpan.Zero)
             {
                 await Task.Delay(wait, clock, cancellation); // the minimum interval between requests to a host; ends with it, or when the caller gives up
@@ -63,12 +63,12 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
                 _hosts[name] = host = new();
             }
 
-            host.UserCount++;
+            host.RequestCount++;
             return host;
         }
     }
 
-    private TimeSpan ReserveNextTurn(Host host)
+    private TimeSpan ReserveTurnAndGetDelay(Host host)
     {
         lock (_hosts)
         {
@@ -83,7 +83,7 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
     {
         lock (_hosts)
         {
-            if (--host.UserCount == 0)
+            if (--host.RequestCount == 0)
             {
                 _hosts.Remove(name);
             }
@@ -94,7 +94,7 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
     {
         public SemaphoreSlim FreeSlots { get; } = new(AtOnce); // needs no disposal, because its wait handle is never used
 
-        public int UserCount { get; set; }
+        public int RequestCount { get; set; }
 
         /// <summary>The earliest time of the next request, as a timestamp of the clock.</summary>
         public long? NextRequestAt { get; set; }

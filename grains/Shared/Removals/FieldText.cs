@@ -32,15 +32,15 @@ internal sealed partial record FieldText(string FieldKey, string Text)
             .Distinct();
     }
 
-    public static IEnumerable<FieldText> ListFrom(IEnumerable<UpdateText> texts) =>
+    public static IEnumerable<FieldText> ExtractFieldTexts(IEnumerable<UpdateText> texts) =>
         texts.SelectMany(it =>
             new FieldText[] { new($"{Title},{it.Language}", it.Title), new($"{Body},{it.Language}", it.Body) }
         );
 
-    public static IEnumerable<FieldText> ListFrom(WeeklyTimes week) =>
+    public static IEnumerable<FieldText> ExtractFieldTexts(WeeklyTimes week) =>
         week.Exceptions.Select(it => new FieldText(ReasonFieldOf(it), it.Reason ?? ""));
 
-    public static IEnumerable<FieldText> ListFrom<T>(IEnumerable<TextField<T>> fields, T record)
+    public static IEnumerable<FieldText> ExtractFieldTexts<T>(IEnumerable<TextField<T>> fields, T record)
         where T : class => fields.Select(it => new FieldText(it.Path, it.Get(record) ?? ""));
 
     /// <summary>A language of which nothing is left is dropped, so that its readers get another one.</summary>

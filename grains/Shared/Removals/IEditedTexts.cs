@@ -14,7 +14,7 @@ internal interface IEditedTexts<TState, TEvent>
     bool KeepsEarlierVersions => false;
 
     /// <summary>Gives those who write the texts a task about an emptied field.</summary>
-    Statement AddEmptiedFieldTask(TState state, RemovalContext context, string field);
+    Statement EmptiedFieldTaskStatement(TState state, RemovalContext context, string field);
 
     /// <summary>The texts that the state names by their hashes.</summary>
     IEnumerable<string> TextHashesOf(TState state) => [];
@@ -25,7 +25,7 @@ internal interface IEditedTexts<TState, TEvent>
     IEnumerable<FieldText> FieldTextsOf(TState state, ImmutableDictionary<string, StoredText> texts, DateOnly today);
 
     /// <summary>The event that empties a field, and all texts that the item has afterwards.</summary>
-    (TEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
+    (TEvent Change, ImmutableArray<StoredText> Texts) EmptyingEventAndTexts(
         TState state,
         ImmutableDictionary<string, StoredText> texts,
         string field,

@@ -10,7 +10,7 @@ internal interface IRemovals<TState, TEvent>
     IEnumerable<Removal> RemovalsIn(Transition<TState, TEvent> change);
 
     /// <summary>Takes a step again. The state can be any earlier one, in which there may be nothing to take.</summary>
-    Decision<TEvent> RepeatRemoval(TState state, Removal removal, RemovalContext context);
+    Decision<TEvent> DecideRepeatedRemoval(TState state, Removal removal, RemovalContext context);
 
     /// <summary>A centre that has to be open for the step to be repeated. The backup may lack it.</summary>
     OrganisationId? RequiredOpenCentre(Removal removal) => null;
@@ -18,7 +18,7 @@ internal interface IRemovals<TState, TEvent>
     /// <summary>
     /// Who has to write the item again, now that these texts are erased; null if it shows none of them.
     /// </summary>
-    OrganisationId? OwnerOfErased(TState state, ImmutableArray<string> hashes, string id) => null;
+    OrganisationId? OrganisationThatMustRewrite(TState state, ImmutableArray<string> hashes, string id) => null;
 }
 
 /// <summary>What one command changes.</summary>
@@ -35,7 +35,7 @@ internal sealed record RemovalContext(string Stream, DateTimeOffset Now)
 {
     /// <summary>Stands in for the reason that staff gave, which is lost. Events can name its hash.</summary>
     public static StoredText PlaceholderReason { get; } =
-        WrittenText.FromBody("Begrunnelsen gikk tapt ved en teknisk feil.");
+        StoredTextFactory.FromBody("Begrunnelsen gikk tapt ved en teknisk feil.");
 
     public string ResourceId => GrainAccess.IdOfStream(Stream);
 

@@ -9,7 +9,7 @@ namespace NetworkBackend.Shared.Removals;
 internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISingleton
 {
     /// <summary>A step that takes nothing away. It says that its item can also come again under this id.</summary>
-    public static Removal AliasStep(string alias) => new("known-as", alias);
+    public static Removal AliasLogEntry(string alias) => new("known-as", alias);
 
     /// <summary>True if an upload with an external id was erased.</summary>
     public async Task<bool> IsErasedUpload(string id, CancellationToken cancellation)
@@ -40,7 +40,7 @@ internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISi
             return false;
         }
 
-        var alias = AliasStep(GrainAccess.IdOfStream(stream)).StepKey;
+        var alias = AliasLogEntry(GrainAccess.IdOfStream(stream)).ErasureLogKey;
         var others = await readModel.Query(
             $"SELECT stream FROM removal WHERE step = {alias}",
             row => row.Text("stream"),

@@ -49,7 +49,7 @@ internal sealed class RemovalLog<TState, TEvent>(
         Func<TState, IEnumerable<Removal>>? stepsOfEdit = null;
         if (edited is not null && extras.ExtraStatements.Any(it => it.ErasesTextWithHash is not null))
         {
-            stepsOfEdit = await StepsOfEdit(journal, edited, extras.Texts, cancellation);
+            stepsOfEdit = await LoadEditRemovalsFunction(journal, edited, extras.Texts, cancellation);
             var deletesTexts = extras.ExtraStatements.ToLookup(it => it.ErasesTextWithHash is not null);
             extras = extras with
             {
@@ -77,7 +77,7 @@ internal sealed class RemovalLog<TState, TEvent>(
             ) ?? [];
             var rows = steps
                 .Concat(stepsOfEdit?.Invoke(after) ?? [])
-                .Select(it => RemovalRows.LogRemoval(journal.Stream, it, clock.Now()));
+                .Select(it => RemovalRows.LogRemovalStatement(journal.Stream, it, clock.Now()));
             return decision with { ExtraStatements = [.. decision.ExtraStatements ?? [], .. rows] };
         }
     }
@@ -99,40 +99,50 @@ internal sealed class RemovalLog<TState, TEvent>(
             return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
 
-        if (edited is null || removal.Kind is not (WordsRemoved or VersionsErased))
+        if (edited is null || removal.ActionCode is not (WordsRemoved or VersionsErased))
         {
-            var decision = removals?.RepeatRemoval(state, removal, context) ?? Decision.AlreadySo;
+            var decision = removals?.DecideRepeatedRemoval(state, removal, context) ?? Decision.AlreadySo;
             return new(decision, AppendExtras.SkipIfNoEvents with { Texts = [RemovalContext.PlaceholderReason] });
         }
 
         string[] hashes = [.. edited.TextHashesOf(state)];
-        if (removal.Kind == VersionsErased)
+        if (removal.ActionCode == VersionsErased)
         {
             return new(
                 Decision.AlreadySo,
-                new AppendExtras([], RemovalRows.WithoutErasureLogging([ErasedTexts.EraseAllExcept(stream, hashes)]))
+                new AppendExtras(
+                    [],
+                    RemovalRows.WithoutErasureLogging([ErasedTexts.DeleteAllExceptStatement(stream, hashes)])
+                )
             );
         }
 
         var texts = await store.ReadTexts(stream, hashes, cancellation);
-        if (!edited.FieldTextsOf(state, texts, Today).Any(it => it.FieldKey == removal.Subject && it.Text.Length > 0))
+        if (
+            !edited
+                .FieldTextsOf(state, texts, Today)
+                .Any(it => it.FieldKey == removal.AffectedIdsOrDates && it.Text.Length > 0)
+        )
         {
             return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
 
-        var (change, left) = edited.EmptyField(state, texts, removal.Subject, context.Now);
-        var task = edited.AddEmptiedFieldTask(state, context, removal.Subject);
+        var (change, left) = edited.EmptyingEventAndTexts(state, texts, removal.AffectedIdsOrDates, context.Now);
+        var task = edited.EmptiedFieldTaskStatement(state, context, removal.AffectedIdsOrDates);
         var replaced = await ErasedTexts.FindReplacedHashes(journal, [change], _ => true, cancellation);
         AppendExtras erasure;
         if (replaced.IsEmpty)
         {
-            erasure = new AppendExtras(left, [ErasedTexts.EraseAllExcept(stream, left.Select(it => it.Hash))]);
+            erasure = new AppendExtras(
+                left,
+                [ErasedTexts.DeleteAllExceptStatement(stream, left.Select(it => it.Hash))]
+            );
         }
         else
         {
-            erasure = ErasedTexts.ExtrasForErasure(stream, replaced) with
+            erasure = ErasedTexts.ErasureAppendExtras(stream, replaced) with
             {
-                RemainingPayloads = [EventJson<TEvent>.Write(change)],
+                PayloadsWhoseTextsAreKept = [EventJson<TEvent>.Write(change)],
             };
         }
 
@@ -149,12 +159,19 @@ internal sealed class RemovalLog<TState, TEvent>(
     /// <summary>
     /// The task for an item whose correction is lost, while the version in the backup had to be erased again.
     /// </summary>
-    public ImmutableArray<Statement> TaskAfterErasure(IJournal<TState, TEvent> journal, ImmutableArray<string> hashes)
+    public ImmutableArray<Statement> RewriteTaskStatements(
+        IJournal<TState, TEvent> journal,
+        ImmutableArray<string> hashes
+    )
     {
-        var owner = removals?.OwnerOfErased(journal.LastCommit.State, hashes, GrainAccess.IdOfStream(journal.Stream));
+        var owner = removals?.OrganisationThatMustRewrite(
+            journal.LastCommit.State,
+            hashes,
+            GrainAccess.IdOfStream(journal.Stream)
+        );
         return owner is null
             ? []
-            : [RemovalRows.AddStaffTask(owner, RestoreTaskTypes.Texts, journal.Stream, FieldText.Erased)];
+            : [RemovalRows.StaffTaskStatement(owner, RestoreTaskTypes.Texts, journal.Stream, FieldText.Erased)];
     }
 
     private async Task<bool> IsCentreOpen(OrganisationId centre, CancellationToken cancellation)
@@ -168,14 +185,14 @@ internal sealed class RemovalLog<TState, TEvent>(
     }
 
     /// <summary>Reads the texts that an edit deletes, and returns its steps for the state after it.</summary>
-    private async Task<Func<TState, IEnumerable<Removal>>> StepsOfEdit(
+    private async Task<Func<TState, IEnumerable<Removal>>> LoadEditRemovalsFunction(
         IJournal<TState, TEvent> journal,
         IEditedTexts<TState, TEvent> concept,
         ImmutableArray<StoredText> written,
         CancellationToken cancellation
     )
     {
-        await journal.WaitUntilSettled(cancellation);
+        await journal.WaitForCommitsInFlight(cancellation);
         List<TState> versions = journal.LastCommit.Version == 0 ? [] : [journal.LastCommit.State];
         if (concept.KeepsEarlierVersions)
         {

@@ -10,7 +10,7 @@ internal static class RemovalRows
     /// <summary>
     /// Logs a step, or its reversal if it was ever taken. Numbers follow the clock, so they also rise across a restore.
     /// </summary>
-    public static Statement LogRemoval(string stream, Removal removal, DateTimeOffset now)
+    public static Statement LogRemovalStatement(string stream, Removal removal, DateTimeOffset now)
     {
         const string Number =
             "(SELECT CASE WHEN MAX(r.number) >= @p2 THEN MAX(r.number) + 1 ELSE @p2 END FROM removal r)";
@@ -21,7 +21,7 @@ internal static class RemovalRows
             ON CONFLICT (stream, step) DO UPDATE SET number = excluded.number, reversed = FALSE
             """;
         var microseconds = now.ToUnixTimeMilliseconds() * 1000;
-        return new(removal.IsReversed ? Reversed : Taken, [stream, removal.StepKey, microseconds])
+        return new(removal.IsReversed ? Reversed : Taken, [stream, removal.ErasureLogKey, microseconds])
         {
             LogsRemoval = true,
         };
@@ -58,7 +58,12 @@ internal static class RemovalRows
     /// <summary>
     /// Gives staff something to look at. Without an organisation, it is for the editors of the whole site.
     /// </summary>
-    public static Statement AddStaffTask(OrganisationId? organisation, string type, string stream, string detail) =>
+    public static Statement StaffTaskStatement(
+        OrganisationId? organisation,
+        string type,
+        string stream,
+        string detail
+    ) =>
         Statement.Of(
             $"""
             INSERT INTO restore_task (organisation, type, stream, detail)
@@ -70,10 +75,10 @@ internal static class RemovalRows
     /// <summary>
     /// Adds a repeated erasure to the operators' list. It has its own line in the file, so this one gets no number.
     /// </summary>
-    public static Statement AddToErasureList(string stream, Removal erasure) =>
+    public static Statement ListRepeatedErasureStatement(string stream, Removal erasure) =>
         Statement.Of(
             $"""
-            INSERT INTO removal (stream, step, number, reversed, repeated) VALUES ({stream}, {erasure.StepKey}, 0, FALSE, TRUE)
+            INSERT INTO removal (stream, step, number, reversed, repeated) VALUES ({stream}, {erasure.ErasureLogKey}, 0, FALSE, TRUE)
             ON CONFLICT (stream, step) DO UPDATE SET repeated = TRUE
             """
         );

@@ -43,10 +43,10 @@ internal sealed record SearchDocument
     public ImmutableArray<string> Tags { get; init; } = [];
 
     /// <summary>The labels of those who may find it.</summary>
-    public ImmutableArray<string> Readers { get; init; } = [SearchLabels.Public];
+    public ImmutableArray<string> Readers { get; init; } = [SearchLabelTerms.Public];
 
     /// <summary>The changed rows after an event. Null stands for a resource that cannot be found.</summary>
-    public static IEnumerable<Statement> RowsForChange(
+    public static IEnumerable<Statement> IndexStatementsForChange(
         string stream,
         string id,
         SearchDocument? before,
@@ -104,7 +104,12 @@ internal sealed record SearchDocument
         var number = SortNumberOf(Dated ?? Known, Kind, id);
         var terms = string.Join(
             ' ',
-            LabelTerms().Concat(Texts.Where(it => it.Hash is null).Select(it => SearchTerms.Of(it.Title!, it.Text!)))
+            LabelTerms()
+                .Concat(
+                    Texts
+                        .Where(it => it.Hash is null)
+                        .Select(it => SearchTerms.TermsOfTitleAndText(it.Title!, it.Text!))
+                )
         );
         object?[] values =
         [
@@ -151,15 +156,15 @@ internal sealed record SearchDocument
 
     private IEnumerable<string> LabelTerms() =>
         [
-            SearchLabels.KindTerm(Kind),
+            SearchLabelTerms.KindTerm(Kind),
             .. Readers,
-            .. Centres.Select(SearchLabels.CentreTerm),
-            .. Members.Select(SearchLabels.MemberTerm),
-            .. Centres.IsEmpty && !Members.IsEmpty ? new[] { SearchLabels.WithoutCentreTerm } : [],
-            .. Networks.Select(SearchLabels.NetworkTerm),
-            .. Topics.Select(SearchLabels.TopicTerm),
-            .. Tags.Select(SearchLabels.TagTerm),
-            .. Texts.Select(it => it.Language).OfType<string>().Distinct().Select(SearchLabels.LanguageTerm),
+            .. Centres.Select(SearchLabelTerms.CentreTerm),
+            .. Members.Select(SearchLabelTerms.MemberTerm),
+            .. Centres.IsEmpty && !Members.IsEmpty ? new[] { SearchLabelTerms.WithoutCentreTerm } : [],
+            .. Networks.Select(SearchLabelTerms.NetworkTerm),
+            .. Topics.Select(SearchLabelTerms.TopicTerm),
+            .. Tags.Select(SearchLabelTerms.TagTerm),
+            .. Texts.Select(it => it.Language).OfType<string>().Distinct().Select(SearchLabelTerms.LanguageTerm),
         ];
 }
 

@@ -51,14 +51,14 @@ internal sealed class SearchQueries(
             return [];
         }
 
-        ImmutableArray<Clause> filter = [.. LabelClauses(selection), .. await ReaderClauses(by, cancellation)];
-        var excluded = await PagesOfClosedCentres(cancellation);
+        ImmutableArray<Clause> filter = [.. LabelClauses(selection), .. await VisibilityClauses(by, cancellation)];
+        var excluded = await ClosedCentrePageClauses(cancellation);
         if (!admitsMembers)
         {
-            excluded = excluded.Add(new Clause.Term(SearchLabels.WithoutCentreTerm));
+            excluded = excluded.Add(new Clause.Term(SearchLabelTerms.WithoutCentreTerm));
         }
 
-        var tiers = SearchTiers.ClausesFor(wanted);
+        var tiers = SearchTiers.ClausePerTier(wanted);
         List<FoundRow> rows = [];
         for (var tier = after?.Tier ?? 0; tier < tiers.Length && rows.Count < limit; tier++)
         {
@@ -85,27 +85,27 @@ internal sealed class SearchQueries(
     }
 
     /// <summary>They stay in the index, because a centre can open again.</summary>
-    private async Task<ImmutableArray<Clause>> PagesOfClosedCentres(CancellationToken cancellation)
+    private async Task<ImmutableArray<Clause>> ClosedCentrePageClauses(CancellationToken cancellation)
     {
         var closed = await readModel.Query(
             $"SELECT id FROM centre_row WHERE closing IS NOT NULL AND id > ''",
-            row => new Clause.Term(SearchLabels.CentreTerm(new OrganisationId(row.Text("id")))),
+            row => new Clause.Term(SearchLabelTerms.CentreTerm(new OrganisationId(row.Text("id")))),
             cancellation
         );
-        Clause.Term isPage = new(SearchLabels.KindTerm(ThingKind.Page));
+        Clause.Term isPage = new(SearchLabelTerms.KindTerm(ThingKind.Page));
         return closed.IsEmpty ? [] : [new Clause.All([isPage, new Clause.Any([.. closed])])];
     }
 
     private static IEnumerable<Clause> LabelClauses(Selection selection) =>
         from labels in new[]
         {
-            selection.Kinds.Select(it => SearchLabels.KindTerm(Enum.Parse<ThingKind>(it, ignoreCase: true))),
-            selection.Centres.Select(SearchLabels.CentreTerm),
-            selection.Members.Select(SearchLabels.MemberTerm),
-            selection.Networks.Select(SearchLabels.NetworkTerm),
-            selection.Topics.Select(SearchLabels.TopicTerm),
-            selection.Tags.Select(SearchLabels.TagTerm),
-            selection.Language is { } language ? [SearchLabels.LanguageTerm(language)] : [],
+            selection.Kinds.Select(it => SearchLabelTerms.KindTerm(Enum.Parse<ThingKind>(it, ignoreCase: true))),
+            selection.Centres.Select(SearchLabelTerms.CentreTerm),
+            selection.Members.Select(SearchLabelTerms.MemberTerm),
+            selection.Networks.Select(SearchLabelTerms.NetworkTerm),
+            selection.Topics.Select(SearchLabelTerms.TopicTerm),
+            selection.Tags.Select(SearchLabelTerms.TagTerm),
+            selection.Language is { } language ? [SearchLabelTerms.LanguageTerm(language)] : [],
         }
         where labels.Any()
         select new Clause.Any([.. labels.Select(it => new Clause.Term(it))]);
@@ -114,7 +114,7 @@ internal sealed class SearchQueries(
     /// Everybody finds public resources, members of a network also those for its members, and operators everything.
     /// Only updates can be for members, so their permission decides.
     /// </summary>
-    private async Task<ImmutableArray<Clause>> ReaderClauses(Caller by, CancellationToken cancellation)
+    private async Task<ImmutableArray<Clause>> VisibilityClauses(Caller by, CancellationToken cancellation)
     {
         if (by.IsOperator && by.MayReadUpdates())
         {
@@ -123,7 +123,7 @@ internal sealed class SearchQueries(
 
         if (by is not { Organisation: { } organisation, Role: >= Role.Reader } || !by.MayReadUpdates())
         {
-            return [new Clause.Term(SearchLabels.Public)];
+            return [new Clause.Term(SearchLabelTerms.Public)];
         }
 
         var networks = await readModel.Query(
@@ -134,9 +134,9 @@ internal sealed class SearchQueries(
         return
         [
             new Clause.Any([
-                new Clause.Term(SearchLabels.Public),
-                new Clause.Term(SearchLabels.CentreStaffOnlyTerm(organisation)),
-                .. networks.Select(it => new Clause.Term(SearchLabels.NetworkMembersOnlyTerm(it))),
+                new Clause.Term(SearchLabelTerms.Public),
+                new Clause.Term(SearchLabelTerms.CentreStaffOnlyTerm(organisation)),
+                .. networks.Select(it => new Clause.Term(SearchLabelTerms.NetworkMembersOnlyTerm(it))),
             ]),
         ];
     }
@@ -202,7 +202,7 @@ internal sealed class SearchQueries(
                 }
 
                 return kept.TryGetValue((StreamOf(row), documentText.Hash), out var text)
-                    ? (documentText.Language, text.Title, Text: WrittenText.ToPlainText(text.Text).Trim())
+                    ? (documentText.Language, text.Title, Text: StoredTextFactory.ToPlainText(text.Text).Trim())
                     : (documentText.Language, Title: "", Text: "");
             })
             .ToArray();

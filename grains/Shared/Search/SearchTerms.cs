@@ -62,7 +62,7 @@ internal static class SearchTerms
     private static readonly ConcurrentDictionary<string, ImmutableArray<string>> forms = new(StringComparer.Ordinal);
 
     /// <summary>The terms of a text.</summary>
-    public static string Of(string title, string text)
+    public static string TermsOfTitleAndText(string title, string text)
     {
         TermListBuilder terms = new();
         string[] ofTitle = [.. SearchWords.Split(title).Select(it => it.Word)];
@@ -78,7 +78,7 @@ internal static class SearchTerms
     /// The terms of a text in a file: every form once, then every word, up to the same length. Some 100 pages fit.
     /// There are no phrases across words.
     /// </summary>
-    public static string OfFileText(string text)
+    public static string TermsOfFileText(string text)
     {
         TermListBuilder terms = new();
         string[] all = [.. SearchWords.Split(text).Select(it => it.Word).Distinct(StringComparer.Ordinal)];

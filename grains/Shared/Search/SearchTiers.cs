@@ -12,7 +12,7 @@ namespace NetworkBackend.Shared.Search;
 internal static class SearchTiers
 {
     /// <summary>The query for each tier, best first; null for a tier without results.</summary>
-    public static ImmutableArray<Clause?> ClausesFor(ImmutableArray<SearchCriterion> wanted)
+    public static ImmutableArray<Clause?> ClausePerTier(ImmutableArray<SearchCriterion> wanted)
     {
         var standsInTitle = AllOf(wanted.Select(it => it.ExactClause(SearchTerms.InTitle)));
         var stands = AllOf(wanted.Select(it => it.ExactClause(SearchTerms.Anywhere)));
@@ -37,7 +37,7 @@ internal static class SearchTiers
 }
 
 /// <summary>Terms for permissions and metadata.</summary>
-internal static class SearchLabels
+internal static class SearchLabelTerms
 {
     public const string Public = "a";
 

@@ -131,7 +131,7 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         var end = 0;
         for (var i = 0; i < words.Length; i++)
         {
-            var (fits, count) = MatchTerm(words, i);
+            var (fits, count) = FindMatchingTermIndex(words, i);
             if (fits >= 0 && words[i].Start >= end)
             {
                 end = words[i + count - 1].Start + words[i + count - 1].Length;
@@ -144,7 +144,7 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     /// The index of the search term that matches at a word, and the number of words that it covers; −1 if there is no
     /// match.
     /// </summary>
-    private (int Fits, int Count) MatchTerm(FoundWord[] words, int at)
+    private (int Fits, int Count) FindMatchingTermIndex(FoundWord[] words, int at)
     {
         for (var i = 0; i < wanted.Length; i++)
         {
@@ -157,13 +157,13 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         var known = words[at].Word;
         if (!_fits.TryGetValue(known, out var fits))
         {
-            _fits.Add(known, fits = MatchTerm(known));
+            _fits.Add(known, fits = FindMatchingTermIndex(known));
         }
 
         return (fits, 1);
     }
 
-    private int MatchTerm(string word)
+    private int FindMatchingTermIndex(string word)
     {
         foreach (var (term, index, spellings) in _singles)
         {

@@ -44,14 +44,14 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
     /// It applies only those criteria for which the search has labels.
     /// </summary>
     public async IAsyncEnumerable<(string Id, DateTimeOffset? Dated)> LatestMatches(
-        ImmutableArray<Criterion> criteria,
+        ImmutableArray<LabelCriterion> criteria,
         DateTimeOffset? from,
         DateTimeOffset? to,
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
         // Nearly all documents are updates, so their label would only cost time.
-        Clause[] ofKind = kind == ThingKind.Update ? [] : [new Clause.Term(SearchLabels.KindTerm(kind))];
+        Clause[] ofKind = kind == ThingKind.Update ? [] : [new Clause.Term(SearchLabelTerms.KindTerm(kind))];
         var labels = criteria.Select(it => new Clause.Any([.. LabelTermsOf(it).Select(term => new Clause.Term(term))]));
         Clause.All clause = new([match, .. ofKind, .. labels.Where(it => !it.Clauses.IsEmpty)]);
         SearchRange range = new(long.MaxValue, from, to);
@@ -84,14 +84,18 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
         }
     }
 
-    private static IEnumerable<string> LabelTermsOf(Criterion criterion) =>
+    private static IEnumerable<string> LabelTermsOf(LabelCriterion criterion) =>
         criterion.LabelKind switch
         {
-            Criterion.Centre => criterion.LabelValues.Select(it => SearchLabels.CentreTerm(new OrganisationId(it))),
-            Criterion.Member => criterion.LabelValues.Select(it => SearchLabels.MemberTerm(new OrganisationId(it))),
-            Criterion.Network => criterion.LabelValues.Select(it => SearchLabels.NetworkTerm(new(it))),
-            Criterion.Topic => criterion.LabelValues.Select(SearchLabels.TopicTerm),
-            Criterion.Tag => criterion.LabelValues.Select(SearchLabels.TagTerm),
+            LabelCriterion.Centre => criterion.LabelValues.Select(it =>
+                SearchLabelTerms.CentreTerm(new OrganisationId(it))
+            ),
+            LabelCriterion.Member => criterion.LabelValues.Select(it =>
+                SearchLabelTerms.MemberTerm(new OrganisationId(it))
+            ),
+            LabelCriterion.Network => criterion.LabelValues.Select(it => SearchLabelTerms.NetworkTerm(new(it))),
+            LabelCriterion.Topic => criterion.LabelValues.Select(SearchLabelTerms.TopicTerm),
+            LabelCriterion.Tag => criterion.LabelValues.Select(SearchLabelTerms.TagTerm),
             _ => [],
         };
 }

@@ -16,7 +16,7 @@ internal static class ErasedTexts
     /// What an event that lists these texts needs in its transaction. The type of that event has to end in
     /// <c>.redacted</c>.
     /// </summary>
-    public static AppendExtras ExtrasForErasure(string stream, ImmutableArray<string> hashes) =>
+    public static AppendExtras ErasureAppendExtras(string stream, ImmutableArray<string> hashes) =>
         hashes.IsEmpty
             ? AppendExtras.None
             : new([], [.. hashes.Chunk(AtOnce).Select(it => EraseStatement(stream, it))]) { ErasesTexts = true };
@@ -100,7 +100,7 @@ internal static class ErasedTexts
         ];
 
     /// <summary>The same for all texts of a stream but these.</summary>
-    public static Statement EraseAllExcept(string stream, IEnumerable<string> hashes) =>
+    public static Statement DeleteAllExceptStatement(string stream, IEnumerable<string> hashes) =>
         Statements.WithInList(
             "DELETE FROM content WHERE stream = @p0 AND hash NOT IN",
             hashes.DefaultIfEmpty(""),

@@ -18,7 +18,7 @@ internal sealed class TextCache(IEventStore store)
     private ImmutableHashSet<string> _erased = [];
 
     /// <summary>The texts with these hashes, without erased ones.</summary>
-    public async Task<ImmutableDictionary<string, StoredText>> Read(
+    public async Task<ImmutableDictionary<string, StoredText>> ReadUnerasedByHash(
         string stream,
         IReadOnlyCollection<string> hashes,
         CancellationToken cancellation

@@ -11,7 +11,7 @@ internal static class TextsByLanguage
 {
     /// <summary>The hashes of texts, in their order.</summary>
     public static ImmutableArray<TextHash> ToTextHashes(this IEnumerable<UpdateText> texts) =>
-        [.. texts.Select(it => new TextHash(it.Language, WrittenText.Hash(it.Title, it.Body)))];
+        [.. texts.Select(it => new TextHash(it.Language, StoredTextFactory.Hash(it.Title, it.Body)))];
 
     /// <summary>The texts with these hashes, without erased ones.</summary>
     public static ImmutableArray<UpdateText> ResolveTexts(

@@ -22,11 +22,15 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
     /// <summary>Short, because somebody with the key could test guesses against the digests.</summary>
     private static readonly TimeSpan kept = TimeSpan.FromDays(7);
 
-    public static Statement DeleteExpired(DateTimeOffset now) =>
-        Statement.Erasing($"DELETE FROM recent_erasure WHERE at < {now - kept}");
+    public static Statement DeleteExpiredStatement(DateTimeOffset now) =>
+        Statement.OfErasure($"DELETE FROM recent_erasure WHERE at < {now - kept}");
 
     /// <summary>The statements for the transaction that erases these texts.</summary>
-    public ImmutableArray<Statement> RecordErasure(string stream, IEnumerable<string> erased, ErasedWords words)
+    public ImmutableArray<Statement> RecordErasureStatements(
+        string stream,
+        IEnumerable<string> erased,
+        ErasedWordRemover words
+    )
     {
         // No form keeps the answers of participants.
         if (stream.StartsWith("evaluation/", StringComparison.Ordinal))
@@ -41,8 +45,8 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
             Statement.Of(
                 $"""
                 INSERT INTO recent_erasure (item, id, stream, at, bases, marks)
-                VALUES ({StreamTexts.FormPatternsOf(stream).Item}, {id}, {stream}, {clock.GetUtcNow()},
-                  {Sorted(BaseDigestsOf(erased))}, {Sorted(words.Marks)})
+                VALUES ({StreamTexts.ItemAndFormPathPatterns(stream).Item}, {id}, {stream}, {clock.GetUtcNow()},
+                  {Sorted(FieldValueDigestsOf(erased))}, {Sorted(words.Marks)})
                 """
             ),
         ];
@@ -82,14 +86,14 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
                     StreamTexts.InputValuesIn
                 ),
             ];
-            var missed = Since(bases.Except(BaseDigestsOf(remaining)));
+            var missed = Since(bases.Except(FieldValueDigestsOf(remaining)));
             if (missed.Length == 0)
             {
                 continue;
             }
 
             var marks = missed.SelectMany(it => it.MarkerDigests.Split(' ')).ToHashSet();
-            ErasedWords words = new(it => marks.Contains(digest(it)), remaining);
+            ErasedWordRemover words = new(it => marks.Contains(digest(it)), remaining);
             text = text with
             {
                 Title = words.RemoveFromTitle(text.Title),
@@ -129,7 +133,7 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
         );
         return rows.Where(row =>
             StreamTexts
-                .FormPatternsOf(row.Stream)
+                .ItemAndFormPathPatterns(row.Stream)
                 .Patterns.Any(it => FileSystemName.MatchesSimpleExpression(it.Replace('%', '*'), form))
         );
     }
@@ -141,7 +145,7 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
         return it => Convert.ToHexStringLower(HMACSHA256.HashData(key, Encoding.UTF8.GetBytes(it)), 0, DigestBytes);
     }
 
-    private static IEnumerable<string> BaseDigestsOf(IEnumerable<string> texts) =>
+    private static IEnumerable<string> FieldValueDigestsOf(IEnumerable<string> texts) =>
         texts.Where(it => !string.IsNullOrWhiteSpace(it)).Select(it => TypedField.DigestOf([it]));
 
     private sealed record RecentErasureRow(

@@ -9,7 +9,7 @@ internal static class StreamTexts
     /// The segment of a path that names the stream, and patterns for <c>LIKE</c>. A form is known by the address that
     /// it is sent to, perhaps with <c>#</c> and a name.
     /// </summary>
-    public static (string Item, string[] Patterns) FormPatternsOf(string stream)
+    public static (string Item, string[] Patterns) ItemAndFormPathPatterns(string stream)
     {
         var id = GrainAccess.IdOfStream(stream);
         return stream.Split('/')[0] switch

@@ -34,10 +34,10 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         string[] remaining =
         [
             .. byErasure[false].SelectMany(StreamTexts.InputValuesIn),
-            .. extras.RemainingPayloads.SelectMany(StreamTexts.InputValuesIn),
+            .. extras.PayloadsWhoseTextsAreKept.SelectMany(StreamTexts.InputValuesIn),
         ];
         string[] erased = [.. byErasure[true].SelectMany(StreamTexts.InputValuesIn).Except(remaining)];
-        ErasedWords words = new(erased, remaining);
+        ErasedWordRemover words = new(erased, remaining);
         var forms = await readModel.Query(
             RestrictToStreamForms("SELECT owner, form, number, title, fields FROM unsaved_text", stream),
             row =>
@@ -52,11 +52,11 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         );
         return
         [
-            .. recent.RecordErasure(stream, erased, words),
+            .. recent.RecordErasureStatements(stream, erased, words),
             .. from form in forms
             let fields = form.Fields.Select(words.RemoveFromField).ToArray()
             where words.RemoveFrom(form.Title) != form.Title || !fields.SequenceEqual(form.Fields)
-            select Statement.Erasing(
+            select Statement.OfErasure(
                 $"""
                 UPDATE unsaved_text SET title = {words.RemoveFromTitle(form.Title)},
                   fields = {JsonSerializer.Serialize(fields)}
@@ -68,7 +68,7 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
 
     private static Statement RestrictToStreamForms(string query, string stream)
     {
-        var patterns = StreamTexts.FormPatternsOf(stream).Patterns;
+        var patterns = StreamTexts.ItemAndFormPathPatterns(stream).Patterns;
         var matches = string.Join(" OR ", patterns.Select((_, i) => $"form LIKE @p{i}"));
         return new($"{query} WHERE fields <> '[]' AND ({matches})", [.. patterns]);
     }

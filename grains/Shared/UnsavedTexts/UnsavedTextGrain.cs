@@ -225,12 +225,12 @@ internal sealed class UnsavedTextGrain(
     }
 
     /// <summary>Erases everything that a person typed.</summary>
-    public static Statement EraseForPerson(PersonId person) =>
-        Statement.Erasing($"DELETE FROM unsaved_text WHERE person = {person.Value}");
+    public static Statement EraseForPersonStatement(PersonId person) =>
+        Statement.OfErasure($"DELETE FROM unsaved_text WHERE person = {person.Value}");
 
     /// <summary>Erases what a person typed for one organisation.</summary>
-    public static Statement EraseForPerson(PersonId person, OrganisationId organisation) =>
-        Statement.Erasing(
+    public static Statement EraseForPersonStatement(PersonId person, OrganisationId organisation) =>
+        Statement.OfErasure(
             $"DELETE FROM unsaved_text WHERE person = {person.Value} AND organisation = {organisation.Value}"
         );
 

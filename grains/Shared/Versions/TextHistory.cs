@@ -21,7 +21,7 @@ internal sealed class TextHistory(IReadModel readModel, IEventStore store)
     )
     {
         var written = await readModel.Query(
-            SelectEvents("type, version, payload, at, person, organisation", stream, types, before, limit),
+            SelectEventsStatement("type, version, payload, at, person, organisation", stream, types, before, limit),
             row =>
                 (
                     Number: row.Long("version"),
@@ -44,7 +44,7 @@ internal sealed class TextHistory(IReadModel readModel, IEventStore store)
     }
 
     /// <summary>Selects events of some types before a version of a stream, newest first.</summary>
-    public static Statement SelectEvents(string columns, string stream, string[] types, long before, int limit)
+    public static Statement SelectEventsStatement(string columns, string stream, string[] types, long before, int limit)
     {
         var query = Statements.WithInList(
             $"SELECT {columns} FROM journal WHERE stream = @p0 AND version < @p1 AND type IN",

@@ -10,7 +10,7 @@ internal static class ChangedDates
     /// Wednesdays or ends before it. The exception stays, so that it applies again if the series comes back. An extra
     /// date stays on within the first and the last day.
     /// </summary>
-    public static WeeklyTimes AfterSeriesChange(this WeeklyTimes times, WeeklyTimes before, DateOnly today) =>
+    public static WeeklyTimes WithOrphanedDatesDisabled(this WeeklyTimes times, WeeklyTimes before, DateOnly today) =>
         times with
         {
             Exceptions =

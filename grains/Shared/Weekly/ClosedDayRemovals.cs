@@ -16,10 +16,10 @@ internal static class ClosedDayRemovals
     public static IEnumerable<Removal> RemovalsBetween(WeeklyTimes before, WeeklyTimes after, DateOnly today) =>
         before.Exceptions.SequenceEqual(after.Exceptions)
             ? []
-            : Removal.DifferenceBetween(RemovalsInForce(before, today), RemovalsInForce(after, today));
+            : Removal.RemovalsAndReversalsBetween(RemovalsInForce(before, today), RemovalsInForce(after, today));
 
     /// <summary>Closes the coming days of a step. Those that are closed already keep their reason.</summary>
-    public static WeeklyTimes RepeatClosing(WeeklyTimes week, Removal removal, DateOnly today)
+    public static WeeklyTimes WithDaysClosedAgain(WeeklyTimes week, Removal removal, DateOnly today)
     {
         var ends = removal
             .SubjectParts.Select(it => DateOnly.ParseExact(it, "O", CultureInfo.InvariantCulture))

@@ -36,7 +36,7 @@ internal static class Amendment
         SentenceDifference mine = new(baseSegments, mySegments);
         SentenceDifference theirs = new(baseSegments, theirSegments);
 
-        List<Segment> merged = [];
+        List<SentenceOrLineBreak> merged = [];
         AmendmentConflict? conflict = null;
         var end = 0;
         foreach (var (slot, original) in unedited.SegmentsBySlot.Index())
@@ -60,7 +60,7 @@ internal static class Amendment
             text,
             conflict
                 ?? FindDuplicatedSentence(text, mySegments, theirSegments)
-                ?? FindMixedList(text, proposed, current)
+                ?? FindListIntroductionConflict(text, proposed, current)
         );
     }
 
@@ -78,18 +78,22 @@ internal static class Amendment
         return new(from, to, Replacements.Apply(before, from, to, changes));
     }
 
-    private static bool HaveSameTexts(List<Segment> one, List<Segment> other) =>
+    private static bool HaveSameTexts(List<SentenceOrLineBreak> one, List<SentenceOrLineBreak> other) =>
         one.Select(it => it.Text).SequenceEqual(other.Select(it => it.Text));
 
     /// <summary>True if an insertion has all sentences of a shorter one.</summary>
-    private static bool IncludesAllSentences(List<Segment> longer, List<Segment> shorter)
+    private static bool IncludesAllSentences(List<SentenceOrLineBreak> longer, List<SentenceOrLineBreak> shorter)
     {
         var sentences = longer.Select(it => it.Text).ToHashSet();
         return longer.Count > shorter.Count && shorter.TrueForAll(it => it.IsLineBreak || sentences.Contains(it.Text));
     }
 
     /// <summary>What a slot has after both edits; null if they collide.</summary>
-    private static List<Segment>? MergeSlot(List<Segment> original, List<Segment> mine, List<Segment> theirs) =>
+    private static List<SentenceOrLineBreak>? MergeSlot(
+        List<SentenceOrLineBreak> original,
+        List<SentenceOrLineBreak> mine,
+        List<SentenceOrLineBreak> theirs
+    ) =>
         original switch
         {
             [var old]
@@ -103,7 +107,7 @@ internal static class Amendment
         };
 
     /// <summary>Where both have deleted sentences, the line breaks around these can meet, or begin the text.</summary>
-    private static string JoinSegments(List<Segment> segments)
+    private static string JoinSegments(List<SentenceOrLineBreak> segments)
     {
         StringBuilder text = new();
         List<string> breaks = [];
@@ -133,8 +137,8 @@ internal static class Amendment
     /// </summary>
     private static AmendmentConflict? FindDuplicatedSentence(
         string merged,
-        List<Segment> proposed,
-        List<Segment> current
+        List<SentenceOrLineBreak> proposed,
+        List<SentenceOrLineBreak> current
     )
     {
         var mine = proposed.ToLookup(it => it.Text);
@@ -154,9 +158,9 @@ internal static class Amendment
         return new(ExpectedText: "", passage?.Text ?? "", passage?.From ?? 0);
     }
 
-    private static AmendmentConflict? FindMixedList(string merged, string proposed, string current)
+    private static AmendmentConflict? FindListIntroductionConflict(string merged, string proposed, string current)
     {
-        if (IntroducedList.FindMixed(merged, proposed, current).FirstOrDefault() is not { } mixed)
+        if (IntroducedList.FindWithMismatchedIntroduction(merged, proposed, current).FirstOrDefault() is not { } mixed)
         {
             return null;
         }

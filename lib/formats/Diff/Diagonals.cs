@@ -23,7 +23,7 @@ internal sealed class Diagonals(int width, int height)
 
     public bool IsInRange(int diagonal) => diagonal >= Lowest && diagonal <= Highest;
 
-    public void BeginSearch(Box box, int diagonal, int reached)
+    public void BeginSearch(EditGraphBox box, int diagonal, int reached)
     {
         _least = box.Left - box.Bottom;
         _most = box.Right - box.Top;
@@ -58,12 +58,12 @@ internal sealed class Diagonals(int width, int height)
     }
 
     /// <summary>The reached point farthest from the start of the box.</summary>
-    public (int X, int Y) FarthestPoint(Box box) => ReachedPoints(box).MaxBy(it => it.X + it.Y);
+    public (int X, int Y) FarthestPoint(EditGraphBox box) => ReachedPoints(box).MaxBy(it => it.X + it.Y);
 
     /// <summary>The reached point nearest to the start of the box.</summary>
-    public (int X, int Y) NearestPoint(Box box) => ReachedPoints(box).MinBy(it => it.X + it.Y);
+    public (int X, int Y) NearestPoint(EditGraphBox box) => ReachedPoints(box).MinBy(it => it.X + it.Y);
 
-    private IEnumerable<(int X, int Y)> ReachedPoints(Box box)
+    private IEnumerable<(int X, int Y)> ReachedPoints(EditGraphBox box)
     {
         for (var diagonal = Highest; diagonal >= Lowest; diagonal -= 2)
         {

@@ -46,7 +46,7 @@ internal static class Difference
         {
             if (passage.Before >= x && passage.After >= y)
             {
-                script.MarkDifferencesIn(new Box(x, passage.Before, y, passage.After));
+                script.MarkDifferencesIn(new EditGraphBox(x, passage.Before, y, passage.After));
                 (x, y) = passage;
                 while (x < old.TokenIds.Length && y < young.TokenIds.Length && old.TokenIds[x] == young.TokenIds[y])
                 {
@@ -56,7 +56,7 @@ internal static class Difference
             }
         }
 
-        script.MarkDifferencesIn(new Box(x, old.TokenIds.Length, y, young.TokenIds.Length));
+        script.MarkDifferencesIn(new EditGraphBox(x, old.TokenIds.Length, y, young.TokenIds.Length));
         return JoinAdjacentChanges(before, after, ChangedRanges(script, old, young));
     }
 

@@ -13,7 +13,7 @@ internal sealed class EditScript(int[] before, int[] after)
     private readonly int _mostSteps = Math.Clamp(Budget / (before.Length + after.Length + 1), 64, 1024);
     private readonly Diagonals _forward = new(before.Length, after.Length);
     private readonly Diagonals _backward = new(before.Length, after.Length);
-    private readonly Stack<Box> _open = [];
+    private readonly Stack<EditGraphBox> _open = [];
 
     /// <summary>For each element of the first sequence, whether it was removed.</summary>
     public bool[] Removed { get; } = new bool[before.Length];
@@ -22,7 +22,7 @@ internal sealed class EditScript(int[] before, int[] after)
     public bool[] Added { get; } = new bool[after.Length];
 
     /// <summary>Compares a part of one sequence with a part of the other.</summary>
-    public void MarkDifferencesIn(Box whole)
+    public void MarkDifferencesIn(EditGraphBox whole)
     {
         _open.Push(whole);
         while (_open.TryPop(out var box))
@@ -42,7 +42,7 @@ internal sealed class EditScript(int[] before, int[] after)
         }
     }
 
-    private Box TrimCommonEnds(Box box)
+    private EditGraphBox TrimCommonEnds(EditGraphBox box)
     {
         var (left, right, top, bottom) = box;
         while (left < right && top < bottom && before[left] == after[top])
@@ -61,7 +61,7 @@ internal sealed class EditScript(int[] before, int[] after)
     }
 
     /// <summary>A point on a shortest path, or after too many steps the one farthest from its starting point.</summary>
-    private (int X, int Y) FindMiddlePoint(Box box)
+    private (int X, int Y) FindMiddlePoint(EditGraphBox box)
     {
         _forward.BeginSearch(box, box.Left - box.Top, box.Left);
         _backward.BeginSearch(box, box.Right - box.Bottom, box.Right);
@@ -84,7 +84,7 @@ internal sealed class EditScript(int[] before, int[] after)
         return ahead.X + ahead.Y - box.Left - box.Top > box.Right + box.Bottom - behind.X - behind.Y ? ahead : behind;
     }
 
-    private (int X, int Y)? StepForward(Box box, bool meets)
+    private (int X, int Y)? StepForward(EditGraphBox box, bool meets)
     {
         _forward.WidenRange(-1);
         for (var diagonal = _forward.Highest; diagonal >= _forward.Lowest; diagonal -= 2)
@@ -105,7 +105,7 @@ internal sealed class EditScript(int[] before, int[] after)
         return null;
     }
 
-    private (int X, int Y)? StepBackward(Box box, bool meets)
+    private (int X, int Y)? StepBackward(EditGraphBox box, bool meets)
     {
         _backward.WidenRange(int.MaxValue);
         for (var diagonal = _backward.Highest; diagonal >= _backward.Lowest; diagonal -= 2)
@@ -131,7 +131,7 @@ internal sealed class EditScript(int[] before, int[] after)
 /// A range of one sequence, from left to right, and a range of the other, from top to bottom. Right and bottom are
 /// exclusive.
 /// </summary>
-internal readonly record struct Box(int Left, int Right, int Top, int Bottom)
+internal readonly record struct EditGraphBox(int Left, int Right, int Top, int Bottom)
 {
     public int Width => Right - Left;
 

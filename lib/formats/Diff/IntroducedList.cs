@@ -8,7 +8,10 @@ namespace NetworkBackend.Shared.Texts;
 /// </summary>
 /// <param name="Passage">The list, from the start of that sentence.</param>
 /// <param name="ItemSentences">The sentences of its items, each with a hash of the sentences that it continues.</param>
-internal sealed partial record IntroducedList(Segment Passage, List<(int Context, string Sentence)> ItemSentences)
+internal sealed partial record IntroducedList(
+    SentenceOrLineBreak Passage,
+    List<(int Context, string Sentence)> ItemSentences
+)
 {
     private const string Month = "januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember";
 
@@ -16,7 +19,7 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
     private const string Marker = $@"(?!\d+\\?\. (?:{Month})\b)(?:\\?[-*+–—•]|(?:\d{{1,3}}|[a-zA-Z])\\?[.)])[ \t]+";
 
     /// <summary>The lists of a merge in which an item has an introduction that it has in neither edit.</summary>
-    public static IEnumerable<IntroducedList> FindMixed(string merged, string mine, string theirs)
+    public static IEnumerable<IntroducedList> FindWithMismatchedIntroduction(string merged, string mine, string theirs)
     {
         var written = FindAllIn(mine).Concat(FindAllIn(theirs)).SelectMany(it => it.ItemSentences).ToHashSet();
         return FindAllIn(merged).Where(it => !written.IsSupersetOf(it.ItemSentences));
@@ -36,7 +39,7 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
             var start = previousEnd + introduction.From;
             previousEnd = list.Index + list.Length;
             yield return new(
-                new Segment(start, text[start..previousEnd].TrimEnd()),
+                new SentenceOrLineBreak(start, text[start..previousEnd].TrimEnd()),
                 ItemSentencesOf(list, introduction.Text)
             );
         }
@@ -68,7 +71,7 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
         return items;
     }
 
-    private static List<Segment> SentencesOf(string text) =>
+    private static List<SentenceOrLineBreak> SentencesOf(string text) =>
         SentenceSplitter.Split(text).FindAll(it => !it.IsLineBreak);
 
     /// <summary>Also matches the dashes and letters that people type. An item can go on in the next lines.</summary>

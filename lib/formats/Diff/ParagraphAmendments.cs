@@ -15,9 +15,9 @@ internal static class ParagraphAmendments
 
     /// <summary>The amendments in the text's order; none if only the empty lines between paragraphs differ.</summary>
     /// <param name="before">A stored text, which is normalised.</param>
-    public static ImmutableArray<Replacement> Between(string before, NormalisedText after)
+    public static ImmutableArray<Replacement> SplitEditIntoAmendments(string before, NormalisedText after)
     {
-        var changes = ParagraphDifference.Between(before, after.Text);
+        var changes = ParagraphDifference.ChangesBetween(before, after.Text);
         var whole = Apply(before, changes);
         if (changes.Count > MostChanges || changes.Count * before.Length > MostComparedCharacters)
         {
@@ -26,7 +26,8 @@ internal static class ParagraphAmendments
 
         var proposals = GroupDependentChanges(changes).Select(it => Apply(before, it)).ToList();
         var areIndependent =
-            MergesInto(whole, before, proposals) && MergesInto(whole, before, Enumerable.Reverse(proposals));
+            MergesToExpectedText(whole, before, proposals)
+            && MergesToExpectedText(whole, before, Enumerable.Reverse(proposals));
         return ToReplacements(before, areIndependent ? proposals : [whole]);
     }
 
@@ -41,7 +42,7 @@ internal static class ParagraphAmendments
 
     private static string Normalise(string text) => NormalisedText.Normalise(text).Text!.Text;
 
-    private static bool MergesInto(string expected, string before, IEnumerable<string> proposals)
+    private static bool MergesToExpectedText(string expected, string before, IEnumerable<string> proposals)
     {
         var current = before;
         foreach (var proposal in proposals)
@@ -65,7 +66,7 @@ internal static class ParagraphAmendments
         {
             for (var earlier = 0; earlier < later; earlier++)
             {
-                if (changes[earlier].IsOneDecisionWith(changes[later]))
+                if (changes[earlier].MustBeAcceptedWith(changes[later]))
                 {
                     groups.AsSpan().Replace(groups[later], groups[earlier]);
                 }

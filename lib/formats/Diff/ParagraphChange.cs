@@ -30,7 +30,7 @@ internal sealed class ParagraphChange
     /// <summary>
     /// True if a sentence moves between the two, or both write the same one, which a merge takes for a duplicate.
     /// </summary>
-    public bool IsOneDecisionWith(ParagraphChange other) =>
+    public bool MustBeAcceptedWith(ParagraphChange other) =>
         MovesSentenceTo(other) || other.MovesSentenceTo(this) || _written.Overlaps(other._written);
 
     private bool MovesSentenceTo(ParagraphChange other) =>

@@ -9,15 +9,15 @@ internal static partial class ParagraphDifference
     private const int MostPairs = 10_000;
 
     /// <summary>The changes in order. Their ranges refer to the first text <see cref="WithFinalEmptyLine"/>.</summary>
-    public static List<ParagraphChange> Between(string before, string after)
+    public static List<ParagraphChange> ChangesBetween(string before, string after)
     {
-        var old = Split(before);
-        var written = Split(after);
+        var old = SplitIntoParagraphs(before);
+        var written = SplitIntoParagraphs(after);
         var unchanged = UnchangedPairs(old, written);
         return
         [
-            .. Gaps(new Box(0, old.Count, 0, written.Count), unchanged)
-                .SelectMany(passage => SplitPassage(passage, old, written))
+            .. RangesAroundPairs(new EditGraphBox(0, old.Count, 0, written.Count), unchanged)
+                .SelectMany(passage => SplitIntoParagraphPairs(passage, old, written))
                 .Select(it => new ParagraphChange(
                     old[..it.Left].Sum(paragraph => paragraph.Length),
                     string.Concat(old[it.Left..it.Right]),
@@ -30,7 +30,7 @@ internal static partial class ParagraphDifference
     public static string WithFinalEmptyLine(string text) => text.Length == 0 ? "" : $"{text}\n";
 
     /// <summary>The paragraphs, each with the empty lines after it.</summary>
-    private static List<string> Split(string normalised)
+    private static List<string> SplitIntoParagraphs(string normalised)
     {
         var text = WithFinalEmptyLine(normalised);
         var lists = IntroducedList.FindAllIn(text).Select(it => it.Passage).ToList();
@@ -55,7 +55,7 @@ internal static partial class ParagraphDifference
         int[] oldNumbers = [.. old.Select(NumberOf)];
         int[] newNumbers = [.. written.Select(NumberOf)];
         EditScript script = new(oldNumbers, newNumbers);
-        script.MarkDifferencesIn(new Box(0, old.Count, 0, written.Count));
+        script.MarkDifferencesIn(new EditGraphBox(0, old.Count, 0, written.Count));
         var keptOld = Enumerable.Range(0, old.Count).Where(it => !script.Removed[it]);
         var keptNew = Enumerable.Range(0, written.Count).Where(it => !script.Added[it]);
         var kept = keptOld.Zip(keptNew).ToList();
@@ -74,7 +74,7 @@ internal static partial class ParagraphDifference
     }
 
     /// <summary>The passages before, between and after pairs of paragraphs.</summary>
-    private static IEnumerable<Box> Gaps(Box whole, List<(int Old, int New)> pairs)
+    private static IEnumerable<EditGraphBox> RangesAroundPairs(EditGraphBox whole, List<(int Old, int New)> pairs)
     {
         var left = whole.Left;
         var top = whole.Top;
@@ -91,22 +91,26 @@ internal static partial class ParagraphDifference
     }
 
     /// <summary>Pairs similar paragraphs, and between them those that have kept their number and place.</summary>
-    private static IEnumerable<Box> SplitPassage(Box passage, List<string> old, List<string> written)
+    private static IEnumerable<EditGraphBox> SplitIntoParagraphPairs(
+        EditGraphBox passage,
+        List<string> old,
+        List<string> written
+    )
     {
         var similar = SimilarPairs(passage, old, written);
-        var others = Gaps(passage, similar).SelectMany(PairByPlace);
+        var others = RangesAroundPairs(passage, similar).SelectMany(PairByPlace);
         return similar.Select(it => BoxOfPair(it.Old, it.New)).Concat(others).OrderBy(it => (it.Left, it.Top));
     }
 
-    private static IEnumerable<Box> PairByPlace(Box passage) =>
+    private static IEnumerable<EditGraphBox> PairByPlace(EditGraphBox passage) =>
         passage.Width == passage.Height
             ? Enumerable.Range(0, passage.Width).Select(it => BoxOfPair(passage.Left + it, passage.Top + it))
             : [passage];
 
-    private static Box BoxOfPair(int old, int written) => new(old, old + 1, written, written + 1);
+    private static EditGraphBox BoxOfPair(int old, int written) => new(old, old + 1, written, written + 1);
 
     /// <summary>Takes the most similar pairs first, and leaves out those that would change the order.</summary>
-    private static List<(int Old, int New)> SimilarPairs(Box passage, List<string> old, List<string> written)
+    private static List<(int Old, int New)> SimilarPairs(EditGraphBox passage, List<string> old, List<string> written)
     {
         if ((long)passage.Width * passage.Height > MostPairs)
         {

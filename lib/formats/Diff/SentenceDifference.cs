@@ -11,13 +11,16 @@ internal sealed partial class SentenceDifference
     /// <summary>A changed passage with more pairs of segments than this is compared by position.</summary>
     private const int MostPairs = 10_000;
 
-    private readonly List<Segment> _before;
+    private readonly List<SentenceOrLineBreak> _before;
     private readonly HashSet<string> _added;
 
-    public SentenceDifference(List<Segment> before, List<Segment> after)
+    public SentenceDifference(List<SentenceOrLineBreak> before, List<SentenceOrLineBreak> after)
     {
         _before = before;
-        SegmentsBySlot = [.. Enumerable.Range(0, SlotIndexOfSegment(before.Count)).Select(_ => new List<Segment>())];
+        SegmentsBySlot =
+        [
+            .. Enumerable.Range(0, SlotIndexOfSegment(before.Count)).Select(_ => new List<SentenceOrLineBreak>()),
+        ];
         var unchanged = UnchangedPairs(before, after);
         var kept = unchanged.Select(it => after[it.New]);
         _added = [.. after.Except(kept).Where(it => !it.IsLineBreak).Select(it => it.Text)];
@@ -36,14 +39,17 @@ internal sealed partial class SentenceDifference
     }
 
     /// <summary>The segments of the edited text, by slot.</summary>
-    public List<Segment>[] SegmentsBySlot { get; }
+    public List<SentenceOrLineBreak>[] SegmentsBySlot { get; }
 
     /// <summary>The slots whose sentence was not deleted, but moved or joined with another one.</summary>
     public HashSet<int> MovedSlots { get; } = [];
 
     private static int SlotIndexOfSegment(int segment) => (2 * segment) + 1;
 
-    private static (int Old, int New)[] UnchangedPairs(List<Segment> before, List<Segment> after)
+    private static (int Old, int New)[] UnchangedPairs(
+        List<SentenceOrLineBreak> before,
+        List<SentenceOrLineBreak> after
+    )
     {
         var numbers = before
             .Concat(after)
@@ -57,7 +63,7 @@ internal sealed partial class SentenceDifference
             [.. old.Select(it => numbers[before[it].Text])],
             [.. current.Select(it => numbers[after[it].Text])]
         );
-        script.MarkDifferencesIn(new Box(0, old.Length, 0, current.Length));
+        script.MarkDifferencesIn(new EditGraphBox(0, old.Length, 0, current.Length));
         var kept = old.Where((_, i) => !script.Removed[i]).Zip(current.Where((_, i) => !script.Added[i])).ToArray();
 
         // Of several equal sentences, the unchanged one is most likely the one that has kept its place.
@@ -66,7 +72,7 @@ internal sealed partial class SentenceDifference
     }
 
     /// <summary>Puts the segments that replace a passage into its slots.</summary>
-    private void AlignIntoSlots(int from, int to, List<Segment> written)
+    private void AlignIntoSlots(int from, int to, List<SentenceOrLineBreak> written)
     {
         var replaced = _before[from..to];
         var next = 0;
@@ -83,7 +89,7 @@ internal sealed partial class SentenceDifference
         MarkMovedSentences(from, to, written);
     }
 
-    private void MarkMovedSentences(int from, int to, List<Segment> written)
+    private void MarkMovedSentences(int from, int to, List<SentenceOrLineBreak> written)
     {
         var byRemoval = Enumerable
             .Range(from, to - from)
@@ -101,7 +107,10 @@ internal sealed partial class SentenceDifference
     }
 
     /// <summary>Pairs as many old sentences as possible with new ones, in order, and prefers similar ones.</summary>
-    private static List<(int Old, int New)> PairSimilarSentences(List<Segment> old, List<Segment> written)
+    private static List<(int Old, int New)> PairSimilarSentences(
+        List<SentenceOrLineBreak> old,
+        List<SentenceOrLineBreak> written
+    )
     {
         if ((long)old.Count * written.Count > MostPairs)
         {
@@ -153,7 +162,7 @@ internal sealed partial class SentenceDifference
         return 200 * shared / Math.Max(1, one.Count + other.Count);
     }
 
-    private static HashSet<string> WordsOf(Segment segment) =>
+    private static HashSet<string> WordsOf(SentenceOrLineBreak segment) =>
         [.. WordPattern().Matches(segment.Text).Select(it => it.Value.ToUpperInvariant())];
 
     [GeneratedRegex(@"\w+")]

@@ -7,7 +7,7 @@ namespace NetworkBackend.Shared.Texts;
 /// <param name="From">Its start in the text.</param>
 /// <param name="Text">Its characters.</param>
 /// <param name="LeadingSpace">The white space between it and a sentence before it on the same line.</param>
-internal sealed record Segment(int From, string Text, string LeadingSpace = " ")
+internal sealed record SentenceOrLineBreak(int From, string Text, string LeadingSpace = " ")
 {
     public int To => From + Text.Length;
 
@@ -40,20 +40,20 @@ internal static partial class SentenceSplitter
     );
 
     /// <param name="endsWithLine">True if no sentence goes on in the next line, as in a form's list.</param>
-    public static List<Segment> Split(string text, bool endsWithLine = false)
+    public static List<SentenceOrLineBreak> Split(string text, bool endsWithLine = false)
     {
-        List<Segment> segments = [];
+        List<SentenceOrLineBreak> segments = [];
         var start = 0;
         var wordStart = 0;
         var space = " ";
-        foreach (var gap in GapPattern().Matches(text).AsEnumerable())
+        foreach (var gap in WhiteSpaceGapPattern().Matches(text).AsEnumerable())
         {
             var word = text.AsSpan(wordStart..gap.Index);
             wordStart = gap.Index + gap.Length;
             var rest = text.AsSpan(wordStart..);
             var isNewLine = gap.ValueSpan.Contains('\n');
             var endsBlock = isNewLine && (endsWithLine || EndsBlock(text, gap));
-            if (!endsBlock && !(IsLastWord(word) && BeginsSentence(rest)))
+            if (!endsBlock && !(EndsSentence(word) && BeginsSentence(rest)))
             {
                 continue;
             }
@@ -87,7 +87,7 @@ internal static partial class SentenceSplitter
     private static bool BeginsSentence(ReadOnlySpan<char> text) =>
         text.TrimStart(Openers) is [var first, ..] && char.IsUpper(first);
 
-    private static bool IsLastWord(ReadOnlySpan<char> word) =>
+    private static bool EndsSentence(ReadOnlySpan<char> word) =>
         word.TrimEnd(Closers) switch
         {
             // A question in quotes or brackets can stand within a sentence.
@@ -109,7 +109,7 @@ internal static partial class SentenceSplitter
     }
 
     [GeneratedRegex(@"[ \t\r\n]+")]
-    private static partial Regex GapPattern();
+    private static partial Regex WhiteSpaceGapPattern();
 
     [GeneratedRegex(
         @"\A(?:[-*+] |#{1,6} |\||\d{1,3}\) |\d{1,3}\. (?!jan|feb|mars|apr|mai|jun|jul|aug|sep|okt|nov|des))"

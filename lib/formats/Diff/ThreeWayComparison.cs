@@ -60,8 +60,12 @@ internal sealed record ThreeWayComparison(ImmutableArray<MergePart> Parts)
     {
         var written = SentencesOf(it => it.Mine).Concat(SentencesOf(it => it.Theirs)).Select(it => it.Text).ToHashSet();
         var sentences = SentencesOf(Result).Where(it => !written.Contains(it.Text));
-        var lists = IntroducedList.FindMixed(TextOf(Result), TextOf(it => it.Mine), TextOf(it => it.Theirs));
-        Queue<Segment> mixed = new(sentences.Concat(lists.Select(it => it.Passage)).OrderBy(it => it.From));
+        var lists = IntroducedList.FindWithMismatchedIntroduction(
+            TextOf(Result),
+            TextOf(it => it.Mine),
+            TextOf(it => it.Theirs)
+        );
+        Queue<SentenceOrLineBreak> mixed = new(sentences.Concat(lists.Select(it => it.Passage)).OrderBy(it => it.From));
         var parts = Parts.ToBuilder();
         var offset = 0;
         foreach (var (index, part) in Parts.Index())
@@ -84,7 +88,7 @@ internal sealed record ThreeWayComparison(ImmutableArray<MergePart> Parts)
 
         string TextOf(Func<MergePart, string> side) => string.Concat(Parts.Select(side));
 
-        IEnumerable<Segment> SentencesOf(Func<MergePart, string> side) =>
+        IEnumerable<SentenceOrLineBreak> SentencesOf(Func<MergePart, string> side) =>
             SentenceSplitter.Split(TextOf(side), endsWithLine: true).Where(it => !it.IsLineBreak);
     }
 

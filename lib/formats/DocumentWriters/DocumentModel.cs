@@ -7,9 +7,9 @@ namespace NetworkBackend.Shared.Exports;
 /// name-value pairs below the title.
 /// </summary>
 internal sealed record DocumentModel(
-    Wording Wording,
+    DocumentPhrases Wording,
     string Title,
-    string Author,
+    string AuthorName,
     DateTimeOffset DocumentDate,
     ImmutableArray<(string Name, string Value)> HeaderFacts,
     ImmutableArray<Block> Blocks
@@ -27,7 +27,7 @@ internal sealed record DocumentModel(
 
     /// <summary>Creates a document, converts names and values to plain text, and drops empty facts.</summary>
     public static DocumentModel Of(
-        Wording wording,
+        DocumentPhrases wording,
         string title,
         string author,
         DateTimeOffset at,
@@ -36,10 +36,10 @@ internal sealed record DocumentModel(
     ) =>
         new(
             wording,
-            PlainText.CleanName(title),
-            PlainText.CleanName(author),
+            PlainText.ToCleanSingleLine(title),
+            PlainText.ToCleanSingleLine(author),
             at.ToUniversalTime(),
-            [.. facts.Select(it => (it.Name, PlainText.CleanName(it.Value))).Where(it => it.Item2.Length > 0)],
+            [.. facts.Select(it => (it.Name, PlainText.ToCleanSingleLine(it.Value))).Where(it => it.Item2.Length > 0)],
             blocks
         );
 

@@ -22,7 +22,7 @@ internal sealed record ExportedResponse(
     string Issuer,
     string Reference,
     string LeadCentreName,
-    ResponseDay DocumentDate,
+    ResponseDocumentDate DocumentDate,
     ImmutableArray<ResponseSection> Sections,
     ImmutableArray<OrganisationVerdict> Verdicts
 )
@@ -30,7 +30,7 @@ internal sealed record ExportedResponse(
     public ResponseSender Sender { get; init; } = ResponseSender.Unknown;
 
     /// <summary>True if the lead finished the text without signing it.</summary>
-    public bool AreSignersSenders { get; init; }
+    public bool NamesSignersAsSenders { get; init; }
 }
 
 /// <summary>Where the issuer can reach the sender. Empty lines are left out.</summary>
@@ -44,7 +44,7 @@ internal sealed record ResponseSender(string Address, string Contact, string Tel
 }
 
 /// <summary>The date on the document: the deadline, or once it is submitted, the time of the submission.</summary>
-internal sealed record ResponseDay(bool IsSubmitted, DateTimeOffset At);
+internal sealed record ResponseDocumentDate(bool IsSubmitted, DateTimeOffset At);
 
 /// <summary>
 /// A section of the joint text, numbered from 1. Headings within its text are placed below the section's own.
@@ -56,7 +56,7 @@ internal sealed record ResponseSection(int Number, string Title, string Text);
 /// is Markdown, and appears unedited under its name.
 /// </summary>
 internal sealed record OrganisationVerdict(
-    string Organisation,
+    string OrganisationName,
     ResponseVerdict Verdict,
     DateTimeOffset At,
     ImmutableArray<int> ExceptedSections,

@@ -26,7 +26,9 @@ internal static class HtmlExport
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <title>{Escape(model.Title)}</title>
-            {(model.Author.Length == 0 ? "" : $"<meta name=\"author\" content=\"{Escape(model.Author)}\">\n")}<style>
+            {(
+                model.AuthorName.Length == 0 ? "" : $"<meta name=\"author\" content=\"{Escape(model.AuthorName)}\">\n"
+            )}<style>
             {StyleSheet.Text}
             </style>
             </head>
@@ -57,7 +59,7 @@ internal static class HtmlExport
     private static void WriteTableOfContents(DocumentModel model, SanitizedHtmlWriter page)
     {
         if (
-            ContentsList.Of(model.ContentsHeadings, it =>
+            ContentsList.CreateNestedList(model.ContentsHeadings, it =>
                 [new Link($"#{it.Anchor}", [new TextInline(PlainText.Of(it.Inlines))])]
             )
             is not { } list

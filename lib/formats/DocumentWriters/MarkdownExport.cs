@@ -35,7 +35,9 @@ internal static class MarkdownExport
         ImmutableArray<Heading> headings,
         IReadOnlyDictionary<Heading, string> anchors
     ) =>
-        ContentsList.Of(headings, it => [new Link($"#{anchors[it]}", [new TextInline(PlainText.Of(it.Inlines))])])
+        ContentsList.CreateNestedList(headings, it =>
+            [new Link($"#{anchors[it]}", [new TextInline(PlainText.Of(it.Inlines))])]
+        )
             is { } list
             ? [list]
             : [];

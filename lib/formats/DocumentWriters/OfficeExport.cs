@@ -46,7 +46,9 @@ internal static class OfficeExport
                 OfficeFooter.PageLayoutWithFooter(FooterName),
             ])
         );
-        main.AddNewPart<StyleDefinitionsPart>("styles").Styles = OfficeStyles.ForLanguage(model.Wording.LanguageTag);
+        main.AddNewPart<StyleDefinitionsPart>("styles").Styles = OfficeStyles.CreateForLanguage(
+            model.Wording.LanguageTag
+        );
         main.AddNewPart<NumberingDefinitionsPart>("numbering").Numbering = lists.NumberingDefinitions;
         main.AddNewPart<FooterPart>(FooterName).Footer = OfficeFooter.CreateFooter(model.Wording);
         main.AddNewPart<DocumentSettingsPart>("settings").Settings = new Settings(

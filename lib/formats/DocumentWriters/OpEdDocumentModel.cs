@@ -13,11 +13,11 @@ internal static class OpEdDocumentModel
     /// <param name="text">The op-ed, with the verdicts of those who signed.</param>
     public static DocumentModel Of(ExportedResponse text)
     {
-        Wording wording = new(text.Language);
+        DocumentPhrases wording = new(text.Language);
         var isPrinted = text.DocumentDate.IsSubmitted;
         (string, string)[] facts =
         [
-            (isPrinted ? wording.OpEdIn : wording.OpEdFor, text.Issuer),
+            (isPrinted ? wording.PublishedOpEdLabel : wording.UnpublishedOpEdLabel, text.Issuer),
             (
                 wording.BylineLabel,
                 wording.JoinNames([.. text.Verdicts.Select(it => FormatAuthor(it, text.Sections, wording))])
@@ -42,7 +42,8 @@ internal static class OpEdDocumentModel
         return document with { ContentsHeadings = [] };
     }
 
-    public static IEnumerable<Block> TextBlocks(ExportedResponse text) => text.Sections.SelectMany(SectionBlocks);
+    public static IEnumerable<Block> TextBlocks(ExportedResponse text) =>
+        text.Sections.SelectMany(SectionHeadingAndBlocks);
 
     /// <summary>
     /// Counts as newspapers do: with spaces and subheadings, and without headline, byline and line breaks.
@@ -58,12 +59,12 @@ internal static class OpEdDocumentModel
     private static string FormatAuthor(
         OrganisationVerdict signature,
         ImmutableArray<ResponseSection> sections,
-        Wording wording
+        DocumentPhrases wording
     )
     {
         if (signature.IsReservation)
         {
-            return wording.NameWithReservation(signature.Organisation);
+            return wording.NameWithReservation(signature.OrganisationName);
         }
 
         string[] excepted =
@@ -73,11 +74,11 @@ internal static class OpEdDocumentModel
                 .Select(it => it == 1 ? wording.OpeningSectionName : wording.InQuotationMarks(sections[it - 1].Title)),
         ];
         return excepted is []
-            ? signature.Organisation
-            : wording.NameWithExceptions(signature.Organisation, wording.JoinNames(excepted));
+            ? signature.OrganisationName
+            : wording.NameWithExceptions(signature.OrganisationName, wording.JoinNames(excepted));
     }
 
-    private static IEnumerable<Block> SectionBlocks(ResponseSection section, int index)
+    private static IEnumerable<Block> SectionHeadingAndBlocks(ResponseSection section, int index)
     {
         var anchor = FormattableString.Invariant($"section-{index + 1}");
         if (index == 0)
@@ -87,7 +88,7 @@ internal static class OpEdDocumentModel
 
         return
         [
-            new Heading(2, anchor, [new TextInline(PlainText.CleanName(section.Title))]),
+            new Heading(2, anchor, [new TextInline(PlainText.ToCleanSingleLine(section.Title))]),
             .. PassageParser.Parse(section.Text, 2, anchor),
         ];
     }

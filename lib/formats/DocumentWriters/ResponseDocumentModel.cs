@@ -13,7 +13,7 @@ internal static class ResponseDocumentModel
 
     public static DocumentModel Of(ExportedResponse response)
     {
-        var wording = new Wording(response.Language);
+        var wording = new DocumentPhrases(response.Language);
         var blocks = TextAndVerdictBlocks(response, JointTextKind.Response, wording);
         var letter = DocumentModel.Of(
             wording,
@@ -42,7 +42,7 @@ internal static class ResponseDocumentModel
         IReadOnlyList<string> speakers
     )
     {
-        Wording wording = new(notes.Language);
+        DocumentPhrases wording = new(notes.Language);
         (string, string)[] facts =
         [
             (wording.RecipientLabel, notes.Issuer),
@@ -65,12 +65,12 @@ internal static class ResponseDocumentModel
     }
 
     /// <summary>The title and the sections as the letter has them, for a page that shows the verdicts itself.</summary>
-    public static DocumentModel OfTextOnly(ExportedResponse response, JointTextKind kind)
+    public static DocumentModel OfTitleAndSectionsOnly(ExportedResponse response, JointTextKind kind)
     {
         var blocks =
             kind == JointTextKind.OpEd ? OpEdDocumentModel.TextBlocks(response) : JointTextBlocks(response, kind);
         var document = DocumentModel.Of(
-            new Wording(response.Language),
+            new DocumentPhrases(response.Language),
             response.Title,
             response.LeadCentreName,
             response.DocumentDate.At,
@@ -80,11 +80,14 @@ internal static class ResponseDocumentModel
         return document with { ContentsHeadings = [] };
     }
 
-    private static IEnumerable<(string Name, string Value)> HeaderFacts(ExportedResponse response, Wording wording) =>
+    private static IEnumerable<(string Name, string Value)> HeaderFacts(
+        ExportedResponse response,
+        DocumentPhrases wording
+    ) =>
         [
             (
                 wording.SenderLabel,
-                response.AreSignersSenders ? DescribeSigners(response, wording) : response.LeadCentreName
+                response.NamesSignersAsSenders ? DescribeSigners(response, wording) : response.LeadCentreName
             ),
             (wording.AddressLabel, response.Sender.Address),
             (wording.ContactPersonLabel, response.Sender.Contact),
@@ -95,10 +98,10 @@ internal static class ResponseDocumentModel
             response.DocumentDate.IsSubmitted
                 ? (wording.DateLabel, wording.FormatDate(Oslo.DayOf(response.DocumentDate.At)))
                 : (wording.DeadlineLabel, FormatDeadline(response.DocumentDate.At, wording)),
-            (wording.SignedByLabel, response.AreSignersSenders ? "" : DescribeSigners(response, wording)),
+            (wording.SignedByLabel, response.NamesSignersAsSenders ? "" : DescribeSigners(response, wording)),
         ];
 
-    private static string FormatDeadline(DateTimeOffset at, Wording wording)
+    private static string FormatDeadline(DateTimeOffset at, DocumentPhrases wording)
     {
         var (day, hour) = WrittenDeadline.Of(Oslo.ToLocalTime(at).DateTime);
         return hour is { } time ? wording.FormatDateAndTime(day, time) : wording.FormatDate(day);
@@ -107,7 +110,7 @@ internal static class ResponseDocumentModel
     /// <summary>
     /// The signers' names or their number. Neither hides that some signed only with a reservation or an exception.
     /// </summary>
-    private static string DescribeSigners(ExportedResponse response, Wording wording)
+    private static string DescribeSigners(ExportedResponse response, DocumentPhrases wording)
     {
         var signatures = response
             .Verdicts.Where(it => it.Verdict is ResponseVerdict.Sign or ResponseVerdict.SignExcept)
@@ -126,7 +129,7 @@ internal static class ResponseDocumentModel
     private static ImmutableArray<Block> TextAndVerdictBlocks(
         ExportedResponse response,
         JointTextKind kind,
-        Wording wording
+        DocumentPhrases wording
     ) => [.. JointTextBlocks(response, kind), .. new VerdictSections(wording).Render(response.Verdicts)];
 
     private static IEnumerable<Block> JointTextBlocks(ExportedResponse response, JointTextKind kind)
@@ -153,7 +156,7 @@ internal static class ResponseDocumentModel
         var title = isNumbered ? FormattableString.Invariant($"{section.Number}. {section.Title}") : section.Title;
         return
         [
-            new Heading(2, anchor, [new TextInline(PlainText.CleanName(title))]),
+            new Heading(2, anchor, [new TextInline(PlainText.ToCleanSingleLine(title))]),
             .. PassageParser.Parse(section.Text, 2, anchor),
         ];
     }

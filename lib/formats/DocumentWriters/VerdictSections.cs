@@ -8,7 +8,7 @@ namespace NetworkBackend.Shared.Exports;
 /// The organisations' verdicts: a table of signatories, then exceptions and dissents in full, then those without a
 /// position.
 /// </summary>
-internal sealed class VerdictSections(Wording wording)
+internal sealed class VerdictSections(DocumentPhrases wording)
 {
     public IEnumerable<Block> Render(ImmutableArray<OrganisationVerdict> verdicts) =>
         [
@@ -46,12 +46,12 @@ internal sealed class VerdictSections(Wording wording)
     public string FormatSigner(OrganisationVerdict signature) =>
         signature switch
         {
-            { IsReservation: true } => wording.NameWithReservation(signature.Organisation),
+            { IsReservation: true } => wording.NameWithReservation(signature.OrganisationName),
             { Verdict: ResponseVerdict.SignExcept } => wording.NameWithExceptions(
-                signature.Organisation,
+                signature.OrganisationName,
                 DescribeSections(signature.ExceptedSections)
             ),
-            _ => signature.Organisation,
+            _ => signature.OrganisationName,
         };
 
     private IEnumerable<Block> SignatoriesSection(ImmutableArray<OrganisationVerdict> verdicts) =>
@@ -106,7 +106,7 @@ internal sealed class VerdictSections(Wording wording)
         Func<string, string> headingFor
     ) =>
         [
-            new Heading(3, anchor, [new TextInline(headingFor(PlainText.CleanName(verdict.Organisation)))]),
+            new Heading(3, anchor, [new TextInline(headingFor(PlainText.ToCleanSingleLine(verdict.OrganisationName)))]),
             .. QuotedStatement(verdict, anchor, 3),
         ];
 
@@ -117,7 +117,7 @@ internal sealed class VerdictSections(Wording wording)
     {
         var name = new EmphasisedInline(
             EmphasisKind.Strong,
-            [new TextInline(PlainText.CleanName(verdict.Organisation))]
+            [new TextInline(PlainText.ToCleanSingleLine(verdict.OrganisationName))]
         );
         var attribution = $" ({wording.FormatDate(Oslo.DayOf(verdict.At))}): {DescribePosition(verdict)}. ";
         var quoted = PassageParser.Parse(verdict.WrittenStatement, level, anchor);
@@ -136,7 +136,7 @@ internal sealed class VerdictSections(Wording wording)
                 TableRowOf(wording.OrganisationColumnHeading, wording.PositionColumnHeading, wording.DateLabel),
                 .. verdicts.Select(it =>
                     TableRowOf(
-                        PlainText.CleanName(it.Organisation),
+                        PlainText.ToCleanSingleLine(it.OrganisationName),
                         DescribePosition(it),
                         wording.FormatDate(Oslo.DayOf(it.At))
                     )
@@ -159,7 +159,7 @@ internal sealed class VerdictSections(Wording wording)
         verdict.Verdict switch
         {
             _ when verdict.IsForEarlierDraft =>
-                $"{DescribePosition(verdict with { IsForEarlierDraft = false })} ({wording.OfEarlierDraft})",
+                $"{DescribePosition(verdict with { IsForEarlierDraft = false })} ({wording.EarlierDraftNote})",
             _ when verdict.IsReservation => wording.SignsWithReservation,
             ResponseVerdict.Sign => wording.SignsPosition,
             ResponseVerdict.SignExcept => wording.SignsExceptPosition(DescribeSections(verdict.ExceptedSections)),

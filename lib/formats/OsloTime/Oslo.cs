@@ -13,7 +13,7 @@ internal static class Oslo
     /// The instant of a given time. A local time that does not exist or is ambiguous, because the clocks change, is
     /// refused.
     /// </summary>
-    public static (DateTimeOffset? Instant, Refusal? Refusal) InstantOf(Moment moment)
+    public static (DateTimeOffset? Instant, Refusal? Refusal) InstantOrRefusalOf(Moment moment)
     {
         if (moment is not { Local: { } local })
         {
@@ -53,7 +53,7 @@ internal static class Oslo
         TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, Zone).DateTime);
 
     /// <summary>The number of midnights in Europe/Oslo between two times; 0 if the second is not later.</summary>
-    public static int DaysBetween(DateTimeOffset from, DateTimeOffset to) =>
+    public static int CountMidnightsBetween(DateTimeOffset from, DateTimeOffset to) =>
         Math.Max(0, DayOf(to).DayNumber - DayOf(from).DayNumber);
 
     /// <summary>
@@ -102,7 +102,7 @@ internal static class Oslo
     /// <summary>
     /// The end of a day in Europe/Oslo, which is the start of the next. The clocks never change at midnight there.
     /// </summary>
-    public static DateTimeOffset EndOfDay(DateOnly day)
+    public static DateTimeOffset StartOfNextDay(DateOnly day)
     {
         var midnight = day.AddDays(1).ToDateTime(TimeOnly.MinValue);
         return new DateTimeOffset(midnight, Zone.GetUtcOffset(midnight)).ToUniversalTime();

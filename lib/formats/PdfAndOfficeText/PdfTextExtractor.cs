@@ -27,18 +27,18 @@ internal static class PdfTextExtractor
             new ParsingOptions { UseLenientParsing = true, SkipMissingFonts = true }
         );
         List<string> typed = [];
-        TryReadPart(output, () => WriteProperties(pdf, output));
-        TryReadPart(output, () => typed.AddRange(FilledFieldValues(pdf, output)));
+        ReadOrMarkIncomplete(output, () => WriteProperties(pdf, output));
+        ReadOrMarkIncomplete(output, () => typed.AddRange(ReadFormFieldValues(pdf, output)));
         output.WriteLine(FileTextKind.Searched, string.Join('\n', typed));
         var filled = typed.ToHashSet();
         for (var number = 1; number <= pdf.NumberOfPages && !output.IsFull; number++)
         {
-            TryReadPart(output, () => WritePage(pdf, pdf.GetPage(number), filled, output));
+            ReadOrMarkIncomplete(output, () => WritePage(pdf, pdf.GetPage(number), filled, output));
         }
     }
 
     /// <summary>The other parts of a damaged file can be intact.</summary>
-    private static void TryReadPart(FileTextOutput output, Action read)
+    private static void ReadOrMarkIncomplete(FileTextOutput output, Action read)
     {
         try
         {
@@ -92,7 +92,7 @@ internal static class PdfTextExtractor
         }
     }
 
-    private static IEnumerable<string> FilledFieldValues(PdfDocument pdf, FileTextOutput output)
+    private static IEnumerable<string> ReadFormFieldValues(PdfDocument pdf, FileTextOutput output)
     {
         if (!pdf.TryGetForm(out var form))
         {

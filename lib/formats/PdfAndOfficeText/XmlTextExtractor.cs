@@ -27,7 +27,7 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
     /// </summary>
     private readonly StringBuilder original = new();
 
-    private readonly PictureSizes pictures = new();
+    private readonly PictureDetector pictures = new();
     private bool hasHiddenWords;
     private bool isHiddenRun;
     private bool hasText;
@@ -81,7 +81,7 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
         isHiddenRun |= name == "vanish" && open.Contains("r");
         while (xml.MoveToNextAttribute())
         {
-            ReadAttribute(name, xml.LocalName, xml.Value);
+            WriteTextOfAttribute(name, xml.LocalName, xml.Value);
         }
 
         if (
@@ -283,7 +283,7 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
         output.WriteLine(FileTextKind.Unsearched, typed is null ? null : $"{typed};");
     }
 
-    private void ReadAttribute(string element, string name, string value)
+    private void WriteTextOfAttribute(string element, string name, string value)
     {
         switch (element, name)
         {

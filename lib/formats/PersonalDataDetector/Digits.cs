@@ -16,7 +16,7 @@ internal static class Digits
     private const string Marks = ".-/\u2010\u2011\u2013\u2212";
     private const int LongestGap = 3;
 
-    public static IEnumerable<ImmutableArray<DigitGroup>> FindRuns(string text)
+    public static IEnumerable<ImmutableArray<DigitGroup>> FindGroupSequences(string text)
     {
         List<DigitGroup> run = [];
         foreach (var group in FindGroups(text))
@@ -48,7 +48,7 @@ internal static class Digits
     }
 
     /// <summary>The lengths of the groups, for example 2-2-2-2.</summary>
-    public static string GroupLengths(ReadOnlySpan<DigitGroup> groups)
+    public static string FormatGroupLengths(ReadOnlySpan<DigitGroup> groups)
     {
         List<int> lengths = [];
         foreach (var digitGroup in groups)

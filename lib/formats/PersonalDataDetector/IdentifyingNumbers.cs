@@ -16,7 +16,7 @@ internal static class IdentifyingNumbers
 
     public static IEnumerable<PossibleFinding> FindIn(string text) =>
         Digits
-            .FindRuns(text)
+            .FindGroupSequences(text)
             .SelectMany(run =>
                 SequencesWithDigitCount(OfOnePerson, run)
                     .Select(it => FindIdentityOrAccountNumber(text, it))
@@ -75,7 +75,8 @@ internal static class IdentifyingNumbers
     {
         var digits = Digits.Concatenate(text, groups.AsSpan());
         return
-            DufNumber.IsValid(digits) && (groups.Length == 1 || TextContext.HasWordBefore(text, groups[0].From, "duf*"))
+            DufNumber.IsValid(digits)
+            && (groups.Length == 1 || NeighbouringWords.HasWordBefore(text, groups[0].From, "duf*"))
             ? CreateFinding(FindingKind.IdentityNumber, groups, Immigration, digits)
             : null;
     }
@@ -93,7 +94,7 @@ internal static class IdentifyingNumbers
     /// </summary>
     private static bool IsSurelyAccount(string text, ImmutableArray<DigitGroup> groups) =>
         (
-            Digits.GroupLengths(groups.AsSpan()) is "4-2-5" or "4-4-3"
+            Digits.FormatGroupLengths(groups.AsSpan()) is "4-2-5" or "4-4-3"
             && Digits.HaveSingleSeparators(text, groups.AsSpan())
-        ) || TextContext.HasWordBefore(text, groups[0].From, "konto*");
+        ) || NeighbouringWords.HasWordBefore(text, groups[0].From, "konto*");
 }

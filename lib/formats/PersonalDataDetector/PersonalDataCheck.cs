@@ -21,7 +21,7 @@ internal static class PersonalDataCheck
     {
         var findings = ImmutableArray.CreateBuilder<Finding>();
         Dictionary<string, int> equals = new(StringComparer.Ordinal);
-        foreach (var (finding, passage) in FindPassages(text))
+        foreach (var (finding, passage) in FindPersonalDataPassages(text))
         {
             var number = equals[passage] = equals.GetValueOrDefault(passage) + 1;
             findings.Add(
@@ -44,7 +44,7 @@ internal static class PersonalDataCheck
     /// </summary>
     /// <param name="isNews">True for texts that announce activities: what these are about is nobody's health.</param>
     /// <param name="findsNames">True to include the names that are part of no other passage.</param>
-    public static IEnumerable<(PossibleFinding Passage, string What)> FindPassages(
+    public static IEnumerable<(PossibleFinding Passage, string What)> FindPersonalDataPassages(
         string text,
         bool isNews = false,
         bool findsNames = false
@@ -54,13 +54,13 @@ internal static class PersonalDataCheck
             .Select(it => (it, CanonicalFormOf(text, it)));
 
     /// <summary>All names with their canonical forms, also those within other passages.</summary>
-    public static IEnumerable<(PossibleFinding Passage, string What)> FindNames(string text) =>
+    public static IEnumerable<(PossibleFinding Passage, string What)> FindNamesInMinutes(string text) =>
         NamesInMinutes.FindIn(text).Select(it => (it, CanonicalFormOf(text, it)));
 
     /// <summary>
     /// The canonical forms of all telephone numbers and e-mail addresses. Faster than the whole check.
     /// </summary>
-    public static IEnumerable<string> FindContactDetails(string text) =>
+    public static IEnumerable<string> FindCanonicalContactDetails(string text) =>
         IdentifyingNumbers
             .FindIn(text)
             .Concat(EmailAddresses.FindIn(text))

@@ -102,19 +102,21 @@ internal static class TelephoneNumbers
         var isAlone =
             (first == 0 || hasCode || !HaveSingleSeparator(text, run[first - 1], run[first]))
             && (last + 1 == run.Length || !HaveSingleSeparator(text, run[last], run[last + 1]));
-        var isCalled = hasCode || TextContext.HasWordBefore(text, from, called);
-        return Digits.GroupLengths(groups) switch
+        var isCalled = hasCode || NeighbouringWords.HasWordBefore(text, from, called);
+        return Digits.FormatGroupLengths(groups) switch
         {
-            _ when TextContext.HasWordBefore(text, from, "issn", "isbn", "org", "orgn*", "organisasjonsn*") => false,
+            _ when NeighbouringWords.HasWordBefore(text, from, "issn", "isbn", "org", "orgn*", "organisasjonsn*") =>
+                false,
             "2-2-2-2" or "3-2-3" => isAlone || isCalled,
             "8" => isCalled
                 || (
                     isAlone
                     && !IsDate(text[from..to])
-                    && !TextContext.HasWordBefore(text, from, filed)
-                    && !TextContext.HasWordAfter(text, to, counted)
+                    && !NeighbouringWords.HasWordBefore(text, from, filed)
+                    && !NeighbouringWords.HasWordAfter(text, to, counted)
                 ),
-            "2-3-3" or "4-4" or "5-3" or "2-6" or "3-5" => isCalled && !TextContext.HasWordAfter(text, to, counted),
+            "2-3-3" or "4-4" or "5-3" or "2-6" or "3-5" => isCalled
+                && !NeighbouringWords.HasWordAfter(text, to, counted),
             _ => hasCode,
         };
     }

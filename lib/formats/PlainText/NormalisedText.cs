@@ -25,8 +25,8 @@ internal sealed record NormalisedText
 
     /// <summary>
     /// SHA-256 of the text in UTF-8, in lower-case hexadecimal. Signatures refer to it, and anybody with the text can
-    /// compute it. The hash of an update (<c>WrittenText.Hash</c>) is different: it includes the title, and its text is
-    /// not normalised.
+    /// compute it. The hash of an update (<c>StoredTextFactory.Hash</c>) is different: it includes the title, and its
+    /// text is not normalised.
     /// </summary>
     public string Hash => Digest.Of(Text);
 

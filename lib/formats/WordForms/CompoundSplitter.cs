@@ -50,7 +50,7 @@ internal static class CompoundSplitter
     /// </summary>
     public static ImmutableArray<string> Split(string word)
     {
-        if (IsFalseCompound(word))
+        if (OnlyLooksLikeCompound(word))
         {
             return [word];
         }
@@ -78,7 +78,7 @@ internal static class CompoundSplitter
     }
 
     /// <summary>True for a word that only looks like a compound.</summary>
-    public static bool IsFalseCompound(string word) => wholes.Contains(WordStems.StemOf(word));
+    public static bool OnlyLooksLikeCompound(string word) => wholes.Contains(WordStems.StemOf(word));
 
     /// <summary>The total weight for a boundary before a position.</summary>
     private static double BoundaryWeightAt(string framed, int at)

@@ -24,7 +24,7 @@ internal static class Compounds
     /// The parts of a word that the lexicon has in one piece: <c>erfaringskonsulent</c> is also a <c>konsulent</c>.
     /// </summary>
     public static ImmutableArray<string> SplitLexiconWord(string known) =>
-        CompoundSplitter.IsFalseCompound(known)
+        CompoundSplitter.OnlyLooksLikeCompound(known)
         || Split(known, MostParts, isTypedPlain: false, ShortestFirst, isKnown: true) is not { Length: > 1 } parts
             ? []
             : parts;
@@ -104,7 +104,7 @@ internal static class Compounds
 
     private static string? FindCanonicalFirstPart(string part, bool isTypedPlain)
     {
-        if (Lexicon.FirstParts.Contains(part))
+        if (Lexicon.CompoundFirstParts.Contains(part))
         {
             return Lexicon.CanonicalWordsByForm[part];
         }

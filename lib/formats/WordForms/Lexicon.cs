@@ -14,7 +14,7 @@ internal static class Lexicon
     public static FrozenDictionary<string, string> CanonicalWordsByForm => words.Forms;
 
     /// <summary>The words that can be the first or a middle part of a compound, without linking letters.</summary>
-    public static FrozenSet<string> FirstParts => words.Firsts;
+    public static FrozenSet<string> CompoundFirstParts => words.Firsts;
 
     /// <summary>
     /// Plain spellings of known forms that have Norwegian or Sámi letters, with their canonical words.
@@ -25,9 +25,9 @@ internal static class Lexicon
             .DistinctBy(it => it.folded)
             .ToFrozenDictionary(it => it.folded, it => it.Value, StringComparer.Ordinal);
 
-    /// <summary>Plain spellings of the words in <see cref="FirstParts"/>, with their canonical words.</summary>
+    /// <summary>Plain spellings of the words in <see cref="CompoundFirstParts"/>, with their canonical words.</summary>
     public static FrozenDictionary<string, string> UnaccentedFirstParts { get; } =
-        FirstParts
+        CompoundFirstParts
             .SelectMany(it => AsciiFolding.PlainSpellings(it).Select(folded => (folded, CanonicalWordsByForm[it])))
             .DistinctBy(it => it.folded)
             .ToFrozenDictionary(it => it.folded, it => it.Item2, StringComparer.Ordinal);

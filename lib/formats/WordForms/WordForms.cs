@@ -28,7 +28,7 @@ internal static class WordForms
             return [word];
         }
 
-        var forms = WithNorwegianSpelling(word).SelectMany(WholeAndPartMeanings);
+        var forms = OriginalAndNorwegianSpellings(word).SelectMany(WholeAndPartForms);
         if (
             word.Length >= ShortestRespelled
             && !Lexicon.CanonicalWordsByForm.ContainsKey(word)
@@ -45,14 +45,16 @@ internal static class WordForms
 
     /// <summary>The forms that match a search word. A compound matches as a whole, not by its parts.</summary>
     public static IEnumerable<string> ForQueryWord(string word) =>
-        HasNoLetters(word) ? [word] : WithNorwegianSpelling(word).SelectMany(QueryForms).Distinct();
+        HasNoLetters(word)
+            ? [word]
+            : OriginalAndNorwegianSpellings(word).SelectMany(QueryFormsOfOneSpelling).Distinct();
 
-    private static IEnumerable<string> QueryForms(string word)
+    private static IEnumerable<string> QueryFormsOfOneSpelling(string word)
     {
         var whole = WholeWordForms(word, Compounds.SplitIntoKnownWords(word));
         if (!AsciiFolding.IsAscii(word))
         {
-            return whole.Concat(MeaningsOfPartlyPlainSpelling(word));
+            return whole.Concat(CanonicalWordsOfMixedSpelling(word));
         }
 
         return
@@ -60,14 +62,14 @@ internal static class WordForms
             .. whole,
             .. whole.Select(one => Plain + one),
             .. AsciiFolding.HasDigraphs(word) ? [Plain + word] : Array.Empty<string>(),
-            .. MeaningsOfPlainSpelling(word),
+            .. CanonicalWordsOfPlainSpelling(word),
         ];
     }
 
     /// <summary>
     /// The meaning of a word in plain spelling: a known word, or a compound that can only be split this way.
     /// </summary>
-    private static IEnumerable<string> MeaningsOfPlainSpelling(string word)
+    private static IEnumerable<string> CanonicalWordsOfPlainSpelling(string word)
     {
         if (Lexicon.UnaccentedForms.TryGetValue(word, out var known))
         {
@@ -85,18 +87,18 @@ internal static class WordForms
     /// <summary>
     /// The same for a word in which some letters are plain (<c>årsmote</c>), or if the text has the plain spelling.
     /// </summary>
-    private static IEnumerable<string> MeaningsOfPartlyPlainSpelling(string word) =>
+    private static IEnumerable<string> CanonicalWordsOfMixedSpelling(string word) =>
         word.Length < ShortestRespelled || Lexicon.CanonicalWordsByForm.ContainsKey(word)
             ? []
             : AsciiFolding
                 .PlainSpellings(word)
-                .SelectMany(it => MeaningsOfPlainSpelling(it).Append(WordStems.StemOf(it)));
+                .SelectMany(it => CanonicalWordsOfPlainSpelling(it).Append(WordStems.StemOf(it)));
 
     private static bool IsLexiconWordOrCompound(string word) =>
         Lexicon.CanonicalWordsByForm.ContainsKey(word) || !Compounds.SplitIntoKnownWords(word).IsEmpty;
 
     /// <summary>The word as written, and with Norwegian letters for foreign ones: <c>möte</c>, <c>idé</c>.</summary>
-    private static IEnumerable<string> WithNorwegianSpelling(string word)
+    private static IEnumerable<string> OriginalAndNorwegianSpellings(string word)
     {
         if (AsciiFolding.IsAscii(word))
         {
@@ -137,21 +139,21 @@ internal static class WordForms
     /// <summary>
     /// The meaning of the whole word, and for a compound those of its parts and of each sequence of parts.
     /// </summary>
-    private static IEnumerable<string> WholeAndPartMeanings(string word)
+    private static IEnumerable<string> WholeAndPartForms(string word)
     {
         var parts = Compounds.SplitIntoKnownWords(word);
         var wholes = WholeWordForms(word, parts);
         if (!parts.IsEmpty)
         {
-            return wholes.Concat(PartSequences(parts));
+            return wholes.Concat(JoinedPartSequences(parts));
         }
 
         if (Lexicon.CanonicalWordsByForm.TryGetValue(word, out var known))
         {
-            return wholes.Concat(PartSequences(Compounds.SplitLexiconWord(known)));
+            return wholes.Concat(JoinedPartSequences(Compounds.SplitLexiconWord(known)));
         }
 
-        return wholes.Concat(GuessPartMeanings(word));
+        return wholes.Concat(GuessPartForms(word));
     }
 
     /// <summary>
@@ -175,7 +177,7 @@ internal static class WordForms
     }
 
     /// <summary>The meanings of the parts of a compound that is not fully in the lexicon.</summary>
-    private static IEnumerable<string> GuessPartMeanings(string word)
+    private static IEnumerable<string> GuessPartForms(string word)
     {
         var parts = CompoundSplitter.Split(word);
         return from start in Enumerable.Range(0, parts.Length)
@@ -188,7 +190,7 @@ internal static class WordForms
             select meaning;
     }
 
-    private static IEnumerable<string> PartSequences(ImmutableArray<string> parts) =>
+    private static IEnumerable<string> JoinedPartSequences(ImmutableArray<string> parts) =>
         from start in Enumerable.Range(0, parts.Length)
         from count in Enumerable.Range(1, parts.Length - start)
         where count < parts.Length

@@ -17,7 +17,7 @@ internal static partial class ClipboardStyle
             hidden.Remove();
         }
 
-        ListLabels.WriteIntoItems(body);
+        ListLabels.WriteLabelsIntoItemText(body);
         ConvertWordParagraphsToLists(body);
         ListLabels.IndentNestedItems(body);
         foreach (var element in body.QuerySelectorAll("b, strong, span[style]").ToArray())
@@ -29,8 +29,8 @@ internal static partial class ClipboardStyle
             if (element.LocalName == "span")
             {
                 // Both marks, because a text can be bold and italic.
-                WrapContentIf(element, "b", weight is "bold" or "600" or "700" or "800" or "900");
-                WrapContentIf(element, "i", ItalicPattern().IsMatch(element.GetAttribute("style")!));
+                WrapContentInElementIf(element, "b", weight is "bold" or "600" or "700" or "800" or "900");
+                WrapContentInElementIf(element, "i", ItalicPattern().IsMatch(element.GetAttribute("style")!));
             }
             else if (weight is "normal" or "400")
             {
@@ -39,7 +39,7 @@ internal static partial class ClipboardStyle
         }
     }
 
-    private static void WrapContentIf(IElement element, string name, bool isMarked)
+    private static void WrapContentInElementIf(IElement element, string name, bool isMarked)
     {
         if (isMarked && !string.IsNullOrWhiteSpace(element.TextContent))
         {

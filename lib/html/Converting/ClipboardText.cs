@@ -25,12 +25,12 @@ internal static partial class ClipboardText
 
         ReviewMarks.AcceptChangesAndRemoveComments(body);
         ClipboardStyle.ConvertStylesToElements(body);
-        MarkdownText text = new(null);
-        text.ConvertToBlocks(body);
+        HtmlToMarkdownConverter text = new(null);
+        text.AppendBlocksFrom(body);
         StringBuilder markdown = new();
         var wasItem = false;
         int[] levels = [.. text.Blocks.Select(it => it.HeadingLevel).Where(it => it > 0).Distinct()];
-        foreach (var typed in text.Blocks.Select(it => SimplifyForEditing(it, MarkdownHeadingPrefix(it, levels))))
+        foreach (var typed in text.Blocks.Select(it => ToEditableMarkdown(it, MarkdownHeadingPrefix(it, levels))))
         {
             var isItem = ListItemPattern().IsMatch(typed);
             if (markdown.Length > 0)
@@ -49,7 +49,7 @@ internal static partial class ClipboardText
     public static bool HasReviewMarks(string html) => ParseBody(html) is { } body && ReviewMarks.ExistIn(body);
 
     private static IHtmlElement? ParseBody(string html) =>
-        html.Length > Longest || Nesting.IsTooDeep(html) ? null : new HtmlParser().ParseDocument(html).Body;
+        html.Length > Longest || HtmlNestingDepth.IsTooDeep(html) ? null : new HtmlParser().ParseDocument(html).Body;
 
     /// <summary>The highest headings of a text get level 2, below the title of its page. No level is skipped.</summary>
     private static string MarkdownHeadingPrefix(TextBlock block, int[] levels)
@@ -62,7 +62,7 @@ internal static partial class ClipboardText
     /// Removes escapes, brackets around URLs and backslashes at line ends, if the text reads the same without. They
     /// would only confuse people who edit it.
     /// </summary>
-    private static string SimplifyForEditing(TextBlock block, string headingMark)
+    private static string ToEditableMarkdown(TextBlock block, string headingMark)
     {
         var exact = HeadingPattern().Replace(block.Markdown, headingMark);
 

@@ -15,7 +15,7 @@ internal static class EmphasisMarks
     /// </summary>
     private const int Farthest = 50;
 
-    public static void MoveToValidPositions(List<char> characters)
+    public static void RepositionOrRemoveMarks(List<char> characters)
     {
         Stack<int> open = new();
         for (var i = 0; i < characters.Count; i++)
@@ -32,7 +32,7 @@ internal static class EmphasisMarks
             else if (open.TryPop(out var begin))
             {
                 var isWithinTheSame = open.Any(it => characters[it] == characters[begin]);
-                MoveToValidPositions(characters, begin, i, isWithinTheSame);
+                RepositionOrRemoveMarks(characters, begin, i, isWithinTheSame);
             }
         }
 
@@ -42,7 +42,7 @@ internal static class EmphasisMarks
         }
     }
 
-    private static void MoveToValidPositions(List<char> characters, int begin, int end, bool isWithinTheSame)
+    private static void RepositionOrRemoveMarks(List<char> characters, int begin, int end, bool isWithinTheSame)
     {
         var mark = characters[begin];
         while (begin + 1 < end && MovesOutOfEmphasis(characters[begin + 1], CharacterBeside(characters, begin, -1)))

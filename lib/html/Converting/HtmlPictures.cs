@@ -38,7 +38,7 @@ internal sealed partial class HtmlPictures(Uri? at)
     public static IReadOnlyList<string> DisplayNamesIn(string html)
     {
         HtmlPictures pictures = new(at: null);
-        foreach (var picture in new HtmlParser().ParseDocument(Nesting.IsTooDeep(html) ? "" : html).Images)
+        foreach (var picture in new HtmlParser().ParseDocument(HtmlNestingDepth.IsTooDeep(html) ? "" : html).Images)
         {
             pictures.Add(picture);
         }
@@ -50,7 +50,7 @@ internal sealed partial class HtmlPictures(Uri? at)
     public string Add(IElement picture)
     {
         var text = WhiteSpacePattern().Replace(picture.GetAttribute("alt") ?? "", " ").Trim();
-        var address = PictureAddress.Find(picture, at);
+        var address = PictureAddress.FindDisplayedUrl(picture, at);
         if (IsEmoji(picture, text, address))
         {
             return text;
@@ -82,7 +82,7 @@ internal sealed partial class HtmlPictures(Uri? at)
     }
 
     /// <summary>Links the alternative texts from an index on, unless the target is only a picture file.</summary>
-    public void LinkDescriptionsFrom(int first, string? address)
+    public void LinkAltTextsFromIndex(int first, string? address)
     {
         for (
             var i = first;

@@ -18,7 +18,7 @@ internal static class HtmlStyle
         || (HasStyle(element, "line-through") && HasStyle(element, "text-decoration"));
 
     /// <summary>Returns <c>sup</c> for raised text, <c>sub</c> for lowered text, and otherwise null.</summary>
-    public static string? SuperscriptOrSubscript(IElement element) =>
+    public static string? SupOrSubTagName(IElement element) =>
         element.LocalName switch
         {
             "sup" or "sub" => element.LocalName,

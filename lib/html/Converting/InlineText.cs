@@ -91,9 +91,9 @@ internal sealed class InlineText
     public string ToMarkdown()
     {
         RemoveUnclosedLinks();
-        EmphasisMarks.MoveToValidPositions(_characters);
+        EmphasisMarks.RepositionOrRemoveMarks(_characters);
         var markdown = Render();
-        if (!_characters.Any(IsBoldOrItalic) || RendersAsPlainText(WithoutLastBreak(markdown)))
+        if (!_characters.Any(IsBoldOrItalic) || RendersSameVisibleText(WithoutLastBreak(markdown)))
         {
             return markdown;
         }
@@ -116,7 +116,7 @@ internal sealed class InlineText
     }
 
     /// <summary>True if the rendered Markdown shows exactly the plain text.</summary>
-    private bool RendersAsPlainText(string markdown) =>
+    private bool RendersSameVisibleText(string markdown) =>
         WithoutWhiteSpace(
                 HtmlSanitizer.RenderMarkdownAsPlainText(
                     string.Join('\n', markdown.Split('\n').Select(MarkdownSyntax.EscapeLineStart))

@@ -28,7 +28,7 @@ internal static partial class ListLabels
     public static string IndentBeforeLabel(IElement item) => LeadingIndent(item.GetAttribute(Labelled) ?? "");
 
     /// <summary>Works out the labels that a browser shows, and writes those that Markdown lacks.</summary>
-    public static void WriteIntoItems(IElement body)
+    public static void WriteLabelsIntoItemText(IElement body)
     {
         ListStyles styles = new(body.Owner!);
         Dictionary<IElement, ListNumbers.Numbering> numberings = [];

@@ -23,7 +23,7 @@ internal sealed class ListNumbers
     public Numbering NumberingOf(IElement list, IElement? parent, string prefix) =>
         _numberings[(list, parent)] = _numberings.GetValueOrDefault((list, parent)) ?? new(this, list, prefix);
 
-    private string FormatMarker(string prefix, int number)
+    private string NextMarkerForNumber(string prefix, int number)
     {
         var goesOn = !_last.TryGetValue(prefix, out var last) || last.Number + 1 == number;
         var delimiter = last.Delimiter == ')' == goesOn ? ')' : '.';
@@ -47,7 +47,7 @@ internal sealed class ListNumbers
             ?? (list.HasAttribute("reversed") ? list.Children.Count(it => it.LocalName == "li") : 1);
 
         /// <summary>The number and delimiter of the next item.</summary>
-        public string NextMarker(IElement item) => all.FormatMarker(prefix, Count(item));
+        public string NextMarker(IElement item) => all.NextMarkerForNumber(prefix, Count(item));
 
         /// <summary>The number of the next item.</summary>
         public int Count(IElement item)

@@ -38,11 +38,11 @@ internal sealed partial class ListStyles
     /// </summary>
     public string? LabelPatternOf(IElement item) =>
         item.GetAttribute("data-leveltext")
-        ?? _patternOfWordLevel.GetValueOrDefault(WordLevelIn(item.GetAttribute("style") ?? ""));
+        ?? _patternOfWordLevel.GetValueOrDefault(WordListLevelKey(item.GetAttribute("style") ?? ""));
 
     private void ReadCssRule(string selectors, string declarations)
     {
-        var level = WordLevelIn(selectors);
+        var level = WordListLevelKey(selectors);
         var pattern = LevelTextPattern().Match(declarations);
         if (level.Length > 0 && pattern.Success)
         {
@@ -58,7 +58,7 @@ internal sealed partial class ListStyles
         }
     }
 
-    private static string WordLevelIn(string css) => WordLevelPattern().Match(css).Value.Replace(':', ' ');
+    private static string WordListLevelKey(string css) => WordLevelPattern().Match(css).Value.Replace(':', ' ');
 
     private static string? DeclaredCounterStyle(string declarations)
     {

@@ -12,7 +12,7 @@ internal static partial class MarkdownSyntax
     /// <summary>The URLs in a text, each with its place and its cleaned target.</summary>
     public static IEnumerable<(Range Place, string Address)> FindUrls(string text) =>
         from match in UrlInTextPattern().Matches(text)
-        let clean = Links.RemoveTracking(Links.AddMissingScheme(match.Value))
+        let clean = LinkCleaner.RemoveTracking(LinkCleaner.AddMissingScheme(match.Value))
         where clean is not null
         select (match.Index..(match.Index + match.Length), clean);
 

@@ -14,7 +14,7 @@ internal static class MarkdownTable
     private const int LongestCell = 300;
 
     /// <summary>The table as Markdown, and as plain text with one line for each row; null for a layout.</summary>
-    public static TextBlock? FromHtml(IElement table, Uri? at)
+    public static TextBlock? ConvertDataTable(IElement table, Uri? at)
     {
         if (table.QuerySelector("table, ul, ol, blockquote, h1, h2, h3, h4, h5, h6, img, pre") is not null)
         {
@@ -73,8 +73,8 @@ internal static class MarkdownTable
 
     private static TextBlock ConvertCell(IElement cell, Uri? at)
     {
-        MarkdownText text = new(at);
-        text.ConvertToBlocks(cell);
+        HtmlToMarkdownConverter text = new(at);
+        text.AppendBlocksFrom(cell);
         return new(
             string.Join(' ', text.Blocks.Select(it => it.Markdown.Replace("\\\n", " ", StringComparison.Ordinal))),
             string.Join(' ', text.Blocks.Select(it => it.Plain.Replace('\n', ' ')))

@@ -19,10 +19,10 @@ internal static partial class PictureAddress
     ];
 
     /// <summary>Its URL; null if it has none on the web.</summary>
-    public static Uri? Find(IElement picture, Uri? at) =>
+    public static Uri? FindDisplayedUrl(IElement picture, Uri? at) =>
         CandidateUrls(picture)
             .Where(it => !string.IsNullOrWhiteSpace(it))
-            .Select(it => Uri.TryCreate(at, it!.Trim(), out var whole) && Links.IsWebUrl(whole) ? whole : null)
+            .Select(it => Uri.TryCreate(at, it!.Trim(), out var whole) && LinkCleaner.IsWebUrl(whole) ? whole : null)
             .FirstOrDefault(it => it is not null);
 
     private static IEnumerable<string?> CandidateUrls(IElement picture)

@@ -15,7 +15,7 @@ internal sealed class LineBreakDetector(string source)
 
     private readonly string[] _lines = source.Split('\n');
 
-    public void MarkTypedBreaks(MarkdownDocument document)
+    public void MarkTypedBreaksAsHard(MarkdownDocument document)
     {
         foreach (var paragraph in document.Descendants<ParagraphBlock>().Where(it => it.Inline is not null))
         {

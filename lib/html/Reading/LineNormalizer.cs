@@ -38,13 +38,13 @@ internal sealed partial class LineNormalizer
         LineNormalizer typed = new(text.ReplaceLineEndings("\n"));
         for (var i = 0; i < typed._lines.Length; i++)
         {
-            typed.WriteLine(i);
+            typed.NormaliseAndAppendLine(i);
         }
 
         return string.Join('\n', typed._written);
     }
 
-    private void WriteLine(int at)
+    private void NormaliseAndAppendLine(int at)
     {
         var line = _lines[at];
         if (_fence is not null)
@@ -68,7 +68,7 @@ internal sealed partial class LineNormalizer
         }
         else if (!TryConvertUnderlinedHeading(at))
         {
-            _written.Add(FixIndentation(line, at));
+            _written.Add(NormaliseIndentAndMarks(line, at));
         }
     }
 
@@ -106,7 +106,7 @@ internal sealed partial class LineNormalizer
     /// Returns a line with the indentation that Markdown expects: list items by the level of their bullets, and
     /// indented lines outside of lists at the margin.
     /// </summary>
-    private string FixIndentation(string line, int at)
+    private string NormaliseIndentAndMarks(string line, int at)
     {
         var indent = IndentWidth(line);
         if (DateRangePattern().Match(line) is { Success: true } range)
@@ -153,7 +153,7 @@ internal sealed partial class LineNormalizer
     /// <summary>Escapes marks that are used as plain text.</summary>
     private string EscapeLiteralMarks(string line, int at)
     {
-        if (MoreThanPattern().IsMatch(line) && !IsBlockQuoteLine(at - 1) && !IsBlockQuoteLine(at + 1))
+        if (GreaterThanNumberPattern().IsMatch(line) && !IsBlockQuoteLine(at - 1) && !IsBlockQuoteLine(at + 1))
         {
             return line.Replace(">", @"\>", StringComparison.Ordinal);
         }
@@ -163,7 +163,7 @@ internal sealed partial class LineNormalizer
             return line.Replace("~", @"\~", StringComparison.Ordinal);
         }
 
-        return _definitions.IsFalseDefinition(line)
+        return _definitions.IsTextResemblingDefinition(line)
             ? line.Insert(line.IndexOf('[', StringComparison.Ordinal), @"\")
             : line;
     }
@@ -172,7 +172,7 @@ internal sealed partial class LineNormalizer
         at >= 0
         && at < _lines.Length
         && _lines[at].AsSpan().TrimStart().StartsWith(">")
-        && !MoreThanPattern().IsMatch(_lines[at]);
+        && !GreaterThanNumberPattern().IsMatch(_lines[at]);
 
     private static int IndentWidth(string line)
     {
@@ -205,7 +205,7 @@ internal sealed partial class LineNormalizer
         @"^\s*>(?:[0-9]|=|\s?[0-9]+\s*(?:år|kr|%|pers|stk|timer|min|dager|,-))",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex MoreThanPattern();
+    private static partial Regex GreaterThanNumberPattern();
 
     [GeneratedRegex(@"^\s*~{3,}")]
     private static partial Regex TildesPattern();

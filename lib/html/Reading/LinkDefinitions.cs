@@ -11,11 +11,11 @@ internal sealed partial class LinkDefinitions(string text)
     private Dictionary<string, int>? _names;
 
     /// <summary>True for a line that Markdown would parse as a definition, but that is text.</summary>
-    public bool IsFalseDefinition(string line) =>
+    public bool IsTextResemblingDefinition(string line) =>
         DefinitionPattern().Match(line) is { Success: true } match
-        && (!match.Groups["address"].Success || CountsByName.GetValueOrDefault(match.Groups["name"].Value) < 2);
+        && (!match.Groups["address"].Success || BracketedNameCounts.GetValueOrDefault(match.Groups["name"].Value) < 2);
 
-    private Dictionary<string, int> CountsByName =>
+    private Dictionary<string, int> BracketedNameCounts =>
         _names ??= BracketedNamePattern()
             .Matches(text)
             .GroupBy(it => it.Groups["name"].Value, StringComparer.OrdinalIgnoreCase)

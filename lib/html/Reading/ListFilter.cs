@@ -19,14 +19,14 @@ internal sealed partial class ListFilter(string source)
     public static bool StartsWithDate(string line) =>
         DatePattern().IsMatch(line, line.Length - line.AsSpan().TrimStart().Length);
 
-    public void ConvertFalseLists(ContainerBlock within)
+    public void ConvertAmbiguousListsToLines(ContainerBlock within)
     {
         List<Block> read = [];
         foreach (var block in within)
         {
             if (block is ContainerBlock inner)
             {
-                ConvertFalseLists(inner);
+                ConvertAmbiguousListsToLines(inner);
             }
 
             if (block is ListBlock list && !IsUnambiguousList(list))

@@ -40,8 +40,8 @@ internal static partial class UserText
     {
         var reading = mayHaveTables ? pipeline : withoutTables;
         var document = Markdown.Parse(markdown, reading);
-        new LineBreakDetector(markdown).MarkTypedBreaks(document);
-        new ListFilter(markdown).ConvertFalseLists(document);
+        new LineBreakDetector(markdown).MarkTypedBreaksAsHard(document);
+        new ListFilter(markdown).ConvertAmbiguousListsToLines(document);
         return document.ToHtml(reading);
     }
 

@@ -109,8 +109,8 @@ internal static class ListFiles
             var main = package.MainPartPath();
             return (main is null ? null : package.RootElementName(main)) switch
             {
-                "workbook" => ChooseListTable(ExcelWorkbook.ReadTables(package, main!)),
-                "document" => ChooseListTable(WordTables.ReadAll(package, main!)),
+                "workbook" => ChooseOfferingListTable(ExcelWorkbook.ReadTables(package, main!)),
+                "document" => ChooseOfferingListTable(WordTables.ReadAll(package, main!)),
                 _ => (null, ListFileError.OtherFormat),
             };
         }
@@ -128,7 +128,7 @@ internal static class ListFiles
     /// The list among the tables: the sheet that was open when the file was saved, else the one with the most known
     /// headings.
     /// </summary>
-    private static (ListFile? File, ListFileError? Error) ChooseListTable(IEnumerable<VisibleTable> tables)
+    private static (ListFile? File, ListFileError? Error) ChooseOfferingListTable(IEnumerable<VisibleTable> tables)
     {
         List<string> names = [];
         (VisibleTable Table, string Text, int Rank)? best = null;

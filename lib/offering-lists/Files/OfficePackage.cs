@@ -5,11 +5,11 @@ namespace NetworkBackend.Lists.Files;
 
 /// <summary>What a part of a package refers to.</summary>
 /// <param name="Id">What the part calls it.</param>
-/// <param name="Kind">
+/// <param name="RelationType">
 /// The last word of its type, e.g. <c>styles</c>. The rest differs between the strict and the usual form of the format.
 /// </param>
 /// <param name="TargetPath">The other part.</param>
-internal sealed record PartRelation(string Id, string Kind, string TargetPath);
+internal sealed record PartRelation(string Id, string RelationType, string TargetPath);
 
 /// <summary>The parts of an Excel or Word file (ECMA-376, part 2), each as a stream.</summary>
 internal sealed class OfficePackage(byte[] file) : IDisposable
@@ -32,7 +32,8 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
     public string? MainPartPath() =>
         RelationsOf("")
             .FirstOrDefault(it =>
-                it.Kind == "officeDocument" && it.TargetPath.EndsWith(".xml", StringComparison.OrdinalIgnoreCase)
+                it.RelationType == "officeDocument"
+                && it.TargetPath.EndsWith(".xml", StringComparison.OrdinalIgnoreCase)
             )
             ?.TargetPath;
 
@@ -55,7 +56,7 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
         using var xml = OpenPart(path);
         return
         [
-            .. xml.VisitChildren()
+            .. xml.StepThroughChildren()
                 .Select(_ => new PartRelation(
                     xml.AttributeValue("Id") ?? "",
                     (xml.AttributeValue("Type") ?? "").Split('/')[^1],
@@ -68,7 +69,7 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
     /// Opens a part that the file need not have, such as its styles. Some programs refer to one without writing it.
     /// </summary>
     public XmlReader? OpenRelatedPart(IEnumerable<PartRelation> relations, string kind) =>
-        relations.FirstOrDefault(it => it.Kind == kind) is { } found && HasPart(found.TargetPath)
+        relations.FirstOrDefault(it => it.RelationType == kind) is { } found && HasPart(found.TargetPath)
             ? OpenPart(found.TargetPath)
             : null;
 

@@ -57,11 +57,11 @@ internal static class TextFiles
             .Select(it => CodePagesEncodingProvider.Instance.GetEncoding(it)!)
             .Append(Encoding.UTF8)
             .Select(it => it.GetString(file));
-        var best = texts.MaxBy(it => it.Sum(ScoreLetter))!;
+        var best = texts.MaxBy(it => it.Sum(NorwegianLetterScore))!;
         return best.Any(it => char.IsControl(it) && !char.IsWhiteSpace(it)) ? null : best;
     }
 
-    private static int ScoreLetter(char letter)
+    private static int NorwegianLetterScore(char letter)
     {
         if (char.IsAscii(letter))
         {

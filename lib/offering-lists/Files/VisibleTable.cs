@@ -5,21 +5,21 @@ using NetworkBackend.Lists.Times;
 namespace NetworkBackend.Lists.Files;
 
 /// <summary>What a table has that its author does not see.</summary>
-/// <param name="RowNumbers">The numbers of hidden rows with text.</param>
-/// <param name="ColumnIndexes">The numbers of hidden columns with text, from 0.</param>
+/// <param name="HiddenRowNumbers">The numbers of hidden rows with text.</param>
+/// <param name="HiddenColumnIndexes">The numbers of hidden columns with text, from 0.</param>
 /// <param name="RowsWithHiddenText">The numbers of visible rows with hidden text.</param>
 /// <param name="HasStrikethroughRules">
 /// True if conditional formatting can strike out text. Only Excel can tell where it does, so that text is read.
 /// </param>
 internal sealed record HiddenTableParts(
-    ImmutableArray<int> RowNumbers,
-    ImmutableArray<int> ColumnIndexes,
+    ImmutableArray<int> HiddenRowNumbers,
+    ImmutableArray<int> HiddenColumnIndexes,
     ImmutableArray<int> RowsWithHiddenText,
     bool HasStrikethroughRules
 )
 {
     public static HiddenTableParts None { get; } =
-        new(RowNumbers: [], ColumnIndexes: [], RowsWithHiddenText: [], HasStrikethroughRules: false);
+        new(HiddenRowNumbers: [], HiddenColumnIndexes: [], RowsWithHiddenText: [], HasStrikethroughRules: false);
 }
 
 /// <summary>Collects a sheet or a table as its author sees it. It keeps no more than a list can have.</summary>
@@ -65,7 +65,7 @@ internal sealed class VisibleTable(string name)
 
         characters += cells.Sum(it => (long)it.Length);
         ExceededLimit ??= CheckLimits(width);
-        if (rows.Count < ListText.MostRows && characters <= MostCharacters)
+        if (rows.Count < ListTextSplitter.MostRows && characters <= MostCharacters)
         {
             rows.Add((number, cells[..Math.Min(Array.FindLastIndex(cells, it => it.Length > 0) + 1, MostColumns)]));
         }
@@ -73,7 +73,7 @@ internal sealed class VisibleTable(string name)
 
     private ListFileError? CheckLimits(int width)
     {
-        if (rows.Count >= ListText.MostRows)
+        if (rows.Count >= ListTextSplitter.MostRows)
         {
             return ListFileError.TooManyRows;
         }
@@ -108,7 +108,7 @@ internal sealed class VisibleTable(string name)
     {
         // A sheet that is called "Mandag" or "Partallsuker" says so nowhere else. That is worth moving its rows down by
         // one.
-        StringBuilder text = new(ParsedSchedule.IsAboutRowsBelow(name) ? $"{QuoteIfNeeded(name)}\n" : "");
+        StringBuilder text = new(ParsedSchedule.AffectsTimesOfRowsBelow(name) ? $"{QuoteIfNeeded(name)}\n" : "");
         var last = text.Length > 0 ? 1 : 0;
         foreach (var (number, cells) in rows)
         {
@@ -123,7 +123,7 @@ internal sealed class VisibleTable(string name)
 
     private static string QuoteIfNeeded(string cell)
     {
-        var lines = ListText.NormaliseCell(cell);
+        var lines = ListTextSplitter.NormaliseCell(cell);
         return lines.AsSpan().ContainsAny('"', '\n')
             ? $"\"{lines.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
             : lines;

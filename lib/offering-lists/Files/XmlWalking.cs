@@ -17,11 +17,11 @@ internal static class XmlWalking
     /// The names of the children of the current element. At each, the reader stands on that child; the caller may read
     /// it or not.
     /// </summary>
-    public static IEnumerable<string> VisitChildren(this XmlReader xml)
+    public static IEnumerable<string> StepThroughChildren(this XmlReader xml)
     {
         var depth = xml.Depth;
         var isEmpty = xml.IsEmptyElement;
-        while (!isEmpty && TryReadBelowDepth(xml, depth))
+        while (!isEmpty && TryReadNextDescendant(xml, depth))
         {
             if (xml.NodeType == XmlNodeType.Element && xml.Depth == depth + 1)
             {
@@ -31,8 +31,8 @@ internal static class XmlWalking
     }
 
     /// <summary>Stops at each child of this name.</summary>
-    public static IEnumerable<string> VisitChildren(this XmlReader xml, string name) =>
-        xml.VisitChildren().Where(it => it == name);
+    public static IEnumerable<string> StepThroughChildren(this XmlReader xml, string name) =>
+        xml.StepThroughChildren().Where(it => it == name);
 
     /// <summary>Reads the text in the current element.</summary>
     public static string ReadText(this XmlReader xml)
@@ -40,7 +40,7 @@ internal static class XmlWalking
         StringBuilder text = new();
         var depth = xml.Depth;
         var isEmpty = xml.IsEmptyElement;
-        while (!isEmpty && TryReadBelowDepth(xml, depth))
+        while (!isEmpty && TryReadNextDescendant(xml, depth))
         {
             text.Append(xml.Value);
         }
@@ -71,6 +71,6 @@ internal static class XmlWalking
     /// <summary>An element such as <c>strike</c> switches something on, unless its value says the opposite.</summary>
     public static bool IsSwitchedOn(this XmlReader xml) => xml.AttributeValue("val") is not ("0" or "false" or "off");
 
-    private static bool TryReadBelowDepth(XmlReader xml, int depth) =>
+    private static bool TryReadNextDescendant(XmlReader xml, int depth) =>
         xml.Read() && (xml.Depth <= Deepest ? xml.Depth > depth : throw new ListFileException(ListFileError.NoTable));
 }

@@ -76,7 +76,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
     /// </summary>
     public RowPlace Resolve(string place, string address, string town, params string[] around)
     {
-        if (address.Length == 0 && (NamesOnlinePlace(place) || (place.Length == 0 && NamesOnlinePlace(town))))
+        if (address.Length == 0 && (IsOnlineVenue(place) || (place.Length == 0 && IsOnlineVenue(town))))
         {
             return new(
                 new OfferingPlace(
@@ -89,7 +89,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
         }
 
         var (named, question, remark) =
-            town.Length > 0 ? ResolveNamedTown(town, $"{address} {place}") : FindMentionedTown(place, address);
+            town.Length > 0 ? ResolveTownCell(town, $"{address} {place}") : FindMentionedTown(place, address);
         question ??= named is null
             ? QuestionAboutOtherTown(PossibleTownNames(IsOnCentrePremises(place) ? "" : place, around))
             : null;
@@ -108,7 +108,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
             && (
                 venue is null
                 || SplitIntoParts(venue)
-                    .All(it => OwnRoomPattern().IsMatch(it) || IsOnlyTownName(it, there) || IsCentreName(it))
+                    .All(it => CentreRoomPattern().IsMatch(it) || IsOnlyTownName(it, there) || IsCentreName(it))
             );
         if (isInHouse && isHome && ownAddress is not null)
         {
@@ -143,7 +143,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
     }
 
     /// <summary>The town of a text that is meant to be one.</summary>
-    private (string? Town, RowQuestion? Question, RowRemark? Remark) ResolveNamedTown(string text, string beside)
+    private (string? Town, RowQuestion? Question, RowRemark? Remark) ResolveTownCell(string text, string beside)
     {
         var postcode = PostcodeIn(text) ?? PostcodeIn(beside);
         var known = towns.GetValueOrDefault(BareTownName(text))
@@ -199,7 +199,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
         {
             if (PostcodeIn(text) is { } postcode && towns.ContainsKey(postcode))
             {
-                return ResolveNamedTown(text, $"{address} {place}");
+                return ResolveTownCell(text, $"{address} {place}");
             }
 
             if (FindTownByName(BareTownName(text)) is not { } known)
@@ -210,7 +210,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
             var isFar = known.Names.Length == 1 && known.KilometresToCentre > Near;
             if (known.KilometresToCentre <= Near || (isSure && (!isFar || hasStreet)))
             {
-                var (town, question, _) = ResolveNamedTown(text, "");
+                var (town, question, _) = ResolveTownCell(text, "");
                 if (!isFar)
                 {
                     return (town, question, null);
@@ -241,10 +241,10 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
         || centre?.Name.Split(' ').Any(it => EqualsIgnoringCase(it, town.NameWithoutCounty)) == true;
 
     private bool IsOnCentrePremises(string place) =>
-        SplitIntoParts(place).All(it => OwnRoomPattern().IsMatch(it) || IsCentreName(it));
+        SplitIntoParts(place).All(it => CentreRoomPattern().IsMatch(it) || IsCentreName(it));
 
     private static IEnumerable<string> PossibleTownNames(string place, string[] around) =>
-        CellWords.PossibleTownNames(place, hasFirst: false).Concat(around);
+        CellTextParser.PossibleTownNames(place, hasFirst: false).Concat(around);
 
     /// <summary>
     /// The parts of a text that may be a town, the likeliest first, and whether they stand where a town does.
@@ -305,7 +305,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
 
     private bool IsCentreName(string part) => EqualsIgnoringCase(part, centre?.Name);
 
-    private bool NamesOnlinePlace(string text) =>
+    private bool IsOnlineVenue(string text) =>
         OnlinePattern().Match(text) is { Success: true } found
         && !StreetAddressPattern().IsMatch(text[found.Length..])
         && !TownCandidatesIn(text).Any(it => it.IsSure && towns.GetValueOrDefault(BareTownName(it.Text)) is not null);
@@ -382,5 +382,5 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
             + @"|salen|stua|stuen|stova|kjøkkenet|[0-9]+\. ?et(?:asje|g\.?)|rom \w+)$",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex OwnRoomPattern();
+    private static partial Regex CentreRoomPattern();
 }

@@ -18,14 +18,14 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     /// <summary>What a row says in the cells that people can correct.</summary>
     public RowFields CorrectableFieldsOf(ListedRow row)
     {
-        var title = JoinColumnTexts(row, ListColumn.Title, " ");
+        var title = JoinColumnTexts(row, ListColumnMeaning.Title, " ");
         return new(
             title,
-            RowTimes.ComposeText(table, row, today),
-            JoinColumnTexts(row, ListColumn.Place),
-            JoinColumnTexts(row, ListColumn.Town),
-            JoinColumnTexts(row, ListColumn.Price),
-            CellWords.GuessKind($"{JoinColumnTexts(row, ListColumn.Kind)} {title}")
+            RowScheduleText.ComposeText(table, row, today),
+            JoinColumnTexts(row, ListColumnMeaning.Place),
+            JoinColumnTexts(row, ListColumnMeaning.Town),
+            JoinColumnTexts(row, ListColumnMeaning.Price),
+            CellTextParser.GuessKind($"{JoinColumnTexts(row, ListColumnMeaning.Kind)} {title}")
         );
     }
 
@@ -33,7 +33,7 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     public IEnumerable<string> TownNamesToLookUp(ListedRow row, RowFields fields) =>
         RowPlaceResolver.TownNamesToLookUp(
             fields.Place,
-            JoinColumnTexts(row, ListColumn.Address),
+            JoinColumnTexts(row, ListColumnMeaning.Address),
             fields.Town,
             TownNamesAroundRow(row, fields)
         );
@@ -46,11 +46,11 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         var when = ParsedSchedule.Read(fields.When, today);
         var place = places.Resolve(
             fields.Place,
-            JoinColumnTexts(row, ListColumn.Address),
+            JoinColumnTexts(row, ListColumnMeaning.Address),
             fields.Town,
             TownNamesAroundRow(row, fields)
         );
-        var question = QuestionAboutTexts(row, fields)
+        var question = QuestionAboutDamageOrTitle(row, fields)
             ?? when.Question
             ?? QuestionAboutTimes(row, fields, when.Times)
             ?? QuestionAboutStruckCells(row, fields)
@@ -68,19 +68,19 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     /// <summary>The words in the name of a row and above it that may be a town, the nearest first.</summary>
     private static string[] TownNamesAroundRow(ListedRow row, RowFields fields) =>
         [
-            .. CellWords.PossibleTownNames(fields.Title, hasFirst: false),
-            .. CellWords.PossibleTownNames(row.SectionHeading, hasFirst: true),
+            .. CellTextParser.PossibleTownNames(fields.Title, hasFirst: false),
+            .. CellTextParser.PossibleTownNames(row.SectionHeading, hasFirst: true),
         ];
 
-    private RowQuestion? QuestionAboutTexts(ListedRow row, RowFields fields)
+    private RowQuestion? QuestionAboutDamageOrTitle(ListedRow row, RowFields fields)
     {
-        ListColumn[] others =
+        ListColumnMeaning[] others =
         [
-            ListColumn.Address,
-            ListColumn.About,
-            ListColumn.ForWhom,
-            ListColumn.Contact,
-            ListColumn.Access,
+            ListColumnMeaning.Address,
+            ListColumnMeaning.About,
+            ListColumnMeaning.ForWhom,
+            ListColumnMeaning.Contact,
+            ListColumnMeaning.Access,
         ];
         var shown = string.Join(
             '\n',
@@ -108,10 +108,13 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
 
     private RowQuestion? QuestionAboutTimes(ListedRow row, RowFields fields, WeeklyTimes times)
     {
-        bool HasLines(params ListColumn[] about) =>
-            about.SelectMany(it => table.TextsInColumns(row, it)).Any(it => it.Contains('\n'));
+        bool HasLines(params ListColumnMeaning[] about) =>
+            about.SelectMany(it => table.CellTextsWithMeaning(row, it)).Any(it => it.Contains('\n'));
         var isSeveral = times.Times.Length > 1 || times.Times.Any(it => it.Days.Length > 1);
-        var hasSeveralLines = isSeveral && HasLines(ListColumn.Title) && HasLines(ListColumn.When, ListColumn.Starts);
+        var hasSeveralLines =
+            isSeveral
+            && HasLines(ListColumnMeaning.Title)
+            && HasLines(ListColumnMeaning.When, ListColumnMeaning.Starts);
         if (
             hasSeveralLines
             && fields.Title == CorrectableFieldsOf(row).Title
@@ -125,8 +128,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         [
             fields.Title,
             row.RhythmHeading ?? "",
-            .. table.TextsInColumns(row, ListColumn.About),
-            .. table.TextsInColumns(row, null),
+            .. table.CellTextsWithMeaning(row, ListColumnMeaning.About),
+            .. table.CellTextsWithMeaning(row, null),
         ];
         var isWeekly =
             !times.Times.IsEmpty
@@ -148,12 +151,12 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         [
             fields.Title,
             row.SectionHeading,
-            .. table.TextsInColumns(row, ListColumn.About),
-            .. table.TextsInColumns(row, null),
+            .. table.CellTextsWithMeaning(row, ListColumnMeaning.About),
+            .. table.CellTextsWithMeaning(row, null),
         ];
         return
             fields.Price.Length == 0
-            && elsewhere.Select(CellWords.FindPrice).FirstOrDefault(it => it is not null) is { } price
+            && elsewhere.Select(CellTextParser.FindPrice).FirstOrDefault(it => it is not null) is { } price
             ? new(Unclear.PriceElsewhere, price)
             : null;
     }
@@ -161,30 +164,34 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     /// <summary>An empty cell means the centre's own premises, or free. A struck-out one does not.</summary>
     private RowQuestion? QuestionAboutStruckCells(ListedRow row, RowFields fields)
     {
-        if (fields.Place.Length == 0 && JoinColumnTexts(row, ListColumn.Address).Length == 0)
+        if (fields.Place.Length == 0 && JoinColumnTexts(row, ListColumnMeaning.Address).Length == 0)
         {
             var isPlaceStruck =
-                table.HasOnlyStruckText(row, ListColumn.Place)
-                || table.HasOnlyStruckText(row, ListColumn.Address)
-                || (fields.Town.Length == 0 && table.HasOnlyStruckText(row, ListColumn.Town));
+                table.HasOnlyStruckText(row, ListColumnMeaning.Place)
+                || table.HasOnlyStruckText(row, ListColumnMeaning.Address)
+                || (fields.Town.Length == 0 && table.HasOnlyStruckText(row, ListColumnMeaning.Town));
             if (isPlaceStruck)
             {
                 return new(Unclear.StruckPlace);
             }
         }
 
-        return fields.Price.Length == 0 && table.HasOnlyStruckText(row, ListColumn.Price)
+        return fields.Price.Length == 0 && table.HasOnlyStruckText(row, ListColumnMeaning.Price)
             ? new(Unclear.StruckPrice)
             : null;
     }
 
     private IEnumerable<RowRemark> RemarksOn(ListedRow row, RowFields fields)
     {
-        string[] texts = [fields.Title, fields.When, fields.Place, .. table.TextsInColumns(row, null)];
+        string[] texts = [fields.Title, fields.When, fields.Place, .. table.CellTextsWithMeaning(row, null)];
         var calledOff = texts
-            .Select(CellWords.FindCancellationWord)
-            .Concat(table.TextsInColumns(row, ListColumn.About).Select(CellWords.FindCancellationInDescription))
-            .Concat(row.SectionHeading.Split('\n').Select(CellWords.FindCancellationInHeading));
+            .Select(CellTextParser.FindCancellationWord)
+            .Concat(
+                table
+                    .CellTextsWithMeaning(row, ListColumnMeaning.About)
+                    .Select(CellTextParser.FindCancellationInDescription)
+            )
+            .Concat(row.SectionHeading.Split('\n').Select(CellTextParser.FindCancellationInHeading));
         if (calledOff.FirstOrDefault(it => it is not null) is { } word)
         {
             yield return new(RemarkKind.CalledOff, word);
@@ -206,17 +213,17 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
 
     private OfferingFacts OfferingFactsOf(ListedRow row, RowFields fields, WeeklyTimes times, OfferingPlace place)
     {
-        var (forWhom, isAll) = CellWords.ParseAudience(JoinColumnTexts(row, ListColumn.ForWhom));
-        var (way, isClear) = CellWords.ParseAccess(JoinColumnTexts(row, ListColumn.Access), access);
-        var price = CellWords.NormalisePrice(fields.Price);
-        var contact = JoinColumnTexts(row, ListColumn.Contact);
+        var (forWhom, isAll) = CellTextParser.ParseAudience(JoinColumnTexts(row, ListColumnMeaning.ForWhom));
+        var (way, isClear) = CellTextParser.ParseAccess(JoinColumnTexts(row, ListColumnMeaning.Access), access);
+        var price = CellTextParser.NormalisePrice(fields.Price);
+        var contact = JoinColumnTexts(row, ListColumnMeaning.Contact);
 
         // What no field can hold, people read in the list's own words. These labels are the same in Bokmål and Nynorsk.
         string?[] about =
         [
-            .. table.TextsInColumns(row, ListColumn.About).SelectMany(it => it.Split('\n')),
-            isAll ? null : $"For: {JoinColumnTexts(row, ListColumn.ForWhom)}",
-            isClear ? null : $"Påmelding: {JoinColumnTexts(row, ListColumn.Access)}",
+            .. table.CellTextsWithMeaning(row, ListColumnMeaning.About).SelectMany(it => it.Split('\n')),
+            isAll ? null : $"For: {JoinColumnTexts(row, ListColumnMeaning.ForWhom)}",
+            isClear ? null : $"Påmelding: {JoinColumnTexts(row, ListColumnMeaning.Access)}",
             contact.Length == 0 ? null : $"Kontakt: {contact}",
             price?.Length > LongestPrice ? price : null,
         ];
@@ -235,11 +242,11 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         );
     }
 
-    private string JoinColumnTexts(ListedRow row, ListColumn about, string betweenLines = ", ") =>
+    private string JoinColumnTexts(ListedRow row, ListColumnMeaning about, string betweenLines = ", ") =>
         string.Join(
             ", ",
             table
-                .TextsInColumns(row, about)
+                .CellTextsWithMeaning(row, about)
                 .Where(it => it is not ("-" or "–"))
                 .Select(it => string.Join(betweenLines, it.Split('\n').Select(line => line.TrimEnd(','))))
         );

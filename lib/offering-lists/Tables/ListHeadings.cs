@@ -4,7 +4,7 @@ using NetworkBackend.Lists.Times;
 namespace NetworkBackend.Lists.Tables;
 
 /// <summary>What a column of a list is about.</summary>
-internal enum ListColumn
+internal enum ListColumnMeaning
 {
     Title,
 
@@ -45,68 +45,68 @@ internal static partial class ListHeadings
 
     private const int MostWords = 5;
 
-    private static readonly Dictionary<string, ListColumn> names = IndexColumnsByWord(
+    private static readonly Dictionary<string, ListColumnMeaning> names = IndexColumnsByWord(
         (
-            ListColumn.Title,
+            ListColumnMeaning.Title,
             "navn namn tittel tilbud tilbod tilbudet tilbodet aktivitet aktiviteter aktivitetar hva kva gruppe kurs "
                 + "name title activity event what"
         ),
         (
-            ListColumn.When,
+            ListColumnMeaning.When,
             "dag dager dagar ukedag ukedager vekedag vekedagar når tid tider tidspunkt klokkeslett kl klokka klokken hyppighet frekvens "
                 + "dato datoer datoar periode åpningstid åpningstider opningstid møtetid møtedag day days weekday when time times hours date"
         ),
-        (ListColumn.Weeks, "uke uker veke veker ukenr ukenummer week weeks"),
-        (ListColumn.Starts, "fra frå start starter startar begynner byrjar starttid starttidspunkt from starts"),
-        (ListColumn.Ends, "til slutt slutter sluttar sluttid sluttidspunkt end ends to"),
-        (ListColumn.First, "startdato oppstart"),
-        (ListColumn.Last, "sluttdato"),
+        (ListColumnMeaning.Weeks, "uke uker veke veker ukenr ukenummer week weeks"),
+        (ListColumnMeaning.Starts, "fra frå start starter startar begynner byrjar starttid starttidspunkt from starts"),
+        (ListColumnMeaning.Ends, "til slutt slutter sluttar sluttid sluttidspunkt end ends to"),
+        (ListColumnMeaning.First, "startdato oppstart"),
+        (ListColumnMeaning.Last, "sluttdato"),
         (
-            ListColumn.Place,
+            ListColumnMeaning.Place,
             "sted stedet møtested møtestad oppmøtested stad stede staden hvor kvar lokale rom place where location venue room"
         ),
-        (ListColumn.Address, "adresse gateadresse besøksadresse address"),
-        (ListColumn.Town, "by kommune poststed tettsted tettstad town city municipality"),
-        (ListColumn.ForWhom, "målgruppe målgrupper hvem kven audience"),
-        (ListColumn.Price, "pris kostnad koster kostar egenandel eigendel price cost"),
-        (ListColumn.Contact, "kontakt kontaktperson kontaktinfo telefon tlf mobil epost contact phone email"),
-        (ListColumn.Access, "påmelding oppmøte access registration"),
-        (ListColumn.Kind, "type kategori slag kind category"),
+        (ListColumnMeaning.Address, "adresse gateadresse besøksadresse address"),
+        (ListColumnMeaning.Town, "by kommune poststed tettsted tettstad town city municipality"),
+        (ListColumnMeaning.ForWhom, "målgruppe målgrupper hvem kven audience"),
+        (ListColumnMeaning.Price, "pris kostnad koster kostar egenandel eigendel price cost"),
+        (ListColumnMeaning.Contact, "kontakt kontaktperson kontaktinfo telefon tlf mobil epost contact phone email"),
+        (ListColumnMeaning.Access, "påmelding oppmøte access registration"),
+        (ListColumnMeaning.Kind, "type kategori slag kind category"),
         (
-            ListColumn.About,
+            ListColumnMeaning.About,
             "beskrivelse beskriving skildring omtale om info informasjon innhold innhald description about"
         )
     );
 
     // csharpier-ignore
     /// <summary>Headings of several words that mean something else than their first word.</summary>
-    private static readonly Dictionary<string, ListColumn> phrases = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, ListColumnMeaning> phrases = new(StringComparer.Ordinal)
     {
-        ["for hvem"] = ListColumn.ForWhom, ["for kven"] = ListColumn.ForWhom, ["for whom"] = ListColumn.ForWhom, ["passer for"] = ListColumn.ForWhom,
-        ["hvor ofte"] = ListColumn.When, ["kor ofte"] = ListColumn.When, ["how often"] = ListColumn.When,
-        ["hva koster"] = ListColumn.Price, ["kva kostar"] = ListColumn.Price, ["hva skjer"] = ListColumn.About, ["kva skjer"] = ListColumn.About,
-        ["fra dato"] = ListColumn.First, ["frå dato"] = ListColumn.First, ["start dato"] = ListColumn.First, ["start date"] = ListColumn.First,
-        ["første gang"] = ListColumn.First, ["første gong"] = ListColumn.First, ["neste gang"] = ListColumn.First, ["neste gong"] = ListColumn.First,
-        ["til dato"] = ListColumn.Last, ["end date"] = ListColumn.Last, ["siste gang"] = ListColumn.Last, ["siste gong"] = ListColumn.Last,
-        ["type tilbud"] = ListColumn.Kind, ["type tilbod"] = ListColumn.Kind, ["hvordan komme"] = ListColumn.Access,
-        ["dato fra"] = ListColumn.First, ["dato frå"] = ListColumn.First, ["dato til"] = ListColumn.Last, ["slutt dato"] = ListColumn.Last,
-        ["gjelder fra"] = ListColumn.First, ["gjeld frå"] = ListColumn.First, ["gjelder til"] = ListColumn.Last, ["gjeld til"] = ListColumn.Last,
-        ["første dag"] = ListColumn.First, ["siste dag"] = ListColumn.Last, ["til hvem"] = ListColumn.ForWhom, ["til kven"] = ListColumn.ForWhom,
-        ["om tilbudet"] = ListColumn.About, ["om tilbodet"] = ListColumn.About,
+        ["for hvem"] = ListColumnMeaning.ForWhom, ["for kven"] = ListColumnMeaning.ForWhom, ["for whom"] = ListColumnMeaning.ForWhom, ["passer for"] = ListColumnMeaning.ForWhom,
+        ["hvor ofte"] = ListColumnMeaning.When, ["kor ofte"] = ListColumnMeaning.When, ["how often"] = ListColumnMeaning.When,
+        ["hva koster"] = ListColumnMeaning.Price, ["kva kostar"] = ListColumnMeaning.Price, ["hva skjer"] = ListColumnMeaning.About, ["kva skjer"] = ListColumnMeaning.About,
+        ["fra dato"] = ListColumnMeaning.First, ["frå dato"] = ListColumnMeaning.First, ["start dato"] = ListColumnMeaning.First, ["start date"] = ListColumnMeaning.First,
+        ["første gang"] = ListColumnMeaning.First, ["første gong"] = ListColumnMeaning.First, ["neste gang"] = ListColumnMeaning.First, ["neste gong"] = ListColumnMeaning.First,
+        ["til dato"] = ListColumnMeaning.Last, ["end date"] = ListColumnMeaning.Last, ["siste gang"] = ListColumnMeaning.Last, ["siste gong"] = ListColumnMeaning.Last,
+        ["type tilbud"] = ListColumnMeaning.Kind, ["type tilbod"] = ListColumnMeaning.Kind, ["hvordan komme"] = ListColumnMeaning.Access,
+        ["dato fra"] = ListColumnMeaning.First, ["dato frå"] = ListColumnMeaning.First, ["dato til"] = ListColumnMeaning.Last, ["slutt dato"] = ListColumnMeaning.Last,
+        ["gjelder fra"] = ListColumnMeaning.First, ["gjeld frå"] = ListColumnMeaning.First, ["gjelder til"] = ListColumnMeaning.Last, ["gjeld til"] = ListColumnMeaning.Last,
+        ["første dag"] = ListColumnMeaning.First, ["siste dag"] = ListColumnMeaning.Last, ["til hvem"] = ListColumnMeaning.ForWhom, ["til kven"] = ListColumnMeaning.ForWhom,
+        ["om tilbudet"] = ListColumnMeaning.About, ["om tilbodet"] = ListColumnMeaning.About,
     };
 
     /// <summary>What each column is about; null for an unknown heading.</summary>
-    public static ImmutableArray<ListColumn?> RecogniseColumns(ImmutableArray<string> headings)
+    public static ImmutableArray<ListColumnMeaning?> RecogniseColumns(ImmutableArray<string> headings)
     {
         var hasDays = HasWeekdayColumns(headings);
-        var columns = new ListColumn?[headings.Length];
+        var columns = new ListColumnMeaning?[headings.Length];
         foreach (var (index, heading) in headings.Index())
         {
             columns[index] = (heading, RecogniseColumn(heading)) switch
             {
                 (CellMarks.Merged, _) => index > 0 ? columns[index - 1] : null,
-                _ when hasDays && WeekdayTextOf(heading) is not null => ListColumn.Weekday,
-                (_, ListColumn.Title) when columns.Contains(ListColumn.Title) => ListColumn.About, // "Hva" beside "Navn" describes it.
+                _ when hasDays && WeekdayTextOf(heading) is not null => ListColumnMeaning.Weekday,
+                (_, ListColumnMeaning.Title) when columns.Contains(ListColumnMeaning.Title) => ListColumnMeaning.About, // "Hva" beside "Navn" describes it.
                 var (_, meaning) => meaning,
             };
         }
@@ -117,7 +117,7 @@ internal static partial class ListHeadings
     /// <summary>True for a row with a column for each weekday.</summary>
     public static bool HasWeekdayColumns(ImmutableArray<string> headings) =>
         headings
-            .Select(it => DayWords.ParseWeekday(WordPattern().Match(it).Value))
+            .Select(it => WeekdayNames.ParseWeekday(WordPattern().Match(it).Value))
             .OfType<DayOfWeek>()
             .Distinct()
             .Count() >= FewestDays;
@@ -131,10 +131,10 @@ internal static partial class ListHeadings
         }
 
         var word = WordPattern().Match(heading).Value;
-        return DayWords.ParseWeekday(word) is not null ? word : null;
+        return WeekdayNames.ParseWeekday(word) is not null ? word : null;
     }
 
-    private static ListColumn? RecogniseColumn(string heading)
+    private static ListColumnMeaning? RecogniseColumn(string heading)
     {
         string[] words =
         [
@@ -146,10 +146,10 @@ internal static partial class ListHeadings
             _ when words.Any(it =>
                     it is "intern" or "internt" or "interne" or "privat" or "internal" or "private" or "ikke" or "ikkje"
                 ) => null,
-            ["navn" or "namn" or "name", ..] when words.Any(IsContactPersonWord) => ListColumn.Contact,
-            ["e", "post" or "mail", ..] => ListColumn.Contact,
+            ["navn" or "namn" or "name", ..] when words.Any(IsContactPersonWord) => ListColumnMeaning.Contact,
+            ["e", "post" or "mail", ..] => ListColumnMeaning.Contact,
             [var one, var two, ..] when phrases.TryGetValue($"{one} {two}", out var phrase) => phrase,
-            ["fra" or "frå", "til", ..] => ListColumn.When,
+            ["fra" or "frå", "til", ..] => ListColumnMeaning.When,
             _ => names.TryGetValue(words[0], out var name) ? name : null,
         };
     }
@@ -157,7 +157,9 @@ internal static partial class ListHeadings
     private static bool IsContactPersonWord(string word) =>
         word is "kontakt" or "kontaktperson" or "leder" or "leiar" or "gruppeleder" or "ansvarlig" or "ansvarleg";
 
-    private static Dictionary<string, ListColumn> IndexColumnsByWord(params (ListColumn Column, string Words)[] all) =>
+    private static Dictionary<string, ListColumnMeaning> IndexColumnsByWord(
+        params (ListColumnMeaning Column, string Words)[] all
+    ) =>
         all.SelectMany(it => it.Words.Split(' ').Select(word => (word, it.Column)))
             .ToDictionary(StringComparer.Ordinal);
 

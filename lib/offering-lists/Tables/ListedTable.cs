@@ -6,7 +6,7 @@ namespace NetworkBackend.Lists.Tables;
 /// <param name="Rows">The rows below, without empty and struck-out ones.</param>
 internal sealed record ListedTable(
     ImmutableArray<string> Headings,
-    ImmutableArray<ListColumn?> ColumnMeanings,
+    ImmutableArray<ListColumnMeaning?> ColumnMeanings,
     ImmutableArray<ListedRow> Rows
 )
 {
@@ -44,11 +44,11 @@ internal sealed record ListedTable(
     public static ListedTable? FindIn(string text) =>
         separators
             .Where(text.Contains)
-            .Select(it => FindIn(ListText.SplitIntoRows(text, it)))
+            .Select(it => FindIn(ListTextSplitter.SplitIntoRows(text, it)))
             .MaxBy(it => it?.KnownColumnCount ?? 0);
 
     /// <summary>The texts of a row in columns about something, in their order.</summary>
-    public IEnumerable<string> TextsInColumns(ListedRow row, ListColumn? about) =>
+    public IEnumerable<string> CellTextsWithMeaning(ListedRow row, ListColumnMeaning? about) =>
         ColumnMeanings
             .Zip(row.Cells)
             .Where(it => it.First == about && it.Second.Length > 0)
@@ -60,13 +60,13 @@ internal sealed record ListedTable(
         row.Cells.Where((cell, column) => cell.Length > 0 && string.IsNullOrEmpty(Headings.ElementAtOrDefault(column)));
 
     /// <summary>True if the row has text about something only under a stroke.</summary>
-    public bool HasOnlyStruckText(ListedRow row, ListColumn about) =>
+    public bool HasOnlyStruckText(ListedRow row, ListColumnMeaning about) =>
         row.StruckColumns.Any(it => ColumnMeanings.ElementAtOrDefault(it) == about)
-        && !TextsInColumns(row, about).Any();
+        && !CellTextsWithMeaning(row, about).Any();
 
     private static ListedTable? FindIn(List<ListedRow> all)
     {
-        var table = WeekPlan.ReadAsList(all) ?? ReadAsList(all);
+        var table = WeekPlanReader.ConvertToListedTable(all) ?? ReadAsList(all);
         if (table is null)
         {
             return null;
@@ -75,7 +75,7 @@ internal sealed record ListedTable(
         return table with
         {
             StruckRowNumbers = [.. all.Where(it => !it.StruckColumns.IsEmpty).Select(it => it.Number)],
-            IsTooLong = table.IsTooLong || all.Count > ListText.MostRows || table.Rows.Length > MostRows,
+            IsTooLong = table.IsTooLong || all.Count > ListTextSplitter.MostRows || table.Rows.Length > MostRows,
         };
     }
 
@@ -90,7 +90,7 @@ internal sealed record ListedTable(
         var above = all.TakeWhile(it => it != top).ToArray();
         var below = all.SkipWhile(it => it != top).Skip(1).ToList();
         var headings = top.Cells;
-        if (below is [var second, ..] && IsSecondHeadingRow(second))
+        if (below is [var second, ..] && IsSubheadingRow(second))
         {
             headings =
             [
@@ -101,8 +101,8 @@ internal sealed record ListedTable(
             below.RemoveAt(0);
         }
 
-        ListBody body = new(headings, top.Cells);
-        var outside = above.Where(it => !body.TryReadDayHeading(it) && CountKnownHeadings(it) < 2).ToArray();
+        ListedTableBuilder body = new(headings, top.Cells);
+        var outside = above.Where(it => !body.NoteHeadingAndDetectDay(it) && CountKnownHeadings(it) < 2).ToArray();
         below.ForEach(body.Add);
         return body.AsTable() with
         {
@@ -119,17 +119,17 @@ internal sealed record ListedTable(
     private static int CountKnownHeadings(ListedRow row)
     {
         var columns = ListHeadings.RecogniseColumns(row.Cells);
-        return columns.Contains(ListColumn.Title)
+        return columns.Contains(ListColumnMeaning.Title)
             ? columns.Zip(row.Cells).Count(it => it.First is not null && it.Second != CellMarks.Merged)
             : 0;
     }
 
     /// <summary>"Fra" and "Til" under "Tid".</summary>
-    private static bool IsSecondHeadingRow(ListedRow row)
+    private static bool IsSubheadingRow(ListedRow row)
     {
         var columns = ListHeadings.RecogniseColumns(row.Cells);
-        return columns.Contains(ListColumn.Starts)
-            && columns.Contains(ListColumn.Ends)
+        return columns.Contains(ListColumnMeaning.Starts)
+            && columns.Contains(ListColumnMeaning.Ends)
             && !row.NonEmptyCellTexts.Any(it => it.Any(char.IsDigit));
     }
 }

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Lists.Tables;
 
 /// <summary>
-/// Finds and compares the times in a <see cref="WeekPlan"/>, where they stand among other words and numbers.
+/// Finds and compares the times in a <see cref="WeekPlanReader"/>, where they stand among other words and numbers.
 /// </summary>
 internal static partial class PlanTimes
 {
@@ -19,7 +19,7 @@ internal static partial class PlanTimes
         StartTimePattern().Match(cell) is { Success: true } found ? found.Groups["at"].Value : null;
 
     /// <summary>True if the start of the next row can be taken for the end of a row.</summary>
-    public static bool CanServeAsEnd(string start, string next) =>
+    public static bool CanEndAtNextStart(string start, string next) =>
         ParseMinutesOfDay(next) - ParseMinutesOfDay(start) is > 0 and <= LongestRow;
 
     /// <summary>True if the time in a cell agrees with that of its row, or the row has none.</summary>

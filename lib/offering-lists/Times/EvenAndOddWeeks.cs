@@ -20,7 +20,7 @@ internal static class EvenAndOddWeeks
         var days = times.Times.Where(it => it.Every == 2).SelectMany(it => it.Days).ToHashSet();
         DateOnly Next(DateOnly from) =>
             Enumerable
-                .Range(0, 4 * DayWords.Week)
+                .Range(0, 4 * WeekdayNames.Week)
                 .Select(from.AddDays)
                 .First(it => days.Contains(it.DayOfWeek) && IsRight(it));
 
@@ -30,9 +30,9 @@ internal static class EvenAndOddWeeks
             var week = ISOWeek.GetWeekOfYear(first).ToString(CultureInfo.InvariantCulture);
             return ParsedSchedule.FromQuestion(
                 Unclear.OtherWeek,
-                DateWords.Format(first),
+                TypedDateParser.Format(first),
                 week,
-                DateWords.Format(Next(start))
+                TypedDateParser.Format(Next(start))
             );
         }
 
@@ -44,7 +44,7 @@ internal static class EvenAndOddWeeks
         }
         else if (!IsRight(start) && start <= today)
         {
-            from = start.AddDays(-DayWords.Week);
+            from = start.AddDays(-WeekdayNames.Week);
         }
 
         if (!IsRight(from))
@@ -55,10 +55,10 @@ internal static class EvenAndOddWeeks
         var year = Enumerable.Range(ISOWeek.GetYear(from), 10).First(it => ISOWeek.GetWeeksInYear(it) == 53);
         var end = ISOWeek.ToDateOnly(year, 53, DayOfWeek.Sunday);
         var number = year.ToString(CultureInfo.InvariantCulture);
-        var last = DateWords.Format(end);
+        var last = TypedDateParser.Format(end);
         if (from > times.Until)
         {
-            return ParsedSchedule.FromQuestion(Unclear.IsOver, DateWords.Format(times.Until.Value));
+            return ParsedSchedule.FromQuestion(Unclear.IsOver, TypedDateParser.Format(times.Until.Value));
         }
 
         if (times.Until <= end)
@@ -68,7 +68,12 @@ internal static class EvenAndOddWeeks
 
         if (end.DayNumber - from.DayNumber < Shortest)
         {
-            return ParsedSchedule.FromQuestion(Unclear.Week53, number, last, DateWords.Format(Next(end.AddDays(1))));
+            return ParsedSchedule.FromQuestion(
+                Unclear.Week53,
+                number,
+                last,
+                TypedDateParser.Format(Next(end.AddDays(1)))
+            );
         }
 
         return new(times with { From = from, Until = end })

@@ -39,7 +39,7 @@ internal sealed record ListedPeriod(DateOnly? FirstDay, DateOnly? LastDay, RowQu
             _ => ResolveBothDates(first, last, today),
         };
         return period.LastDay is { } end && (end < today || end < period.FirstDay)
-            ? FromQuestion(Unclear.IsOver, DateWords.Format(end))
+            ? FromQuestion(Unclear.IsOver, TypedDateParser.Format(end))
             : period;
     }
 
@@ -83,7 +83,10 @@ internal sealed record ListedPeriod(DateOnly? FirstDay, DateOnly? LastDay, RowQu
             Unclear.WhichDate,
             [
                 date.Text,
-                .. all.OrderBy(it => Math.Abs(it.DayNumber - today.DayNumber)).Take(2).Order().Select(DateWords.Format),
+                .. all.OrderBy(it => Math.Abs(it.DayNumber - today.DayNumber))
+                    .Take(2)
+                    .Order()
+                    .Select(TypedDateParser.Format),
             ]
         );
 

@@ -41,7 +41,7 @@ internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Qu
     /// days.
     /// </summary>
     public static bool IsOnlyDays(string text) =>
-        text.Length <= Longest && new ScheduleReader(Normalise(text), DateOnly.MinValue).HasOnlyDays();
+        text.Length <= Longest && new ScheduleReader(Normalise(text), DateOnly.MinValue).ReadAndDetectOnlyDays();
 
     /// <summary>The words of a text which say that something is not on every week; null if it has none.</summary>
     public static string? FindRhythmPhrase(string text) =>
@@ -55,7 +55,8 @@ internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Qu
         PeriodPattern().Match(text) is { Success: true } found ? found.Value : null;
 
     /// <summary>True for a heading without which the rows below it would have other times.</summary>
-    public static bool IsAboutRowsBelow(string heading) => IsOnlyDays(heading) || FindRhythmPhrase(heading) is not null;
+    public static bool AffectsTimesOfRowsBelow(string heading) =>
+        IsOnlyDays(heading) || FindRhythmPhrase(heading) is not null;
 
     public static bool MentionsEveryWeek(string text) => EveryWeekPattern().IsMatch(text);
 

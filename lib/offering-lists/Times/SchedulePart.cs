@@ -23,10 +23,10 @@ internal sealed class SchedulePart
 
     public WeekRhythm Rhythm { get; set; }
 
-    public bool HasTimesFirst { get; set; }
+    public bool HasTimesBeforeDays { get; set; }
 
     /// <summary>True if its rhythm came after its days, so that it may not be meant for days that follow.</summary>
-    public bool HasRhythmLast { get; set; }
+    public bool HasRhythmAfterDays { get; set; }
 
     /// <summary>In "10–14 (11–12)", the second time is about something else.</summary>
     public bool HasOverlappingTimes =>
@@ -40,7 +40,7 @@ internal sealed class SchedulePart
         from time in Times.Distinct()
         from week in WeeksOfMonth.Count == 0 ? [null] : WeeksOfMonth.Distinct().Cast<WeekOfMonth?>()
         select new WeeklyTime(
-            [.. Weekdays.Distinct().OrderBy(DayWords.DaysSinceMonday)],
+            [.. Weekdays.Distinct().OrderBy(WeekdayNames.DaysSinceMonday)],
             time.Starts,
             time.Ends,
             Rhythm == WeekRhythm.Every ? 1 : 2,

@@ -63,11 +63,11 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
             : new(times);
         var years = new[] { (Typed: first, Day: period.FirstDay), (Typed: last, Day: period.LastDay) }
             .Where(it => it.Typed is { Year: null })
-            .Select(it => new RowRemark(RemarkKind.YearAssumed, it.Typed!.Text, DateWords.Format(it.Day!.Value)));
+            .Select(it => new RowRemark(RemarkKind.YearAssumed, it.Typed!.Text, TypedDateParser.Format(it.Day!.Value)));
         return read with { Remarks = [.. years, .. read.Remarks] };
     }
 
-    public bool HasOnlyDays()
+    public bool ReadAndDetectOnlyDays()
     {
         ReadUntilEndOrQuestion();
         return question is null && bare is null && !HasTimes && CurrentPart.Weekdays.Count > 0;
@@ -160,14 +160,17 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     private RowQuestion? QuestionAboutDayMonthOrder(TypedDate? date)
     {
         bool IsOn(DateOnly day) => parts.Exists(it => it.Weekdays.Contains(day.DayOfWeek));
-        if (date is not { WithMonthFirst: { } monthFirst, Year: { } year } || date.InYear(year) is not { } dayFirst)
+        if (
+            date is not { WithMonthFirst: { } monthFirst, Year: { } year }
+            || date.ToDateInYear(year) is not { } dayFirst
+        )
         {
             return null;
         }
 
         var orderMatters = dayFirst != monthFirst && (dayFirst > today || monthFirst > today);
         return orderMatters && (IsOn(monthFirst) || !IsOn(dayFirst))
-            ? new(Unclear.WhichDate, date.Text, DateWords.Format(dayFirst), DateWords.Format(monthFirst))
+            ? new(Unclear.WhichDate, date.Text, TypedDateParser.Format(dayFirst), TypedDateParser.Format(monthFirst))
             : null;
     }
 
@@ -182,10 +185,14 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         }
 
         var next = Enumerable
-            .Range(0, DayWords.Week)
+            .Range(0, WeekdayNames.Week)
             .Select((day > today ? day.Value : today).AddDays)
             .First(it => it.DayOfWeek == days[0]);
-        return new(Unclear.FirstWeek, DateWords.Format(next), DateWords.Format(next.AddDays(DayWords.Week)));
+        return new(
+            Unclear.FirstWeek,
+            TypedDateParser.Format(next),
+            TypedDateParser.Format(next.AddDays(WeekdayNames.Week))
+        );
     }
 
     /// <summary>Reads "fra 5.1.", "til 30. mars", "5.1.–30.3.2027", or a date by itself.</summary>
@@ -194,9 +201,9 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         var before = DatePrefixPattern().Match(text, at);
         var isFirst = before.Groups["first"].Success;
         var isLast = before.Groups["last"].Success;
-        if (DateWords.ReadDateAt(text, at + before.Length) is not { } date)
+        if (TypedDateParser.ReadDateAt(text, at + before.Length) is not { } date)
         {
-            var month = DateWords.ReadHoursShownAsMonth(text, at);
+            var month = TypedDateParser.ReadHoursMangledIntoMonth(text, at);
             bare ??= month;
             at += month?.Text.Length ?? 0;
             return month is not null;
@@ -204,7 +211,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
 
         var end = at + before.Length + date.Text.Length;
         var until = DateRangeSeparatorPattern().Match(text, end);
-        if (!isLast && until.Success && DateWords.ReadDateAt(text, end + until.Length) is { } second)
+        if (!isLast && until.Success && TypedDateParser.ReadDateAt(text, end + until.Length) is { } second)
         {
             return TryReadPeriod(date, second, end + until.Length + second.Text.Length);
         }
@@ -267,7 +274,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         }
 
         at += found.Length;
-        var part = PartForRhythm();
+        var part = SelectOrAddRhythmPart();
         var rhythm = RhythmOf(found);
 
         // "Annenhver uke, partallsuker" is one rhythm.
@@ -299,7 +306,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
 
     private bool TryReadTimes()
     {
-        (var length, var time, question) = ClockWords.ReadTimesAt(text, at, isLate);
+        (var length, var time, question) = TimeOfDayParser.ReadTimesAt(text, at, isLate);
         at += length;
         AddTime(time);
         return length > 0;
@@ -309,7 +316,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     {
         if (time is not null)
         {
-            CurrentPart.HasTimesFirst |= CurrentPart.Weekdays.Count == 0;
+            CurrentPart.HasTimesBeforeDays |= CurrentPart.Weekdays.Count == 0;
             CurrentPart.Times.Add(time);
         }
     }
@@ -323,7 +330,8 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         }
 
         var word = ConsumeMatch(WordPattern()).Value;
-        var days = word == "on" && text.Contains("day", StringComparison.Ordinal) ? [] : DayWords.ParseWeekdays(word);
+        var days =
+            word == "on" && text.Contains("day", StringComparison.Ordinal) ? [] : WeekdayNames.ParseWeekdays(word);
         if (days is [var day])
         {
             days = ReadDayRangeFrom(day);
@@ -335,7 +343,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         }
         else if (ParseWeekOfMonth(word) is { } week)
         {
-            PartForRhythm().WeeksOfMonth.Add(week);
+            SelectOrAddRhythmPart().WeeksOfMonth.Add(week);
         }
         else if (!others.Contains(word))
         {
@@ -349,7 +357,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         List<DayOfWeek> named = [start];
         while (
             UntilDayPattern().Match(text, at) is { Success: true } until
-            && DayWords.ParseWeekday(until.Groups["day"].Value) is { } next
+            && WeekdayNames.ParseWeekday(until.Groups["day"].Value) is { } next
         )
         {
             at += until.Length;
@@ -361,9 +369,9 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
             return [.. named];
         }
 
-        var more = (end - start + DayWords.Week) % DayWords.Week;
+        var more = (end - start + WeekdayNames.Week) % WeekdayNames.Week;
         hasDayUntilNext |= more == 1;
-        return [.. Enumerable.Range((int)start, more + 1).Select(it => (DayOfWeek)(it % DayWords.Week))];
+        return [.. Enumerable.Range((int)start, more + 1).Select(it => (DayOfWeek)(it % WeekdayNames.Week))];
     }
 
     private void AddDays(DayOfWeek[] days)
@@ -371,33 +379,35 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         if (
             CurrentPart.Times.Count > 0
             && CurrentPart.Weekdays.Count > 0
-            && !(CurrentPart.HasTimesFirst && parts.Count == 1)
+            && !(CurrentPart.HasTimesBeforeDays && parts.Count == 1)
         )
         {
             parts.Add(new());
         }
 
-        question = CurrentPart.HasRhythmLast ? new(Unclear.WhichTimes) : null;
+        question = CurrentPart.HasRhythmAfterDays ? new(Unclear.WhichTimes) : null;
         CurrentPart.Weekdays.AddRange(days);
     }
 
     /// <summary>
     /// The part that "annenhver" or "første" is about: the days right after it, else the ones before.
     /// </summary>
-    private SchedulePart PartForRhythm()
+    private SchedulePart SelectOrAddRhythmPart()
     {
         if (
             CurrentPart.Weekdays.Count > 0
             && DayAheadPattern().Match(text, at) is { Success: true } ahead
-            && DayWords.ParseWeekdays(ahead.Groups["day"].Value).Length > 0
+            && WeekdayNames.ParseWeekdays(ahead.Groups["day"].Value).Length > 0
         )
         {
             parts.Add(
-                CurrentPart.Times.Count == 0 || CurrentPart.HasTimesFirst ? new() { Times = CurrentPart.Times } : new()
+                CurrentPart.Times.Count == 0 || CurrentPart.HasTimesBeforeDays
+                    ? new() { Times = CurrentPart.Times }
+                    : new()
             );
         }
 
-        CurrentPart.HasRhythmLast = CurrentPart.Weekdays.Count > 0;
+        CurrentPart.HasRhythmAfterDays = CurrentPart.Weekdays.Count > 0;
         return CurrentPart;
     }
 

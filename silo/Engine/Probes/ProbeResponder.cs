@@ -14,10 +14,10 @@ internal static class ProbeResponder
     /// <summary>
     /// Orleans' connections begin with a length of at most 1,024 in four bytes, so none begins like this.
     /// </summary>
-    public static ReadOnlyMemory<byte> ProbeRequest { get; } = "who?"u8.ToArray();
+    public static ReadOnlyMemory<byte> ProbeRequestBytes { get; } = "who?"u8.ToArray();
 
     /// <summary>Serves a probe's connection until it ends, and passes every other one on with all its bytes.</summary>
-    public static async Task ServeOrPassOn(
+    public static async Task ServeProbeOrForward(
         ConnectionContext connection,
         ConnectionDelegate next,
         Func<ProbeResult.Responded> report
@@ -26,12 +26,12 @@ internal static class ProbeResponder
         var input = connection.Transport.Input;
         var output = connection.Transport.Output;
         while (
-            await input.ReadAtLeastAsync(ProbeRequest.Length) is { IsCanceled: false, Buffer: var received }
-            && received.Length >= ProbeRequest.Length
+            await input.ReadAtLeastAsync(ProbeRequestBytes.Length) is { IsCanceled: false, Buffer: var received }
+            && received.Length >= ProbeRequestBytes.Length
         )
         {
-            var start = received.Slice(0, ProbeRequest.Length);
-            if (!ProbeRequest.Span.SequenceEqual(start.ToArray()))
+            var start = received.Slice(0, ProbeRequestBytes.Length);
+            if (!ProbeRequestBytes.Span.SequenceEqual(start.ToArray()))
             {
                 input.AdvanceTo(start.Start);
                 await next(connection);

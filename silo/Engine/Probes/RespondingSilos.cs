@@ -23,7 +23,7 @@ namespace NetworkBackend.Silo.Engine.Probes;
 /// goes through, so this call could itself go to the hanging silo.</para>
 /// </remarks>
 internal sealed partial class RespondingSilos(
-    NamedSilos named,
+    SiloDnsResolver named,
     TimeProvider clock,
     ILogger<RespondingSilos> log,
     CancellationToken stopping
@@ -64,7 +64,7 @@ internal sealed partial class RespondingSilos(
         var probes = await Task.WhenAll(silos.Select(async it => (it, await Probe(it, before.ProbeTimeoutFor(it)))));
         if (!stopping.IsCancellationRequested)
         {
-            _choice = before.AfterProbes(probes);
+            _choice = before.ChooseFromProbeResults(probes);
             LogChanges(before, probes);
         }
 

@@ -38,7 +38,7 @@ internal sealed record SiloChoice
     /// be slow: it keeps the silos that it had, or else tries all.
     /// </summary>
     /// <param name="probes">The result for every silo that the names resolve to.</param>
-    public SiloChoice AfterProbes(IReadOnlyList<(IPEndPoint Silo, ProbeResult Result)> probes)
+    public SiloChoice ChooseFromProbeResults(IReadOnlyList<(IPEndPoint Silo, ProbeResult Result)> probes)
     {
         var dead = DeadSilos.Union(
             probes.Select(it => it.Result).OfType<ProbeResult.Responded>().SelectMany(it => it.DeadSilos)

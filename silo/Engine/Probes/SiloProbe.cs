@@ -52,7 +52,7 @@ internal sealed class SiloProbe(IPEndPoint silo) : IDisposable
                 await socket.ConnectAsync(silo, timeout);
             }
 
-            await socket.SendAsync(ProbeResponder.ProbeRequest, timeout);
+            await socket.SendAsync(ProbeResponder.ProbeRequestBytes, timeout);
             return await ReadResponseLines(socket, timeout) is [var own, .. var dead]
                 ? new ProbeResult.Responded(own, [.. dead])
                 : new ProbeResult.Refused();

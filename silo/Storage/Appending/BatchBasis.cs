@@ -33,7 +33,7 @@ internal sealed class BatchBasis
     private BatchBasis(StreamHeads cache) => this.cache = cache;
 
     /// <summary>The last position in the event log; null for a batch without events, which needs no lock.</summary>
-    public long? EndPosition { get; private set; }
+    public long? JournalEndPosition { get; private set; }
 
     /// <summary>
     /// The statement that takes the lock, and affects no row if the basis is wrong; null if the basis was read.
@@ -52,11 +52,11 @@ internal sealed class BatchBasis
     /// </summary>
     public static BatchBasis? AssumeFromCache(IReadOnlyList<WriteItem> items, StreamHeads cache, DatabaseClaim claim)
     {
-        var newest = claim.KnownJournalState.Newest;
+        var newest = claim.KnownJournalState.NewestKnownEvent;
         BatchBasis basis = new(cache)
         {
-            EndPosition = newest.Position,
-            LockAndCheckStatement = JournalSql.LockIfEndsWith(newest, claim.HolderName),
+            JournalEndPosition = newest.Position,
+            LockAndCheckStatement = JournalSql.LockIfJournalEndsWith(newest, claim.HolderName),
         };
         return HasEvents(items) && items.All(basis.TryAddFromCache) ? basis : null;
     }
@@ -71,11 +71,11 @@ internal sealed class BatchBasis
     )
     {
         BatchBasis basis = new(cache);
-        var newest = claim.KnownJournalState.Newest;
+        var newest = claim.KnownJournalState.NewestKnownEvent;
         List<Statement> queries = [];
         foreach (var request in AppendRequestsOf(items))
         {
-            if (!basis.TryFindHead(request))
+            if (!basis.TryAddPrecedingEvent(request))
             {
                 queries.Add(JournalSql.SelectEventAtVersion(request.Stream, request.ExpectedVersion));
             }
@@ -106,7 +106,7 @@ internal sealed class BatchBasis
             if (row is JournalEnd end)
             {
                 claim.DemandValidJournalEnd(end);
-                basis.EndPosition = end.Position;
+                basis.JournalEndPosition = end.Position;
                 basis.FoundOtherWriter = end.Position != newest.Position;
             }
             else
@@ -115,7 +115,7 @@ internal sealed class BatchBasis
             }
         }
 
-        if (basis is { FoundOtherWriter: true, EndPosition: { } position })
+        if (basis is { FoundOtherWriter: true, JournalEndPosition: { } position })
         {
             cache.NoteOtherWriterUpTo(position);
         }
@@ -124,7 +124,7 @@ internal sealed class BatchBasis
     }
 
     /// <summary>
-    /// Adds what an item builds on, if that is cached. Only for a basis with an <see cref="EndPosition"/>.
+    /// Adds what an item builds on, if that is cached. Only for a basis with an <see cref="JournalEndPosition"/>.
     /// </summary>
     /// <returns>False if it needs a query, and so another batch.</returns>
     public bool TryAddFromCache(WriteItem item)
@@ -134,7 +134,7 @@ internal sealed class BatchBasis
             return true;
         }
 
-        if (!TryFindHead(request) || !StreamsNeedingTail(request).All(TryFindTail))
+        if (!TryAddPrecedingEvent(request) || !StreamsNeedingTail(request).All(TryAddLastStreamEvent))
         {
             return false;
         }
@@ -164,7 +164,7 @@ internal sealed class BatchBasis
     /// Finds the event that the request's first one follows: earlier in the batch, or cached. True also if it follows
     /// none.
     /// </summary>
-    private bool TryFindHead(AppendRequest request)
+    private bool TryAddPrecedingEvent(AppendRequest request)
     {
         var head = (request.Stream, request.ExpectedVersion);
         if (request.Events.IsEmpty || request.ExpectedVersion == 0 || ends.Contains(head) || heads.ContainsKey(head))
@@ -175,9 +175,9 @@ internal sealed class BatchBasis
         return cache.FindAtVersion(request.Stream, request.ExpectedVersion) is { } cached && heads.TryAdd(head, cached);
     }
 
-    private bool TryFindTail(string stream)
+    private bool TryAddLastStreamEvent(string stream)
     {
-        if (!tails.ContainsKey(stream) && cache.FindLast(stream) is { } last)
+        if (!tails.ContainsKey(stream) && cache.FindLastIfCurrent(stream) is { } last)
         {
             tails[stream] = heads[(stream, last.Version)] = last;
         }

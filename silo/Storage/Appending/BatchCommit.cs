@@ -8,7 +8,12 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// Rejected alternative: Writing the search index once for the whole batch. It saves little time, and two texts in one
 /// batch could be given the same row number in the index.
 /// </remarks>
-internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis basis, byte[] key, IBatchInserts inserts)
+internal sealed class BatchCommit(
+    IReadOnlyList<WriteItem> items,
+    BatchBasis basis,
+    byte[] key,
+    IBatchInsertBuilder inserts
+)
 {
     private readonly AppendResult[] results = new AppendResult[items.Count];
     private readonly Dictionary<(string Stream, long Version), StreamHead> known = basis.PrecedingEvents.ToDictionary(
@@ -33,7 +38,9 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     /// <param name="Result">Its result, unless it is an error.</param>
     internal sealed record FailedItem(int? ItemIndex, AppendResult? Result, Exception? Error)
     {
-        /// <summary>True if its command may have been recorded before. ReadFirstResultOrStale has its result.</summary>
+        /// <summary>
+        /// True if its command may have been recorded before. ReadDuplicateResultOrStale has its result.
+        /// </summary>
         public bool MayBeDuplicate { get; init; }
 
         /// <summary>True if no item is the reason: the assumed basis may be outdated, and has to be read.</summary>
@@ -45,7 +52,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
 
     public async ValueTask<BatchOutcome> Run(ISession session)
     {
-        var position = basis.EndPosition ?? 0;
+        var position = basis.JournalEndPosition ?? 0;
         for (var i = 0; i < items.Count; i++)
         {
             if (items[i] is AppendItem { Request: var request } && !IsDecidedOnCurrentState(request))
@@ -66,7 +73,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
             .. basis.LockAndCheckStatement is { } check
                 ? [new(null, Expectation.AssumedBasis, check)]
                 : Array.Empty<BatchStatement>(),
-            .. position > basis.EndPosition
+            .. position > basis.JournalEndPosition
                 ? [new(null, Expectation.Nothing, JournalSql.SetEndPosition(position))]
                 : Array.Empty<BatchStatement>(),
             .. batch.ToStatements(inserts),
@@ -240,7 +247,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         try
         {
             if (
-                await session.CommitIfExpected(steps, () =>
+                await session.ExecuteAndCommitIfExpected(steps, () =>
                     FailurePoint.TriggerIfSelected("before-commit", isRecorded)
                 ) is
                 { } unmet
@@ -287,7 +294,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     /// The result of the first time that an item's command was carried out; stale if this is the first time. In a
     /// transaction of its own, without the lock.
     /// </summary>
-    public async ValueTask<AppendResult> ReadFirstResultOrStale(ISession session, int item) =>
+    public async ValueTask<AppendResult> ReadDuplicateResultOrStale(ISession session, int item) =>
         ((AppendItem)items[item]).Request.CommandToRemember is { } command
         && await session.Query([JournalSql.SelectCommandById(command.Id)], JournalSql.ToCommand) is [var first]
             ? new AppendResult.DuplicateCommand(first)

@@ -55,7 +55,7 @@ internal sealed class CommitQueue : IAsyncDisposable
     {
         cancellation.ThrowIfCancellationRequested();
         return
-            !claim.LostToken.IsCancellationRequested
+            !claim.ClaimLostToken.IsCancellationRequested
             && waiting.Reader.Count < MostWaiting
             && waiting.Writer.TryWrite(item)
             ? item.WaitForResult(cancellation)
@@ -193,12 +193,14 @@ internal sealed class CommitQueue : IAsyncDisposable
                     return failed;
                 }
 
-                var result = await database.WriteWithRetry(session => commit.ReadFirstResultOrStale(session, repeated));
+                var result = await database.WriteWithRetry(session =>
+                    commit.ReadDuplicateResultOrStale(session, repeated)
+                );
                 return failed with { Result = result };
             }
 
             commit.CacheNewHeads(heads, claim.KnownJournalState);
-            isOnlyWriter = commit.Basis.EndPosition is null ? isOnlyWriter : !commit.Basis.FoundOtherWriter;
+            isOnlyWriter = commit.Basis.JournalEndPosition is null ? isOnlyWriter : !commit.Basis.FoundOtherWriter;
             assumesUntil = isOnlyWriter ? BusyUntilTimestamp() : 0;
             for (var i = 0; i < items.Count; i++)
             {
@@ -249,7 +251,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         {
             // Only one attempt can find that the log ends as assumed.
             attempts++;
-            session.AllowRetry();
+            session.AllowRetryAfterCommitSent();
             return Commit(items, basis, session);
         });
 
@@ -272,7 +274,7 @@ internal sealed class CommitQueue : IAsyncDisposable
     )
     {
         var basis = await BatchBasis.LockAndRead(session, items, heads, claim);
-        if (mayGrow && basis.EndPosition is not null)
+        if (mayGrow && basis.JournalEndPosition is not null)
         {
             MoveWaitingToBatch(items, basis.TryAddFromCache);
         }
@@ -280,7 +282,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         // These read nothing, so a connection that broke while it was idle shows only with their commit.
         if (items.TrueForAll(it => it is StatementItem))
         {
-            session.AllowRetry();
+            session.AllowRetryAfterCommitSent();
         }
 
         return await Commit(items, basis, session);
@@ -292,7 +294,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         ISession session
     )
     {
-        BatchCommit commit = new(items, basis, key.Bytes, database.InsertStatements);
+        BatchCommit commit = new(items, basis, key.Bytes, database.BatchInsertBuilder);
         return (commit, await commit.Run(session));
     }
 

@@ -9,15 +9,15 @@ internal static class Increments
     /// The same statements, with each increment folded into the one before it unless another uses the table between
     /// them.
     /// </summary>
-    public static List<BatchStatement> MergeByRow(IReadOnlyList<BatchStatement> statements)
+    public static List<BatchStatement> MergeIncrementsOfSameRow(IReadOnlyList<BatchStatement> statements)
     {
         List<BatchStatement> result = new(statements.Count);
         Dictionary<object, int> indexOfKey = [];
-        StatementText? counting = null;
+        SqlStatementAnalysis? counting = null;
         foreach (var next in statements)
         {
             var (sql, values, _) = next.Statement;
-            var text = StatementText.Of(sql);
+            var text = SqlStatementAnalysis.Of(sql);
             if (next.Statement.IncrementIndex is not { } place)
             {
                 counting = counting is not null && text.MayTouchTable(counting.Inserted!.Table) ? null : counting;
@@ -33,7 +33,7 @@ internal static class Increments
 
             if (indexOfKey.TryGetValue(values[0]!, out var index))
             {
-                result[index] = AddIncrements(result[index], next, place);
+                result[index] = SumIncrements(result[index], next, place);
             }
             else
             {
@@ -45,7 +45,7 @@ internal static class Increments
         return result;
     }
 
-    private static BatchStatement AddIncrements(BatchStatement earlier, BatchStatement later, int place)
+    private static BatchStatement SumIncrements(BatchStatement earlier, BatchStatement later, int place)
     {
         var values = later.Statement.Values;
         var sum = (long)earlier.Statement.Values[place]! + (long)values[place]!;

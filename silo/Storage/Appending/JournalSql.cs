@@ -23,7 +23,7 @@ internal static class JournalSql
     /// Takes the same lock. Affects no row unless the log ends with this event, and the database still belongs to this
     /// holder.
     /// </summary>
-    public static Statement LockIfEndsWith(KnownEvent last, string holder) =>
+    public static Statement LockIfJournalEndsWith(KnownEvent last, string holder) =>
         Statement.Of(
             $"""
             UPDATE journal_head SET holder = holder

@@ -25,7 +25,7 @@ internal sealed class StreamHeads(int capacity)
     }
 
     /// <summary>The last event of a stream; null if another process may have appended since.</summary>
-    public StreamHead? FindLast(string stream) =>
+    public StreamHead? FindLastIfCurrent(string stream) =>
         heads.TryGetValue(stream, out var node) && node.Value.Position > doubtful
             ? FindAtVersion(stream, node.Value.Version)
             : null;

@@ -48,12 +48,12 @@ internal sealed class WriteBatch
     /// Commands first, so that a repeated command is detected before anything else; then the rows that others refer to;
     /// then the rest.
     /// </summary>
-    public List<BatchStatement> ToStatements(IBatchInserts inserts) =>
+    public List<BatchStatement> ToStatements(IBatchInsertBuilder inserts) =>
         [
             .. inserts.StatementsForCommands(Commands),
             .. inserts.StatementsForTexts(Texts),
             .. inserts.StatementsForEvents(Events),
-            .. inserts.StatementsForRows(Increments.MergeByRow(OtherStatements)),
+            .. inserts.StatementsForOtherRows(Increments.MergeIncrementsOfSameRow(OtherStatements)),
             .. inserts.StatementsForOutbox(OutboxMessages),
         ];
 }

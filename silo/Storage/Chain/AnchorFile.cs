@@ -24,7 +24,7 @@ internal sealed class AnchorFile(string file)
     private const int Tail = 4096;
 
     /// <summary>The last two lines in order, or fewer; null for an unreadable line.</summary>
-    public ImmutableArray<Anchor?> ReadLastTwo()
+    public ImmutableArray<Anchor?> ReadLastTwoAnchors()
     {
         if (!File.Exists(file))
         {
@@ -43,7 +43,8 @@ internal sealed class AnchorFile(string file)
     /// <summary>
     /// All lines up to a length, so without those that are added meanwhile; null for an unreadable line.
     /// </summary>
-    public IEnumerable<Anchor?> ReadUpTo(long length) => ReadLines(length).Where(it => it.Length > 0).Select(Parse);
+    public IEnumerable<Anchor?> ReadAnchorsUpToLength(long length) =>
+        ReadLines(length).Where(it => it.Length > 0).Select(Parse);
 
     /// <summary>The length of the lines before the first restore at or after an offset, in bytes.</summary>
     public long LengthBeforeNextRestore(long after)

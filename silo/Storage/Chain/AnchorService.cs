@@ -31,7 +31,7 @@ internal sealed partial class AnchorService(
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);
-        if (start.Ready.IsCompleted && claim.LossReason is null && !await TryWriteFinalAnchor())
+        if (start.WhenReady.IsCompleted && claim.LossReason is null && !await TryWriteFinalAnchor())
         {
             claim.KnownJournalState.SaveNewestToFile();
         }
@@ -39,7 +39,7 @@ internal sealed partial class AnchorService(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await start.Ready.WaitAsync(stoppingToken);
+        await start.WhenReady.WaitAsync(stoppingToken);
         long last = 0;
         var written = clock.GetTimestamp();
         using var timer = new PeriodicTimer(

@@ -24,7 +24,7 @@ internal sealed class Anchors(
     private readonly AnchorFile file = new(Path.Combine(options.DataFolder, DataFiles.Anchors));
 
     /// <summary>The position of the last anchor; 0 for none.</summary>
-    public long LastPosition() => file.ReadLastTwo() is [.., { } last] ? last.Position : 0;
+    public long LastAnchoredPosition() => file.ReadLastTwoAnchors() is [.., { } last] ? last.Position : 0;
 
     /// <summary>Adds an anchor at the end of the event log, if there are new events.</summary>
     /// <exception cref="InvalidDataException">The log is shorter than its last anchor.</exception>
@@ -33,7 +33,7 @@ internal sealed class Anchors(
         await writing.WaitAsync(cancellation);
         try
         {
-            var last = file.ReadLastTwo() is [.., var line]
+            var last = file.ReadLastTwoAnchors() is [.., var line]
                 ? line ?? throw new InvalidDataException("the last line of anchors.log is unreadable")
                 : Anchor.BeforeFirst;
             var head = await ReadHeadPosition(cancellation);
@@ -56,7 +56,7 @@ internal sealed class Anchors(
     /// <summary>How the event log differs from its last anchor, as half a sentence; null if it matches.</summary>
     public async Task<string?> DescribeMismatch(CancellationToken cancellation)
     {
-        var lines = file.ReadLastTwo();
+        var lines = file.ReadLastTwoAnchors();
         if (lines.Contains(null))
         {
             return Unreadable;
@@ -105,11 +105,11 @@ internal sealed class Anchors(
     )
     {
         // In this order: anchors that are added meanwhile may be beyond this head.
-        var length = due.AnchorsLength ?? file.Length();
+        var length = due.ApplicableAnchorsLength ?? file.Length();
         var head = await ReadHeadPosition(cancellation);
         var last = Anchor.BeforeFirst;
         long? left = null;
-        foreach (var line in file.ReadUpTo(length).Skip(IndexOfLastRestore(length)))
+        foreach (var line in file.ReadAnchorsUpToLength(length).Skip(IndexOfLastRestore(length)))
         {
             if (line is not { } anchor)
             {
@@ -174,7 +174,7 @@ internal sealed class Anchors(
     public void Dispose() => writing.Dispose();
 
     private int IndexOfLastRestore(long length) =>
-        file.ReadUpTo(length)
+        file.ReadAnchorsUpToLength(length)
             .Index()
             .Where(it => it.Item is { StartsChain: true })
             .Select(it => it.Index)

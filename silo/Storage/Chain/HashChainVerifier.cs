@@ -8,7 +8,7 @@ internal sealed class HashChainVerifier(IDatabase database, JournalKey key)
     private const int Page = 1000;
 
     private static readonly string columns =
-        $"SELECT position, stream, version, type, payload, person, organisation, role, command, at, hash, {EventTexts.LacksTextsSql("journal")} AS lacks FROM journal";
+        $"SELECT position, stream, version, type, payload, person, organisation, role, command, at, hash, {EventTexts.TextsMissingConditionSql("journal")} AS lacks FROM journal";
 
     private static readonly string all =
         $"{columns} WHERE (stream, version) > (@p0, @p1) ORDER BY stream, version LIMIT @p2";

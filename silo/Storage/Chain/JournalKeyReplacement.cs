@@ -32,13 +32,13 @@ internal sealed class JournalKeyReplacement(
         }
 
         var proof = await key.ReplaceLostKey();
-        var restore = new RestoreDueFile(options, database).NameForNewKey();
+        var restore = new RestoreDueFile(options, database).RestoreNameForKeyReplacement();
         RestoreDueFile.Write(options.DataFolder, restore, anchored: 0);
         await database.RunInTransaction(
             async session =>
             {
                 await RehashAllEvents(session, progress);
-                await session.Execute([proof, RestoreDueFile.WriteNameStatement(restore)]);
+                await session.Execute([proof, RestoreDueFile.StoreRestoreNameStatement(restore)]);
                 await session.Commit();
                 return true;
             },

@@ -80,7 +80,7 @@ internal sealed partial class JournalVerifier(
         var began = clock.GetTimestamp();
         var from =
             VerificationCursor.Parse(place) is { } known
-            && (stream is null || known is { Part: VerificationPart.Chains } && known.StreamOrLastText == stream)
+            && (stream is null || known is { Part: VerificationPart.Chains } && known.StreamOrLastTextKey == stream)
                 ? known
                 : new(VerificationPart.Chains, 0, stream ?? ""); // a caller who may see one stream cannot continue in another
         VerificationProgress walk = new(from, await ReadHeadPosition(cancellation), stream, LargestAnchor, () =>
@@ -95,7 +95,7 @@ internal sealed partial class JournalVerifier(
             walk.StreamCount,
             walk.EventCount,
             walk.TextCount,
-            from is { Part: VerificationPart.Chains, StreamOrLastText: { Length: > 0 } name } ? name : null,
+            from is { Part: VerificationPart.Chains, StreamOrLastTextKey: { Length: > 0 } name } ? name : null,
             walk is { Break: null, Cursor.Part: not VerificationPart.End } ? walk.Cursor.ToString() : null,
             walk.Break is { } fault ? new(fault.Stream, fault.Version, fault.Position, fault.Problem) : null,
             walk.SkippedAnchorNote
@@ -115,12 +115,12 @@ internal sealed partial class JournalVerifier(
     private async Task VerifyChains(VerificationProgress walk, CancellationToken cancellation)
     {
         var last = walk.LastLink
-            ?? await chains.ReadLinkAt(walk.Cursor.StreamOrLastText, walk.Cursor.VersionOrPosition, cancellation);
+            ?? await chains.ReadLinkAt(walk.Cursor.StreamOrLastTextKey, walk.Cursor.VersionOrPosition, cancellation);
         if (last is null)
         {
             walk.Break = new(
                 null,
-                walk.Cursor.StreamOrLastText,
+                walk.Cursor.StreamOrLastTextKey,
                 walk.Cursor.VersionOrPosition,
                 $"Version {walk.Cursor.VersionOrPosition} is missing."
             );
@@ -200,7 +200,7 @@ internal sealed partial class JournalVerifier(
 
     private async Task VerifyTexts(VerificationProgress walk, CancellationToken cancellation)
     {
-        var page = await texts.VerifyNextPage(walk.Cursor.StreamOrLastText, cancellation);
+        var page = await texts.VerifyNextPage(walk.Cursor.StreamOrLastTextKey, cancellation);
         walk.TextCount += page.Texts;
         walk.Break = page.Break;
         walk.Cursor = page.Last is { } last ? new(VerificationPart.Texts, 0, last) : new(VerificationPart.Said, 0, "");
@@ -208,7 +208,7 @@ internal sealed partial class JournalVerifier(
 
     private async Task VerifyRevisionTextsExist(VerificationProgress walk, CancellationToken cancellation)
     {
-        var (last, found) = await texts.VerifyNextRevisionTexts(walk.Cursor.StreamOrLastText, cancellation);
+        var (last, found) = await texts.VerifyNextRevisionTexts(walk.Cursor.StreamOrLastTextKey, cancellation);
         walk.Break = found;
         walk.Cursor = last is null ? new(VerificationPart.End, 0, "") : new(VerificationPart.Said, 0, last);
     }
@@ -228,8 +228,8 @@ internal sealed partial class JournalVerifier(
 
     /// <summary>Where a verification continues.</summary>
     /// <param name="VersionOrPosition">The version, for hash chains; otherwise the position.</param>
-    /// <param name="StreamOrLastText">The stream, for hash chains; the last text, for texts.</param>
-    private sealed record VerificationCursor(VerificationPart Part, long VersionOrPosition, string StreamOrLastText)
+    /// <param name="StreamOrLastTextKey">The stream, for hash chains; the last text, for texts.</param>
+    private sealed record VerificationCursor(VerificationPart Part, long VersionOrPosition, string StreamOrLastTextKey)
     {
         /// <summary>Parses a cursor; null if it is invalid.</summary>
         public static VerificationCursor? Parse(string? text)
@@ -254,7 +254,7 @@ internal sealed partial class JournalVerifier(
         }
 
         public override string ToString() =>
-            string.Create(CultureInfo.InvariantCulture, $"{(int)Part} {VersionOrPosition} {StreamOrLastText}");
+            string.Create(CultureInfo.InvariantCulture, $"{(int)Part} {VersionOrPosition} {StreamOrLastTextKey}");
     }
 
     /// <summary>The state of a running verification.</summary>

@@ -22,8 +22,10 @@ internal sealed record KnownEvent(long Position, byte[] Hash)
 /// <summary>The end of the event log, as a writer sees it when it takes the lock.</summary>
 /// <param name="Position">The last position.</param>
 /// <param name="HolderName">The name of the process that may write.</param>
-/// <param name="Mismatch">How the log differs from what was known, as half a sentence; null if it does not.</param>
-internal sealed record JournalEnd(long Position, string HolderName, string? Mismatch)
+/// <param name="MismatchDescription">
+/// How the log differs from what was known, as half a sentence; null if it does not.
+/// </param>
+internal sealed record JournalEnd(long Position, string HolderName, string? MismatchDescription)
 {
     /// <param name="position">The last position.</param>
     /// <param name="holder">The name of the process that may write.</param>

@@ -36,7 +36,7 @@ internal sealed partial class KnownJournal(
     private bool hasBegun;
 
     /// <summary>The newest event that this process knows.</summary>
-    public KnownEvent Newest => newest;
+    public KnownEvent NewestKnownEvent => newest;
 
     /// <summary>Compares the event log with the anchors and with what an earlier process knew.</summary>
     /// <exception cref="StartRefusedException">It is an older copy, or was changed.</exception>
@@ -67,8 +67,8 @@ internal sealed partial class KnownJournal(
     public string? FindContradiction(JournalEnd end) =>
         end switch
         {
-            { Mismatch: { } doubt } => FormatMismatch(Process, doubt, RemedyText()),
-            { HolderName: CommitLoss.Holder } => CommitLoss.Sentence,
+            { MismatchDescription: { } doubt } => FormatMismatch(Process, doubt, RemedyAdvice()),
+            { HolderName: LostCommitsMarker.Holder } => LostCommitsMarker.Sentence,
             _ => null,
         };
 
@@ -99,14 +99,15 @@ internal sealed partial class KnownJournal(
     private static string FormatMismatch(string who, string doubt, string remedy) =>
         $"The database does not match {who}: {doubt}. {remedy}";
 
-    private string RemedyText() => siloEpoch.ReadSaved() is null ? AfterRestore : $"{AfterRestore} {InCluster}";
+    private string RemedyAdvice() =>
+        siloEpoch.ReadEpochFromFile() is null ? AfterRestore : $"{AfterRestore} {InCluster}";
 
     /// <summary>Also stops the other silos if events are missing.</summary>
     private async Task<string?> FindContradiction(string who, KnownEvent known, CancellationToken cancellation)
     {
-        var remedy = await siloEpoch.IsOutdated(cancellation) ? AfterRestoreElsewhere : RemedyText();
+        var remedy = await siloEpoch.IsOutdated(cancellation) ? AfterRestoreElsewhere : RemedyAdvice();
         var end = await CompareAndMarkLoss(known, lacksAnchor: false);
-        if (end.Mismatch is { } doubt)
+        if (end.MismatchDescription is { } doubt)
         {
             return FormatMismatch(who, doubt, remedy);
         }
@@ -127,10 +128,10 @@ internal sealed partial class KnownJournal(
             var end = (
                 await session.Query([JournalSql.LockAndReadEnd(known)], row => JournalSql.ToJournalEnd(row, known))
             )[0];
-            var lacksEvents = lacksAnchor || end.Mismatch is not null;
-            if (lacksEvents && siloEpoch.ReadSaved() is { } epoch)
+            var lacksEvents = lacksAnchor || end.MismatchDescription is not null;
+            if (lacksEvents && siloEpoch.ReadEpochFromFile() is { } epoch)
             {
-                await CommitLoss.MarkAndCommit(session, epoch);
+                await LostCommitsMarker.MarkAndCommit(session, epoch);
             }
 
             return end;
@@ -144,7 +145,7 @@ internal sealed partial class KnownJournal(
             cancellation
         );
         newest = events.FirstOrDefault(KnownEvent.None);
-        await siloEpoch.SaveCurrent(cancellation);
+        await siloEpoch.SaveCurrentEpochToFile(cancellation);
         File.Delete(file);
         kept = KnownEvent.None;
         hasBegun = true;

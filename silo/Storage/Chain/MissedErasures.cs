@@ -8,7 +8,7 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
     private const int Page = 200;
 
     /// <exception cref="StartRefusedException">There are such lines.</exception>
-    public async Task DemandNone(CancellationToken cancellation)
+    public async Task ThrowIfAnyMissed(CancellationToken cancellation)
     {
         if (!await epoch.IsOutdated(cancellation))
         {
@@ -58,8 +58,8 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
         {
             var query = Statements.WithInList(Select, page.Select(it => it.Stream));
             var rows = await database.Read(query, LoggedRemoval.Of, cancellation);
-            var numbers = rows.ToDictionary(it => (it.Stream, it.Step), it => it.SequenceNumber);
-            if (page.Any(it => numbers.GetValueOrDefault((it.Stream, it.Step)) < it.SequenceNumber))
+            var numbers = rows.ToDictionary(it => (it.Stream, it.RemovalStep), it => it.SequenceNumber);
+            if (page.Any(it => numbers.GetValueOrDefault((it.Stream, it.RemovalStep)) < it.SequenceNumber))
             {
                 return true;
             }

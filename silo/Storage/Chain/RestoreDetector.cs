@@ -32,13 +32,13 @@ internal sealed class RestoreDetector(
         {
             // The files are written last. If the process dies before that, the next start repeats these steps.
             await erasures.EraseAgain(cancellation);
-            if (options.WasRestored || !due.IsOnlyNewKey)
+            if (options.WasRestored || !due.IsForKeyReplacementOnly)
             {
                 await record.RecordLossAndDueRemovals(cancellation);
             }
-            else if (await CommitLoss.IsMarked(database, cancellation))
+            else if (await LostCommitsMarker.IsMarked(database, cancellation))
             {
-                throw new StartRefusedException(CommitLoss.Sentence);
+                throw new StartRefusedException(LostCommitsMarker.Sentence);
             }
 
             var epoch = await RaiseEpoch();
@@ -49,7 +49,7 @@ internal sealed class RestoreDetector(
         else
         {
             await due.DemandEpochBegun(cancellation);
-            await missed.DemandNone(cancellation);
+            await missed.ThrowIfAnyMissed(cancellation);
             await claim.KnownJournalState.VerifyAtStart(cancellation);
         }
 
@@ -61,7 +61,7 @@ internal sealed class RestoreDetector(
     /// one.
     /// </summary>
     /// <exception cref="StartRefusedException">The event log differs, and no restore was declared.</exception>
-    public async Task CheckBeforePreparation(CancellationToken cancellation)
+    public async Task VerifyUnlessRestoreDeclared(CancellationToken cancellation)
     {
         if (!await due.IsFirstStartAfterRestore(cancellation) && !options.WasRestored)
         {
@@ -87,7 +87,10 @@ internal sealed class RestoreDetector(
             await session.Execute(
                 $"UPDATE installation SET value = {epoch.ToString(CultureInfo.InvariantCulture)} WHERE name = {"epoch"}"
             );
-            await session.Execute([RestoreDueFile.MarkBegunStatement, CommitLoss.ClearMarkStatement(claim.HolderName)]);
+            await session.Execute([
+                RestoreDueFile.MarkEpochBegunStatement,
+                LostCommitsMarker.ClearMarkStatement(claim.HolderName),
+            ]);
             await session.Commit();
             return epoch;
         });

@@ -21,7 +21,7 @@ internal sealed class RestoreDueFile(StorageOptions options, IDatabase database)
     private string FilePath => Path.Combine(options.DataFolder, DataFiles.RestoreDue);
 
     /// <summary>Marks the epoch as begun. Belongs in the transaction that raises it.</summary>
-    public static Statement MarkBegunStatement =>
+    public static Statement MarkEpochBegunStatement =>
         Statement.Of($"UPDATE installation SET value = replace(value, {Due}, '') WHERE name = {Row}");
 
     /// <summary>
@@ -33,21 +33,22 @@ internal sealed class RestoreDueFile(StorageOptions options, IDatabase database)
     /// The length of the anchors that apply to the restored event log, in bytes, until the epoch has begun; null for
     /// all.
     /// </summary>
-    public long? AnchorsLength =>
+    public long? ApplicableAnchorsLength =>
         Exists && ReadFields() is [_, var length]
             ? long.Parse(length, NumberStyles.None, CultureInfo.InvariantCulture)
             : null;
 
     /// <summary>True if the epoch begins only because the journal key was replaced, so that nothing was lost.</summary>
-    public bool IsOnlyNewKey => Exists && ReadFields()[0].StartsWith(OfNewKey, StringComparison.Ordinal);
+    public bool IsForKeyReplacementOnly => Exists && ReadFields()[0].StartsWith(OfNewKey, StringComparison.Ordinal);
 
     /// <summary>
     /// A name for replacing the journal key. If a restore is due as well, it is the name of a restore.
     /// </summary>
-    public string NameForNewKey() => $"{(Exists && !IsOnlyNewKey ? "" : OfNewKey)}{Guid.NewGuid():N}";
+    public string RestoreNameForKeyReplacement() =>
+        $"{(Exists && !IsForKeyReplacementOnly ? "" : OfNewKey)}{Guid.NewGuid():N}";
 
     /// <summary>Writes the name of a restore to the database.</summary>
-    public static Statement WriteNameStatement(string name) =>
+    public static Statement StoreRestoreNameStatement(string name) =>
         Statement.Of(
             $"INSERT INTO installation (name, value) VALUES ({Row}, {name + Due}) ON CONFLICT (name) DO UPDATE SET value = excluded.value"
         );
@@ -88,7 +89,7 @@ internal sealed class RestoreDueFile(StorageOptions options, IDatabase database)
         }
 
         var name = ReadFields()[0];
-        var known = await ReadNameFromDatabase(cancellation);
+        var known = await ReadRestoreNameFromDatabase(cancellation);
         return known == name || known == name + Due
             ? true
             : throw new StartRefusedException(
@@ -100,7 +101,7 @@ internal sealed class RestoreDueFile(StorageOptions options, IDatabase database)
     /// <exception cref="StartRefusedException">A new epoch is due.</exception>
     public async Task DemandEpochBegun(CancellationToken cancellation)
     {
-        if ((await ReadNameFromDatabase(cancellation))?.EndsWith(Due, StringComparison.Ordinal) == true)
+        if ((await ReadRestoreNameFromDatabase(cancellation))?.EndsWith(Due, StringComparison.Ordinal) == true)
         {
             throw new StartRefusedException(
                 $"This database was restored, and its new epoch has not begun: copy {DataFiles.RestoreDue} here from the data folder that deploy/restore.sh was given, or start once with --restored."
@@ -113,7 +114,7 @@ internal sealed class RestoreDueFile(StorageOptions options, IDatabase database)
 
     private string[] ReadFields() => System.IO.File.ReadAllText(FilePath).Trim().Split(' ');
 
-    private async Task<string?> ReadNameFromDatabase(CancellationToken cancellation)
+    private async Task<string?> ReadRestoreNameFromDatabase(CancellationToken cancellation)
     {
         var values = await database.Read(
             Statement.Of($"SELECT value FROM installation WHERE name = {Row}"),

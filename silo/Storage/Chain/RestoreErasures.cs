@@ -45,7 +45,7 @@ internal sealed partial class RestoreErasures(
         foreach (var page in file.ReadErasures().Chunk(Page))
         {
             cancellation.ThrowIfCancellationRequested();
-            number = await RegisterErasures(page, number);
+            number = await RegisterMissingErasures(page, number);
         }
 
         // Only now, because one erasure can take away what another one is about: with a person go their registrations.
@@ -70,7 +70,7 @@ internal sealed partial class RestoreErasures(
         );
     }
 
-    private Task<long> RegisterErasures(Erasure[] page, long number) =>
+    private Task<long> RegisterMissingErasures(Erasure[] page, long number) =>
         database.RunInTransaction(async session =>
         {
             var rows = await session.Query(
@@ -90,7 +90,7 @@ internal sealed partial class RestoreErasures(
             )
             {
                 known[erasure with { SequenceNumber = 0 }] = ++number;
-                await session.Execute([RegisterErasures(erasure with { SequenceNumber = number })]);
+                await session.Execute([RegisterMissingErasures(erasure with { SequenceNumber = number })]);
             }
 
             await session.Commit();
@@ -98,7 +98,7 @@ internal sealed partial class RestoreErasures(
         });
 
     /// <summary>Notes whether there is something to erase.</summary>
-    private static Statement RegisterErasures(Erasure erasure)
+    private static Statement RegisterMissingErasures(Erasure erasure)
     {
         var there = erasure.Kind switch
         {
@@ -140,16 +140,16 @@ internal sealed partial class RestoreErasures(
     private static ImmutableArray<Statement> ErasureStatements(Erasure erasure) =>
         erasure.Kind switch
         {
-            Erasure.Registration => Registrants.Erase([new RegistrationId(erasure.ErasedId)]),
+            Erasure.Registration => Registrants.EraseStatements([new RegistrationId(erasure.ErasedId)]),
             Erasure.Person =>
             [
                 Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {erasure.ErasedId}"),
                 Statement.Of($"DELETE FROM identity WHERE person = {erasure.ErasedId}"),
                 Statement.Of($"DELETE FROM attention WHERE person = {erasure.ErasedId}"),
-                SignInAddressRows.EraseForPerson(new PersonId(erasure.ErasedId)),
-                UnsavedTextGrain.EraseForPerson(new PersonId(erasure.ErasedId)),
-                .. Registrants.Erase(new PersonId(erasure.ErasedId)),
-                .. KeyLabels.EraseForPerson(new PersonId(erasure.ErasedId)),
+                SignInAddressRows.EraseForPersonStatement(new PersonId(erasure.ErasedId)),
+                UnsavedTextGrain.EraseForPersonStatement(new PersonId(erasure.ErasedId)),
+                .. Registrants.EraseStatements(new PersonId(erasure.ErasedId)),
+                .. KeyLabels.EraseForPersonStatements(new PersonId(erasure.ErasedId)),
             ],
             Erasure.Text =>
             [

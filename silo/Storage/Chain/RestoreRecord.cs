@@ -72,7 +72,7 @@ internal sealed class RestoreRecord(
         Statement.Of(
             $"""
             INSERT INTO removal (stream, step, number, reversed, due)
-            VALUES ({line.Stream}, {line.Step}, {line.SequenceNumber}, {line.IsReversed},
+            VALUES ({line.Stream}, {line.RemovalStep}, {line.SequenceNumber}, {line.IsReversed},
               {!line.IsReversed} AND EXISTS (SELECT 1 FROM journal WHERE stream = {line.Stream}))
             ON CONFLICT (stream, step) DO UPDATE SET number = excluded.number, reversed = excluded.reversed, due = excluded.due
             WHERE removal.number < excluded.number

@@ -12,7 +12,7 @@ internal sealed class SiloEpoch(StorageOptions options, IDatabase database)
     private readonly string file = Path.Combine(options.DataFolder, DataFiles.Epoch);
 
     /// <summary>Null if the folder has not been part of a cluster.</summary>
-    public long? ReadSaved()
+    public long? ReadEpochFromFile()
     {
         if (options.PostgresConnectionString is null || !File.Exists(file))
         {
@@ -24,10 +24,10 @@ internal sealed class SiloEpoch(StorageOptions options, IDatabase database)
 
     /// <summary>True if another silo has begun a new epoch since this one ran.</summary>
     public async Task<bool> IsOutdated(CancellationToken cancellation) =>
-        ReadSaved() is { } last && last < await ReadFromDatabase(cancellation);
+        ReadEpochFromFile() is { } last && last < await ReadFromDatabase(cancellation);
 
     /// <summary>Called when a start has accepted the database.</summary>
-    public async Task SaveCurrent(CancellationToken cancellation)
+    public async Task SaveCurrentEpochToFile(CancellationToken cancellation)
     {
         if (options.IsSingleProcess || options.PostgresConnectionString is null)
         {
@@ -36,7 +36,7 @@ internal sealed class SiloEpoch(StorageOptions options, IDatabase database)
         }
 
         var current = await ReadFromDatabase(cancellation);
-        if (current != ReadSaved())
+        if (current != ReadEpochFromFile())
         {
             PrivateFile.Write(file, current.ToString(CultureInfo.InvariantCulture));
         }

@@ -147,7 +147,7 @@ internal sealed class TextVerifier(IDatabase database)
             return "was redacted, but exists again";
         }
 
-        var hash = WrittenText.Hash(row.Text("title"), row.Text("body"));
+        var hash = StoredTextFactory.Hash(row.Text("title"), row.Text("body"));
         return hash == row.Text("hash") ? null : "was changed after it was written";
     }
 }

@@ -17,9 +17,10 @@ internal abstract class DatabaseRow(DbDataReader reader) : IRow
 
     public bool Bool(string column) => reader.GetBoolean(reader.GetOrdinal(column));
 
-    public DateTimeOffset Time(string column) => TimeAt(reader.GetOrdinal(column));
+    public DateTimeOffset Time(string column) => TimeAtOrdinal(reader.GetOrdinal(column));
 
-    public DateTimeOffset? TimeOrNull(string column) => OrdinalIfNotNull(column) is { } place ? TimeAt(place) : null;
+    public DateTimeOffset? TimeOrNull(string column) =>
+        OrdinalIfNotNull(column) is { } place ? TimeAtOrdinal(place) : null;
 
     public byte[] Bytes(string column) => reader.GetFieldValue<byte[]>(reader.GetOrdinal(column));
 
@@ -34,7 +35,7 @@ internal abstract class DatabaseRow(DbDataReader reader) : IRow
         return values;
     }
 
-    protected abstract DateTimeOffset TimeAt(int place);
+    protected abstract DateTimeOffset TimeAtOrdinal(int place);
 
     private int? OrdinalIfNotNull(string column)
     {

@@ -27,7 +27,7 @@ internal interface IDatabase : IAsyncDisposable
     int MaxConcurrentReads { get; }
 
     /// <summary>Creates the insert statements of an append.</summary>
-    IBatchInserts InsertStatements { get; }
+    IBatchInsertBuilder BatchInsertBuilder { get; }
 
     /// <summary>Opens the database for the first time and checks its settings.</summary>
     /// <exception cref="StartRefusedException">
@@ -41,7 +41,7 @@ internal interface IDatabase : IAsyncDisposable
     /// </summary>
     /// <returns>The lock, or null if another process prevents it.</returns>
     /// <exception cref="StorageException">The database is unavailable.</exception>
-    Task<IProcessLock?> TryLock(bool alone, CancellationToken cancellation);
+    Task<IProcessLock?> TryTakeProcessLock(bool alone, CancellationToken cancellation);
 
     /// <summary>Replaces the placeholders of a portable migration with the database's own types.</summary>
     string TranslateScript(string script);
@@ -88,7 +88,7 @@ internal interface ISession
     /// Lets <see cref="IDatabase.WriteWithRetry"/> run the work again also if the connection broke after the commit was
     /// sent.
     /// </summary>
-    void AllowRetry() { }
+    void AllowRetryAfterCommitSent() { }
 
     /// <summary>
     /// Runs statements in order, on PostgreSQL in one round trip, and returns the number of rows that each affected.
@@ -119,7 +119,7 @@ internal interface ISession
     ValueTask<ImmutableArray<string>> ReadOtherLockHolders();
 
     /// <summary>At the commit, the other processes take their lock again, and so check the database.</summary>
-    ValueTask InterruptOtherLockHolders() => ValueTask.CompletedTask;
+    ValueTask MakeOtherProcessesRelock() => ValueTask.CompletedTask;
 
     /// <summary>Commits the transaction durably.</summary>
     ValueTask Commit();
@@ -137,7 +137,7 @@ internal interface ISession
     /// <exception cref="StatementFailedException">
     /// A statement failed; the transaction can only be rolled back.
     /// </exception>
-    ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit);
+    ValueTask<int?> ExecuteAndCommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit);
 }
 
 /// <summary>A statement violated a constraint or is invalid. Has its index in the list.</summary>

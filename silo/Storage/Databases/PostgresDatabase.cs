@@ -24,7 +24,7 @@ internal sealed partial class PostgresDatabase : IDatabase
     {
         this.options = options;
         this.log = log;
-        ConnectionString = PostgresDialect.ReaderConnection(options).ConnectionString;
+        ConnectionString = PostgresDialect.ReaderConnectionSettings(options).ConnectionString;
         ReadPool = PostgresPool.ForReads(options);
         writers = PostgresPool.ForWrites(options);
         locks = PostgresPool.ForLocks(options);
@@ -44,7 +44,7 @@ internal sealed partial class PostgresDatabase : IDatabase
 
     public int MaxConcurrentReads { get; private set; } = PoolSizes.Default.ReadConnections;
 
-    public IBatchInserts InsertStatements { get; } = new PostgresInserts();
+    public IBatchInsertBuilder BatchInsertBuilder { get; } = new PostgresInserts();
 
     public async Task Open(CancellationToken cancellation)
     {
@@ -62,7 +62,7 @@ internal sealed partial class PostgresDatabase : IDatabase
         Sized(limits.AvailableConnections, sizes.ReadConnections, sizes.WriteConnections);
     }
 
-    public async Task<IProcessLock?> TryLock(bool alone, CancellationToken cancellation)
+    public async Task<IProcessLock?> TryTakeProcessLock(bool alone, CancellationToken cancellation)
     {
         try
         {
@@ -70,9 +70,9 @@ internal sealed partial class PostgresDatabase : IDatabase
             if (held is not null)
             {
                 // The lock notices a lost primary within seconds, so no request has to search for the new one.
-                locks.FollowPrimary(held.Endpoint);
-                writers.FollowPrimary(held.Endpoint);
-                ReadPool.FollowPrimary(held.Endpoint);
+                locks.SendNewConnectionsToPrimary(held.Endpoint);
+                writers.SendNewConnectionsToPrimary(held.Endpoint);
+                ReadPool.SendNewConnectionsToPrimary(held.Endpoint);
             }
 
             return held;

@@ -84,7 +84,7 @@ internal static partial class PostgresDialect
     /// <summary>
     /// The connection string for reads. Sessions are not reset, so they keep what <see cref="PostgresPool"/> has set.
     /// </summary>
-    public static NpgsqlConnectionStringBuilder ReaderConnection(StorageOptions options)
+    public static NpgsqlConnectionStringBuilder ReaderConnectionSettings(StorageOptions options)
     {
         var builder = new NpgsqlConnectionStringBuilder(options.PostgresConnectionString)
         {
@@ -116,9 +116,9 @@ internal static partial class PostgresDialect
     /// The connection string for writes. The driver must not cancel a slow commit, because PostgreSQL would then stop
     /// waiting for a standby. Keepalives detect a dead connection.
     /// </summary>
-    public static NpgsqlConnectionStringBuilder WriterConnection(StorageOptions options)
+    public static NpgsqlConnectionStringBuilder WriterConnectionSettings(StorageOptions options)
     {
-        var builder = ReaderConnection(options);
+        var builder = ReaderConnectionSettings(options);
         builder.CancellationTimeout = -1;
         if (builder.Host?.StartsWith('/') != true)
         {
@@ -134,9 +134,9 @@ internal static partial class PostgresDialect
     }
 
     /// <summary>The connection string for a session that ends with its connection, such as that of a lock.</summary>
-    public static NpgsqlConnectionStringBuilder LockConnection(StorageOptions options)
+    public static NpgsqlConnectionStringBuilder LockConnectionSettings(StorageOptions options)
     {
-        var builder = ReaderConnection(options);
+        var builder = ReaderConnectionSettings(options);
         builder.Pooling = false;
         builder.KeepAlive = 0;
         if (HasSeveralHosts(builder))

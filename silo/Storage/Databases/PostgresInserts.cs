@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// Inserts all rows of a kind with one statement and a column of values for each parameter. For single rows, the cost
 /// of a statement would dominate.
 /// </summary>
-internal sealed class PostgresInserts : IBatchInserts
+internal sealed class PostgresInserts : IBatchInsertBuilder
 {
     private const string InsertCommands =
         "INSERT INTO command (id, stream, fingerprint, version, position, at) SELECT * FROM unnest(@p0, @p1, @p2, @p3, @p4, @p5) ON CONFLICT (id) DO NOTHING";
@@ -28,7 +28,7 @@ internal sealed class PostgresInserts : IBatchInserts
     private const string InsertMessages =
         "INSERT INTO untold (stream, version, message, at) SELECT * FROM unnest(@p0, @p1, @p2, @p3)";
 
-    private readonly Dictionary<string, PostgresColumns> columns = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, PostgresArrayInsert> columns = new(StringComparer.Ordinal);
 
     public IEnumerable<BatchStatement> StatementsForCommands(IReadOnlyList<CommandRow> rows) =>
         BuildInsert(
@@ -90,8 +90,8 @@ internal sealed class PostgresInserts : IBatchInserts
             ColumnValues(rows, row => row.At.UtcDateTime)
         );
 
-    public IEnumerable<BatchStatement> StatementsForRows(IReadOnlyList<BatchStatement> rows) =>
-        PostgresRows.MergeInserts(rows, (sql, row) =>
+    public IEnumerable<BatchStatement> StatementsForOtherRows(IReadOnlyList<BatchStatement> rows) =>
+        PostgresInsertMerger.MergeInserts(rows, (sql, row) =>
             columns.TryGetValue(sql, out var known) ? known : columns[sql] = new(row)
         );
 

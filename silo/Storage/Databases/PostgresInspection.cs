@@ -54,17 +54,17 @@ internal static class PostgresInspection
             var isBehindPooler = await ReadSessionProcessId(connection, cancellation) != connection.ProcessID;
             if (isBehindPooler)
             {
-                await DemandOwnSession(pool, connection, cancellation);
+                await DemandUnsharedSession(pool, connection, cancellation);
             }
 
-            await DemandRightToCreate(connection, cancellation);
+            await DemandRightToCreateTables(connection, cancellation);
             return await ReadLimits(connection, isBehindPooler, cancellation);
         }
         catch (Exception error)
             when (error is NpgsqlException or TimeoutException or System.Net.Sockets.SocketException)
         {
             throw new StartRefusedException(
-                $"The PostgreSQL database cannot be reached: {error.Message}{AdviceFor(error)}",
+                $"The PostgreSQL database cannot be reached: {error.Message}{AdviceForConnectionError(error)}",
                 error
             );
         }
@@ -80,7 +80,7 @@ internal static class PostgresInspection
     /// <summary>
     /// At some providers, the owner of a database does not own its schema. One that has the tables is left alone.
     /// </summary>
-    private static async Task DemandRightToCreate(NpgsqlConnection connection, CancellationToken cancellation)
+    private static async Task DemandRightToCreateTables(NpgsqlConnection connection, CancellationToken cancellation)
     {
         var query = Statement.Of(
             $"""
@@ -123,7 +123,7 @@ internal static class PostgresInspection
     }
 
     /// <summary>A pooler that shares sessions gives two clients the same one, or one client several in turn.</summary>
-    private static async Task DemandOwnSession(
+    private static async Task DemandUnsharedSession(
         PostgresPool pool,
         NpgsqlConnection connection,
         CancellationToken cancellation
@@ -144,7 +144,7 @@ internal static class PostgresInspection
         }
     }
 
-    private static string AdviceFor(Exception error) =>
+    private static string AdviceForConnectionError(Exception error) =>
         error switch
         {
             { InnerException: System.Security.Authentication.AuthenticationException } =>

@@ -44,7 +44,7 @@ internal sealed class PostgresPool : DbDataSource
     public override string ConnectionString => DataSource.ConnectionString;
 
     public static PostgresPool ForReads(StorageOptions options) =>
-        new("reads", PostgresDialect.ReaderConnection(options), CommonSettingsSql(options));
+        new("reads", PostgresDialect.ReaderConnectionSettings(options), CommonSettingsSql(options));
 
     /// <summary>
     /// Statements find rows by key, and a cached plan from when a table was small must not scan it after it has grown.
@@ -53,7 +53,7 @@ internal sealed class PostgresPool : DbDataSource
     public static PostgresPool ForWrites(StorageOptions options) =>
         new(
             "writes",
-            PostgresDialect.WriterConnection(options),
+            PostgresDialect.WriterConnectionSettings(options),
             $"{CommonSettingsSql(options)} SET enable_seqscan = off; SET jit = off; SET client_min_messages = warning"
         );
 
@@ -63,7 +63,7 @@ internal sealed class PostgresPool : DbDataSource
     public static PostgresPool ForLocks(StorageOptions options) =>
         new(
             "locks",
-            PostgresDialect.LockConnection(options),
+            PostgresDialect.LockConnectionSettings(options),
             $"""
             {CommonSettingsSql(options)} SET idle_session_timeout = 0;
             SET tcp_keepalives_idle = 2; SET tcp_keepalives_interval = 1; SET tcp_keepalives_count = 2
@@ -75,7 +75,7 @@ internal sealed class PostgresPool : DbDataSource
     /// </summary>
     public static PostgresPool ForInspection(StorageOptions options)
     {
-        var target = PostgresDialect.LockConnection(options);
+        var target = PostgresDialect.LockConnectionSettings(options);
         target.MaxAutoPrepare = 0;
         target.CommandTimeout = target.Timeout;
         return new("inspection", target, settings: null);
@@ -98,7 +98,7 @@ internal sealed class PostgresPool : DbDataSource
     /// <summary>
     /// Sends new connections to one of several hosts. Running work is left alone. One call at a time.
     /// </summary>
-    public void FollowPrimary(PostgresEndpoint primary)
+    public void SendNewConnectionsToPrimary(PostgresEndpoint primary)
     {
         if (!PostgresDialect.HasSeveralHosts(target))
         {

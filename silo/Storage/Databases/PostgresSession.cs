@@ -60,7 +60,7 @@ internal sealed class PostgresSession(
         }
     }
 
-    public void AllowRetry() => isRepeatAllowed = true;
+    public void AllowRetryAfterCommitSent() => isRepeatAllowed = true;
 
     public async ValueTask<int[]> Execute(IReadOnlyList<Statement> statements)
     {
@@ -122,12 +122,12 @@ internal sealed class PostgresSession(
             : [];
     }
 
-    public ValueTask InterruptOtherLockHolders() =>
+    public ValueTask MakeOtherProcessesRelock() =>
         RunScript($"NOTIFY {PostgresLock.Channel}, '{held?.SessionProcessId}'");
 
     public async ValueTask Commit() => await Commit([]);
 
-    public ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit)
+    public ValueTask<int?> ExecuteAndCommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit)
     {
         beforeCommit();
         return Commit(steps.Select(it => it.Expectation == Expectation.Nothing ? it.Statement : WithRowCountCheck(it)));
@@ -182,7 +182,7 @@ internal sealed class PostgresSession(
     {
         string? warning = null;
         connection.Notice += (_, it) => warning = it.Notice.MessageText;
-        var sent = CommitWithoutTimeout([.. before, commit]);
+        var sent = SendCommitWithoutTimeout([.. before, commit]);
         committing = sent;
         var unmet = await sent.WaitAsync(
             hasNoTimeLimit || connection.CommandTimeout == 0
@@ -198,7 +198,7 @@ internal sealed class PostgresSession(
     /// Sends statements that end with COMMIT, without the driver's time-out, which would cancel it. PostgreSQL limits
     /// the others.
     /// </summary>
-    private async Task<int?> CommitWithoutTimeout(IReadOnlyList<Statement> statements)
+    private async Task<int?> SendCommitWithoutTimeout(IReadOnlyList<Statement> statements)
     {
         await using var batch = CreateBatch(connection, transaction, statements, hasNoTimeLimit: true);
         try
@@ -303,6 +303,6 @@ internal sealed class PostgresSession(
 
     private sealed class PostgresRow(NpgsqlDataReader reader) : DatabaseRow(reader)
     {
-        protected override DateTimeOffset TimeAt(int place) => new(Reader.GetDateTime(place));
+        protected override DateTimeOffset TimeAtOrdinal(int place) => new(Reader.GetDateTime(place));
     }
 }

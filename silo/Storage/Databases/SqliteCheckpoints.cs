@@ -23,7 +23,7 @@ internal sealed class SqliteCheckpoints(Func<PreparedConnection> open) : IAsyncD
     private PreparedConnection? connection;
 
     /// <summary>Called on the writer's thread after each transaction.</summary>
-    public void OnCommitted(sqlite3 writer)
+    public void CheckpointIfDueAfterCommit(sqlite3 writer)
     {
         _ = raw.sqlite3_db_status(writer, CacheWrites, out var pages, out _, 1);
         written += pages;

@@ -55,7 +55,7 @@ internal sealed class PreparedConnection : IDisposable
         return write.Execute(statement.Values);
     }
 
-    public void Query<T>(Statement statement, Func<DatabaseRow, T> view, ImmutableArray<T>.Builder answer)
+    public void QueryIntoBuilder<T>(Statement statement, Func<DatabaseRow, T> view, ImmutableArray<T>.Builder answer)
     {
         using var reader = PrepareAndBind(statement).ExecuteReader();
         var row = new SqliteRow(reader);
@@ -118,6 +118,6 @@ internal sealed class PreparedConnection : IDisposable
 
     private sealed class SqliteRow(SqliteDataReader reader) : DatabaseRow(reader)
     {
-        protected override DateTimeOffset TimeAt(int place) => SqliteDialect.ToTime(Reader.GetString(place));
+        protected override DateTimeOffset TimeAtOrdinal(int place) => SqliteDialect.ToTime(Reader.GetString(place));
     }
 }

@@ -42,7 +42,7 @@ internal sealed partial class SqliteDatabase : IDatabase
             Mode = options.IsReadOnly ? SqliteOpenMode.ReadOnly : SqliteOpenMode.ReadWriteCreate,
             DefaultTimeout = (int)options.StatementTimeout.TotalSeconds,
         }.ToString();
-        OrleansDataSource = new SqliteSource(ConnectionString);
+        OrleansDataSource = new SecureDeleteDataSource(ConnectionString);
         checkpoints = new(() => new(UnpooledConnectionString, SqliteDialect.ConnectionPragmas(options)));
     }
 
@@ -63,7 +63,7 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     public int MaxConcurrentReads => MostReaders;
 
-    public IBatchInserts InsertStatements { get; } = new SqliteInserts();
+    public IBatchInsertBuilder BatchInsertBuilder { get; } = new SqliteInserts();
 
     public Task Open(CancellationToken cancellation) =>
         thread.RunOnThread<object?>(() =>
@@ -102,7 +102,7 @@ internal sealed partial class SqliteDatabase : IDatabase
         });
 
     /// <summary>Always succeeds: the start has already locked the data folder, and the file with it.</summary>
-    public Task<IProcessLock?> TryLock(bool alone, CancellationToken cancellation) =>
+    public Task<IProcessLock?> TryTakeProcessLock(bool alone, CancellationToken cancellation) =>
         Task.FromResult<IProcessLock?>(new FolderLock());
 
     public string TranslateScript(string script) => SqliteDialect.TranslateScript(script);
@@ -124,7 +124,7 @@ internal sealed partial class SqliteDatabase : IDatabase
                     var result = running.IsCompleted
                         ? running.GetAwaiter().GetResult()
                         : throw new InvalidOperationException("work on SQLite may await its session only");
-                    checkpoints.OnCommitted(WriterConnection.Connection.Handle!);
+                    checkpoints.CheckpointIfDueAfterCommit(WriterConnection.Connection.Handle!);
                     return result;
                 }
                 finally
@@ -147,7 +147,7 @@ internal sealed partial class SqliteDatabase : IDatabase
         {
             try
             {
-                return SqliteDialect.TryTruncateLog(WriterConnection.Connection, options);
+                return SqliteDialect.TryCheckpointAndTruncateWal(WriterConnection.Connection, options);
             }
             catch (SqliteException error)
             {
@@ -165,9 +165,9 @@ internal sealed partial class SqliteDatabase : IDatabase
         Read(
             reader =>
             {
-                using var span = SqliteSpans.StartSpan(Activity.Current, [query.Sql]);
+                using var span = SqliteTracing.StartSpan(Activity.Current, [query.Sql]);
                 var answer = ImmutableArray.CreateBuilder<T>();
-                reader.Query(query, view, answer);
+                reader.QueryIntoBuilder(query, view, answer);
                 return new ValueTask<ImmutableArray<T>>(answer.DrainToImmutable());
             },
             cancellation

@@ -86,7 +86,7 @@ internal static class SqliteDialect
     /// Moves everything from the write-ahead log into the file and empties the log. Returns false if a reader still
     /// needs it.
     /// </summary>
-    public static bool TryTruncateLog(SqliteConnection connection, StorageOptions options)
+    public static bool TryCheckpointAndTruncateWal(SqliteConnection connection, StorageOptions options)
     {
         // Writes must not wait for readers.
         ReadPragma(connection, "PRAGMA busy_timeout = 0");

@@ -5,7 +5,7 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// <summary>
 /// Inserts each row with its own statement. Within one process, a prepared statement costs little more than its row.
 /// </summary>
-internal sealed class SqliteInserts : IBatchInserts
+internal sealed class SqliteInserts : IBatchInsertBuilder
 {
     private const string Columns =
         "journal (position, stream, version, type, payload, person, organisation, role, command, at, hash)";
@@ -66,5 +66,5 @@ internal sealed class SqliteInserts : IBatchInserts
             )
         ));
 
-    public IEnumerable<BatchStatement> StatementsForRows(IReadOnlyList<BatchStatement> rows) => rows;
+    public IEnumerable<BatchStatement> StatementsForOtherRows(IReadOnlyList<BatchStatement> rows) => rows;
 }

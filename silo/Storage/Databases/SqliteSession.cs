@@ -17,7 +17,7 @@ internal sealed class SqliteSession(PreparedConnection writer, Activity? callerS
 
     public ValueTask<int[]> Execute(IReadOnlyList<Statement> statements)
     {
-        using var span = SqliteSpans.StartSpan(callerSpan, statements.Select(it => it.Sql));
+        using var span = SqliteTracing.StartSpan(callerSpan, statements.Select(it => it.Sql));
         return new([.. statements.Select(ExecuteStatement)]);
     }
 
@@ -26,7 +26,7 @@ internal sealed class SqliteSession(PreparedConnection writer, Activity? callerS
         var answer = ImmutableArray.CreateBuilder<T>();
         foreach (var query in queries)
         {
-            writer.Query(query, view, answer);
+            writer.QueryIntoBuilder(query, view, answer);
         }
 
         return new(answer.DrainToImmutable());
@@ -50,9 +50,9 @@ internal sealed class SqliteSession(PreparedConnection writer, Activity? callerS
         return ValueTask.CompletedTask;
     }
 
-    public ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit)
+    public ValueTask<int?> ExecuteAndCommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit)
     {
-        using var span = SqliteSpans.StartSpan(callerSpan, steps.Select(it => it.Statement.Sql));
+        using var span = SqliteTracing.StartSpan(callerSpan, steps.Select(it => it.Statement.Sql));
         for (var i = 0; i < steps.Count; i++)
         {
             if (

@@ -40,7 +40,7 @@ internal static class StartObstacle
     public static IEnumerable<string> TableNames => sentences.Keys;
 
     /// <summary>Why no server may start on the database, as a sentence; null if one may.</summary>
-    public static async Task<string?> FindRefusalReason(
+    public static async Task<string?> FindReasonToRefuseStart(
         IDatabase database,
         CancellationToken cancellation,
         bool isTrial = false

@@ -28,7 +28,7 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<MigrationScr
     private static readonly TimeSpan between = TimeSpan.FromMilliseconds(100);
 
     /// <summary>How long to wait for processes that are about to end.</summary>
-    public TimeSpan ShutdownTimeout { get; init; } = TimeSpan.FromSeconds(5);
+    public TimeSpan OtherServersStopTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Applies all missing migrations in one transaction, in one process at a time.</summary>
     /// <param name="tell">Called with each applied migration, before the commit.</param>
@@ -122,7 +122,7 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<MigrationScr
         var began = clock.GetTimestamp();
         while (await session.ReadOtherLockHolders() is { IsEmpty: false } others)
         {
-            if (clock.GetElapsedTime(began) > ShutdownTimeout)
+            if (clock.GetElapsedTime(began) > OtherServersStopTimeout)
             {
                 throw new StartRefusedException(
                     $"The schema migration {script.Number:D4}-{script.Name} cannot be applied while older servers run: stop every server on this PostgreSQL database first. Other servers: {others.Length}, on {string.Join(", ", others.Distinct())}."

@@ -63,7 +63,7 @@ public class JudgingByOneClock
         );
         SiloSettings settings = new() { DataFolder = database.Folder, Cluster = new(IPAddress.Loopback, 11111, 30000) };
 
-        await new ClusterJoinDelay(settings, silo, storage.Database, TestClock.Real).WaitUntilSilosAreKnown(
+        await new ClusterJoinDelay(settings, silo, storage.Database, TestClock.Real).WaitUntilSiloLivenessKnown(
             CancellationToken.None
         );
 

@@ -107,7 +107,7 @@ public sealed class ProbingASilo : IDisposable
         using var client = await _port.AcceptTcpClientAsync();
         await using DefaultConnectionContext connection = new() { Transport = new Pipes(client.GetStream()) };
         string? passedOn = null;
-        await ProbeResponder.ServeOrPassOn(connection, Next, () => report);
+        await ProbeResponder.ServeProbeOrForward(connection, Next, () => report);
         return passedOn;
 
         async Task Next(ConnectionContext other)

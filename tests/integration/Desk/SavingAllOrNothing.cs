@@ -57,7 +57,11 @@ public class SavingAllOrNothing(RunningGateway gateway)
         var version = (await Grains.Picture(new(picture)).Get(default)).Value!.Version;
         var change = await AltTextChange.Prepare(Grains, Caller.System, new PictureId(picture), "Et fjell", default);
 
-        await store.Write(change.AddTo<PictureEvent>(Decision.AlreadySo, now).ExtraStatements!.Value, now, default);
+        await store.Write(
+            change.ValidateAndAddToDecision<PictureEvent>(Decision.AlreadySo, now).ExtraStatements!.Value,
+            now,
+            default
+        );
 
         // As the sweeper does, unless it came first.
         foreach (var _ in await store.ReadOutbox(stream, default))

@@ -24,8 +24,10 @@ public class DeprecatingAnOperation
         await using var app = builder.Build();
         app.UseRouting();
         app.UseMiddleware<DeprecationMiddleware>();
-        app.MapMethods("/old", Endpoints.ReadMethods, () => Results.StatusCode(404)).WithOperation(old);
-        app.MapMethods("/new", Endpoints.ReadMethods, () => Results.Ok()).WithOperation(TopicOperations.ListTopics);
+        app.MapMethods("/old", EndpointMetadataExtensions.GetAndHeadMethods, () => Results.StatusCode(404))
+            .WithOperation(old);
+        app.MapMethods("/new", EndpointMetadataExtensions.GetAndHeadMethods, () => Results.Ok())
+            .WithOperation(TopicOperations.ListTopics);
         await app.StartAsync();
         using HttpClient client = new(new SocketsHttpHandler { UseProxy = false })
         {

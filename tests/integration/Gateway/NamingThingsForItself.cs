@@ -31,11 +31,14 @@ public class NamingThingsForItself(RunningGateway gateway)
 
     [Fact]
     public void the_api_enum_of_member_kinds_matches_the_domains_kinds() =>
-        Assert.Equal(Member.Kinds.Order(), EnumNames.AllOf(typeof(Api.Members.MemberKind)).Order());
+        Assert.Equal(Member.Kinds.Order(), EnumNames.ApiNamesOf(typeof(Api.Members.MemberKind)).Order());
 
     [Fact]
     public void the_api_enum_of_membership_roles_matches_the_domains_roles() =>
-        Assert.Equal(Membership.Roles.Order(), EnumNames.AllOf(typeof(Api.Networks.MembershipRole)).Order());
+        Assert.Equal(
+            Membership.AllowedRoles.Order(),
+            EnumNames.ApiNamesOf(typeof(Api.Networks.MembershipRole)).Order()
+        );
 
     private static IEnumerable<Type> Described(object metadata) =>
         metadata switch

@@ -29,7 +29,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
     [Fact]
     public void every_write_route_has_a_known_permission() =>
         Assert.All(Routes.Where(it => it.Method is not ("GET" or "HEAD") && it.Operation?.IsProtocol != true), route =>
-            Assert.Contains(route.Operation!.Permission, Permission.Names)
+            Assert.Contains(route.Operation!.Permission, Permission.AllScopeNames)
         );
 
     [Fact]

@@ -128,7 +128,7 @@ public sealed class ListingALargeNetwork
         );
         var steps = 0;
         SQLitePCL.raw.sqlite3_progress_handler(connection.Connection.Handle, 100, CountSteps, null);
-        connection.Query(query, _ => 0, ImmutableArray.CreateBuilder<int>());
+        connection.QueryIntoBuilder(query, _ => 0, ImmutableArray.CreateBuilder<int>());
         return steps < 4 * updates ? [] : [$"{steps} steps"];
 
         int CountSteps(object state)

@@ -166,7 +166,7 @@ public sealed class MembersAtOnce
                 2 => TestCaller.Leader(new OrganisationId("bikuben")), // coordinates all along
                 _ => TestCaller.Leader(Any(organisations)),
             };
-            var (member, role) = (Any(organisations), Any(Membership.Roles));
+            var (member, role) = (Any(organisations), Any(Membership.AllowedRoles));
             var membership = grains.Membership(network, member);
             Command command = new(by, $"{seed}-{step}", "");
             await (
@@ -184,7 +184,7 @@ public sealed class MembersAtOnce
                                 [
                                     .. organisations
                                         .Where(_ => random.Next(2) == 0)
-                                        .Select(it => new SyncEntry(it, Any(Membership.Roles), null)),
+                                        .Select(it => new SyncEntry(it, Any(Membership.AllowedRoles), null)),
                                 ],
                                 none
                             ),

@@ -122,7 +122,7 @@ public sealed class WhatListsRead
         )
         {
             AuditListQuery query = new(filter, 0, long.MaxValue, long.MaxValue, Limit);
-            foreach (var statement in (Statement[])[query.EventPageQuery, query.ScanExtentQuery])
+            foreach (var statement in (Statement[])[query.EventPageQuery, query.ScannedCountAndOldestQuery])
             {
                 var found =
                     kind == DatabaseKind.Sqlite
@@ -146,7 +146,7 @@ public sealed class WhatListsRead
             Task.WhenAll(
                 entries.ChangedSince(FeedId.All, 1000, Limit, none),
                 entries.ReadVersionAndCount(FeedId.All, none),
-                entries.FindKnownEntry(FeedId.All, new("upd-00000001"), none),
+                entries.FindEntryPresence(FeedId.All, new("upd-00000001"), none),
                 entries.NewestEntryPlaces(FeedId.All, Limit, none)
             )
         );
@@ -222,7 +222,7 @@ public sealed class WhatListsRead
         });
         if (kind == DatabaseKind.Postgres)
         {
-            var window = Assert.Single(await notes.Of(() => entries.ReadWindow(feed, Limit, none)));
+            var window = Assert.Single(await notes.Of(() => entries.ReadNewestAndPinnedEntries(feed, Limit, none)));
             Assert.Empty(await PostgresPlan.TooMuchForReaders(storage.Database, window, PostgresPlan.Enough));
         }
     }
@@ -240,7 +240,7 @@ public sealed class WhatListsRead
         );
         string[] ids = [.. Enumerable.Range(1, 100).Select(it => $"upd-{it}")];
 
-        var query = new SearchIndex(storage.Database).MatchAmongIdsQuery(
+        var query = new SearchIndex(storage.Database).FilterIdsByMatchQuery(
             new Clause.Term("kaffe"),
             ThingKind.Update,
             ids

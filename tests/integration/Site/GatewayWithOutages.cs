@@ -35,7 +35,7 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     internal override GatewayOptions Options =>
         base.Options with
         {
-            OutageFallbackLimits = new()
+            OutageFallbackTimeouts = new()
             {
                 BeforeProbe = TimeSpan.FromMilliseconds(10),
                 ForProbe = forProbe,
@@ -87,8 +87,8 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     /// </summary>
     public async Task Refresh()
     {
-        await Services.GetRequiredService<OutageProbe>().Probe();
-        await Services.GetRequiredService<DoorCopyKeeper>().Refresh(CancellationToken.None);
+        await Services.GetRequiredService<OutageProbe>().ProbeOrJoinRunningProbe();
+        await Services.GetRequiredService<DoorCopyKeeper>().RefreshOpeningHoursCopy(CancellationToken.None);
     }
 
     protected override SiloSettings Settings(SiloSettings usual) =>

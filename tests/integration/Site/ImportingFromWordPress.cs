@@ -32,13 +32,16 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         }
 
         var first = await Import();
-        Assert.Equal((Posts, 0, 0), (first.ImportedPostCount, first.AlreadyImported, first.Skipped.Length));
+        Assert.Equal(
+            (Posts, 0, 0),
+            (first.ImportedPostCount, first.AlreadyImportedCount, first.SkippedItemLines.Length)
+        );
         var grains = (IGrainFactory)gateway.Services.GetService(typeof(IGrainFactory))!;
         Assert.Equal(Posts, (await grains.Feed(FeedId.OfCentre(new(centre))).Window(CancellationToken.None)).Count);
 
         site.Add("Ny siden sist", "Tekst.", $"{words}-ny", category: centre);
         var second = await Import();
-        Assert.Equal((1, Posts), (second.ImportedPostCount, second.AlreadyImported));
+        Assert.Equal((1, Posts), (second.ImportedPostCount, second.AlreadyImportedCount));
     }
 
     [Fact]
@@ -102,12 +105,12 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
             Assert.Equal(2, report.WrongPictureCount);
             Assert.EndsWith(
                 $"no longer shows it; erase it with DELETE {picture}",
-                report.Skipped[0],
+                report.SkippedItemLines[0],
                 StringComparison.Ordinal
             );
             Assert.EndsWith(
                 $"still shows it; erase it with DELETE {picture}",
-                report.Skipped[1],
+                report.SkippedItemLines[1],
                 StringComparison.Ordinal
             );
         }
@@ -191,7 +194,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
             post 4 'Til styret': not everybody may have seen what is in [private]
             post 5 'Til medlemmer': not everybody may have seen it (_members_access_role)
             """,
-            string.Join('\n', report.Skipped)
+            string.Join('\n', report.SkippedItemLines)
         );
     }
 

@@ -74,7 +74,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
 
         Assert.Equal(
             (1, 1),
-            await Import(site, centre) is var report ? (report.ImportedPageCount, report.AlreadyImported) : default
+            await Import(site, centre) is var report ? (report.ImportedPageCount, report.AlreadyImportedCount) : default
         );
 
         Assert.Equal($"/sider/{slug}", await LocationOf($"/{slug}/", host));
@@ -100,7 +100,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(
             (0, 2),
             await Import(Site("Åpent hus hver dag."), centre) is var report
-                ? (report.ImportedPostCount, report.AlreadyImported)
+                ? (report.ImportedPostCount, report.AlreadyImportedCount)
                 : default
         );
 
@@ -136,11 +136,15 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             site.Add($"Fest i {folder}", "Velkommen.", "fest");
             Assert.Equal(
                 (1, 0),
-                await Import(site, centre) is var report ? (report.ImportedPostCount, report.AlreadyImported) : default
+                await Import(site, centre) is var report
+                    ? (report.ImportedPostCount, report.AlreadyImportedCount)
+                    : default
             );
             Assert.Equal(
                 (0, 1),
-                await Import(site, centre) is var again ? (again.ImportedPostCount, again.AlreadyImported) : default
+                await Import(site, centre) is var again
+                    ? (again.ImportedPostCount, again.AlreadyImportedCount)
+                    : default
             );
 
             var there = await LocationOf($"{folder}/2023/05/fest/", host);
@@ -157,9 +161,9 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
 
         var report = await Import(Site("private", null), centre);
 
-        Assert.Equal(2, report.StillPublicCount);
+        Assert.Equal(2, report.WronglyPublicTextCount);
         Assert.Collection(
-            report.Skipped,
+            report.SkippedItemLines,
             message =>
                 Assert.StartsWith(
                     "post 1 'Kari fortalte': it was not public (private), but an earlier import published it at /nyheter/upd-",
@@ -207,7 +211,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             post 1 'Kurs': its custom fields are not taken: ingress
             post 1 'Kurs': what WordPress and plugins showed in it is not taken: contact-form-7
             """,
-            string.Join('\n', report.Skipped)
+            string.Join('\n', report.SkippedItemLines)
         );
         var id = (await gateway.Public.Get($"/v1/updates?centre={centre}"))
             .Items.Single()
@@ -246,7 +250,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             file {there}/glemt.docx: no imported text uses it
             picture {there}/to.jpg: the file is missing in the uploads folder, is no picture, or is too small; used by post 1 'Tur'
             """,
-            string.Join('\n', report.Skipped)
+            string.Join('\n', report.SkippedItemLines)
         );
         Assert.Matches(
             "^/pictures/pic-[a-z0-9]+-300.jpg$",
@@ -298,7 +302,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(captions[..expected], ShowingAGallery.Captions(update));
         Assert.Equal(
             expected == 1 ? "Vi gikk. Bål & kaffe Toppen Uten fil" : "Vi gikk. Uten fil",
-            WrittenText.Summarise(update.Json.GetProperty("texts")[0].GetProperty("body").GetString()!)
+            StoredTextFactory.Summarise(update.Json.GetProperty("texts")[0].GetProperty("body").GetString()!)
         );
         await Import(site, centre);
         Assert.Equal(update.Tag, (await gateway.Public.Get(path)).Tag);
@@ -337,7 +341,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
                     report.ImportedPostCount,
                     report.ImportedPageCount,
                     report.ImportedDocumentCount,
-                    report.Skipped.Length
+                    report.SkippedItemLines.Length
                 )
                 : default
         );
@@ -355,7 +359,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(
             (0, 2, 0),
             await Import(site, centre) is var again
-                ? (again.ImportedPostCount, again.AlreadyImported, again.ImportedDocumentCount)
+                ? (again.ImportedPostCount, again.AlreadyImportedCount, again.ImportedDocumentCount)
                 : default
         );
         Assert.Contains(

@@ -173,14 +173,16 @@ public class ShowingDoorsDuringAnOutage
             using var service = ActivatorUtilities.CreateInstance<OpeningHoursCopyService>(gateway.Services);
             await service.StartAsync(CancellationToken.None);
             gateway.Set(Fault.None);
-            await Waiting.Until(() => keeper.CurrentCopy is not null);
-            var forecast = keeper.CurrentCopy!.OpeningForecast;
+            await Waiting.Until(() => keeper.CurrentOpeningHoursCopy is not null);
+            var forecast = keeper.CurrentOpeningHoursCopy!.OpeningForecast;
             gateway.Step(TimeSpan.FromMinutes(30));
-            await Waiting.Until(() => keeper.CurrentCopy.ConfirmedAt > TestClock.OrdinaryDay.AddMinutes(30));
-            Assert.Same(forecast, keeper.CurrentCopy.OpeningForecast);
+            await Waiting.Until(() =>
+                keeper.CurrentOpeningHoursCopy.ConfirmedAt > TestClock.OrdinaryDay.AddMinutes(30)
+            );
+            Assert.Same(forecast, keeper.CurrentOpeningHoursCopy.OpeningForecast);
 
             await gateway.Operator.Post("/v1/centres/hamar/close", new { }, IfMatch.Any).IsStatus(200);
-            await Waiting.Until(() => keeper.CurrentCopy.FindCentre(new("hamar"))?.Closing is not null);
+            await Waiting.Until(() => keeper.CurrentOpeningHoursCopy.FindCentre(new("hamar"))?.Closing is not null);
             await service.StopAsync(CancellationToken.None);
             gateway.Set(Fault.Refuses);
             Lacks(await Copied(gateway, "/sentre"), "Sagatun");

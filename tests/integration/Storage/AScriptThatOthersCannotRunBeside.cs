@@ -91,7 +91,7 @@ public class AScriptThatOthersCannotRunBeside
         public static async Task<Newer> On(FreshDatabase fresh)
         {
             var database = Reach(fresh.Options);
-            return new(database, (await database.TryLock(alone: false, CancellationToken.None))!);
+            return new(database, (await database.TryTakeProcessLock(alone: false, CancellationToken.None))!);
         }
 
         public Task<(int Version, bool Fresh)> Apply(MigrationScript script, int patience = 0)
@@ -99,7 +99,7 @@ public class AScriptThatOthersCannotRunBeside
             ImmutableArray<MigrationScript> scripts = [.. MigrationScript.LoadEmbedded(database.Dialect), script];
             return new Migrations(database, scripts, TestClock.Provider)
             {
-                ShutdownTimeout = TimeSpan.FromSeconds(patience),
+                OtherServersStopTimeout = TimeSpan.FromSeconds(patience),
             }.ApplyMissing();
         }
 

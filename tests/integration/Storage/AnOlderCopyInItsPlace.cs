@@ -147,7 +147,7 @@ public class AnOlderCopyInItsPlace
     private static async Task<string?> Lost(OpenStorage storage)
     {
         TaskCompletionSource lost = new();
-        await using var told = storage.Get<DatabaseClaim>().LostToken.Register(lost.SetResult);
+        await using var told = storage.Get<DatabaseClaim>().ClaimLostToken.Register(lost.SetResult);
         await storage.BreakLocks();
         await lost.Task.WaitAsync(patience);
         return storage.Get<DatabaseClaim>().LossReason;

@@ -20,7 +20,7 @@ public class Anchoring
 
         var lines = await File.ReadAllLinesAsync(Path.Combine(database.Folder, "anchors.log"));
         Assert.Equal(["2", "3"], lines.Select(line => line.Split(' ')[0]));
-        Assert.Equal(3, anchors.LastPosition());
+        Assert.Equal(3, anchors.LastAnchoredPosition());
         Assert.Null((await storage.Verify()).Break);
     }
 
@@ -71,7 +71,7 @@ public class Anchoring
         await storage.Append(Request("update/u:1", 0, "a", "b"));
         var before = GC.GetAllocatedBytesForCurrentThread();
 
-        Assert.Equal(1, storage.Get<Anchors>().LastPosition());
+        Assert.Equal(1, storage.Get<Anchors>().LastAnchoredPosition());
 
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 100_000);
     }
@@ -117,7 +117,7 @@ public class Anchoring
 
         await service.StopAsync(CancellationToken.None);
 
-        Assert.Equal(2, storage.Get<Anchors>().LastPosition());
+        Assert.Equal(2, storage.Get<Anchors>().LastAnchoredPosition());
     }
 
     /// <summary>Requests that lasted, or Orleans waiting for its database, have used up the host's time.</summary>
@@ -135,7 +135,7 @@ public class Anchoring
 
         await service.StopAsync(new CancellationToken(canceled: true));
 
-        Assert.Equal(2, storage.Get<Anchors>().LastPosition());
+        Assert.Equal(2, storage.Get<Anchors>().LastAnchoredPosition());
     }
 
     /// <summary>

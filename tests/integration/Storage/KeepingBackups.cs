@@ -285,7 +285,7 @@ public sealed class KeepingBackups : IAsyncLifetime
         PostgresCopy copy = new(postgres.Options);
 
         await copy.TakeSnapshot(folder, default);
-        await copy.WriteToOriginal(it => BackupShortfall.WriteAfterRegularBackup(it, 5_000_000_000));
+        await copy.WriteToOriginalDatabase(it => BackupShortfall.WriteAfterRegularBackup(it, 5_000_000_000));
 
         Assert.InRange(await copy.EstimateBytes(default), Used, 3 * Used);
         Assert.Equal(5_000_000_000, await BackupShortfall.ReadMissingBytes(storage.Database, default));
@@ -301,7 +301,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     {
         Secrets secrets = new(database!.Folder, database.Options.JournalKey, null);
         BackupDiskSpace room = new(new SqliteCopy(database.Options, secrets), _ => new(free, free), output.Add);
-        return room.ForecastAfterSingleBackup(new(folder), default);
+        return room.StoreShortfallAfterSingleBackup(new(folder), default);
     }
 
     private Task NextNight(int kept)

@@ -58,8 +58,8 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
         await LoseAnchoredEvent();
         await Refusal(Writer);
 
-        Assert.Equal(CommitLoss.Sentence, await Refusal(Other));
-        Assert.Equal(CommitLoss.Sentence, await Refusal(Other with { IsSingleProcess = true }));
+        Assert.Equal(LostCommitsMarker.Sentence, await Refusal(Other));
+        Assert.Equal(LostCommitsMarker.Sentence, await Refusal(Other with { IsSingleProcess = true }));
 
         await using var restored = await Open(Other with { WasRestored = true });
         Assert.IsType<AppendResult.Appended>(await restored.Append(later));
@@ -111,8 +111,8 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
     private static async Task AssertStops(OpenStorage silo)
     {
         var claim = silo.Get<DatabaseClaim>();
-        await Waiting.Until(() => claim.LostToken.IsCancellationRequested);
-        Assert.Equal(CommitLoss.Sentence, claim.LossReason);
+        await Waiting.Until(() => claim.ClaimLostToken.IsCancellationRequested);
+        Assert.Equal(LostCommitsMarker.Sentence, claim.LossReason);
     }
 
     private async Task LoseAnchoredEvent()

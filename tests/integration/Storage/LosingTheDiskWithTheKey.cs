@@ -36,7 +36,7 @@ public class LosingTheDiskWithTheKey
         Assert.Contains("add --replace-journal-key", refused.Message, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(found.Folder));
         await BackupCommands.Restore(settings, backup, isKeyLost: true, _ => { });
-        Assert.True(await NetworkSilo.ReplaceLostJournalKey(settings, _ => { }, (_, _) => { }));
+        Assert.True(await NetworkSilo.ReplaceJournalKeyIfLost(settings, _ => { }, (_, _) => { }));
 
         await using var after = await OpenStorage.Open(settings.Storage);
         Assert.Equal(["a", "b"], (await after.Read("update/u:1")).Select(it => it.Type));

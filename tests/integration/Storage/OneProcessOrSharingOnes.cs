@@ -42,7 +42,7 @@ public class OneProcessOrSharingOnes
 
         await Assert.ThrowsAsync<StorageException>(() => one.Append(Request("update/u:1", 1, "b")));
 
-        Assert.True(one.Get<DatabaseClaim>().LostToken.IsCancellationRequested);
+        Assert.True(one.Get<DatabaseClaim>().ClaimLostToken.IsCancellationRequested);
         Assert.Single(await one.Read("update/u:1"));
         await Assert.ThrowsAsync<StorageException>(() => one.Append(Request("update/u:1", 1, "b")));
     }
@@ -56,7 +56,7 @@ public class OneProcessOrSharingOnes
         await one.BreakLocks();
 
         await one.Locked();
-        Assert.False(one.Get<DatabaseClaim>().LostToken.IsCancellationRequested);
+        Assert.False(one.Get<DatabaseClaim>().ClaimLostToken.IsCancellationRequested);
         Assert.IsType<AppendResult.Appended>(await one.Append(Request("update/u:1", 0, "a")));
         await Assert.ThrowsAsync<StartRefusedException>(() =>
             Open(database.Options with { IsSingleProcess = true, ProcessLockTimeout = TimeSpan.Zero })
@@ -70,7 +70,7 @@ public class OneProcessOrSharingOnes
         await using var one = await Open(database.Options with { IsSingleProcess = true });
         await one.Run("UPDATE journal_head SET holder = 'another'");
         var lost = new TaskCompletionSource();
-        await using var told = one.Get<DatabaseClaim>().LostToken.Register(lost.SetResult);
+        await using var told = one.Get<DatabaseClaim>().ClaimLostToken.Register(lost.SetResult);
 
         await one.BreakLocks();
 

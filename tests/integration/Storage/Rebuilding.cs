@@ -87,7 +87,7 @@ public class Rebuilding
         {
             private long changes;
 
-            public ImmutableArray<Statement> RowsForNextEvent(RecordedEvent recorded) =>
+            public ImmutableArray<Statement> ApplyEventAndGetRows(RecordedEvent recorded) =>
                 [.. Letters.Rows(stream, ++changes, recorded.Type, recorded.At)];
         }
     }

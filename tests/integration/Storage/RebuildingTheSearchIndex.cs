@@ -85,7 +85,7 @@ public class RebuildingTheSearchIndex
 
         public IStreamReplay StartStream(string stream) => this;
 
-        public ImmutableArray<Statement> RowsForNextEvent(RecordedEvent recorded) =>
+        public ImmutableArray<Statement> ApplyEventAndGetRows(RecordedEvent recorded) =>
             [
                 Statement.Of(
                     $"""

@@ -63,7 +63,7 @@ public class Restoring
             );
             await storage.Append(Request("update/u:2", 0, "d", "e"));
             await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
-            Assert.Equal(5, storage.Get<Anchors>().LastPosition());
+            Assert.Equal(5, storage.Get<Anchors>().LastAnchoredPosition());
             Assert.Null((await storage.Verify()).Break);
         }
 

@@ -36,7 +36,7 @@ public class SeveralHosts
         Assert.Equal(
             wanted,
             PostgresDialect
-                .ReaderConnection(new() { PostgresConnectionString = connection, DataFolder = "/tmp" })
+                .ReaderConnectionSettings(new() { PostgresConnectionString = connection, DataFolder = "/tmp" })
                 .TargetSessionAttributes
         );
 
@@ -48,7 +48,7 @@ public class SeveralHosts
         Assert.Equal(
             keeps,
             PostgresDialect
-                .WriterConnection(new() { PostgresConnectionString = connection, DataFolder = "/tmp" })
+                .WriterConnectionSettings(new() { PostgresConnectionString = connection, DataFolder = "/tmp" })
                 .TcpKeepAlive
         );
 
@@ -62,7 +62,7 @@ public class SeveralHosts
             new() { PostgresConnectionString = $"Host={hosts}", DataFolder = "/tmp" }
         );
 
-        locks.FollowPrimary(new(host, port));
+        locks.SendNewConnectionsToPrimary(new(host, port));
 
         Assert.Equal(order, new NpgsqlConnectionStringBuilder(locks.ConnectionString).Host);
     }

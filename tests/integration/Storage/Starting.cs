@@ -223,14 +223,16 @@ public class Starting
     [Fact]
     public void connection_string_settings_override_the_defaults()
     {
-        var given = PostgresDialect.ReaderConnection(
+        var given = PostgresDialect.ReaderConnectionSettings(
             new()
             {
                 PostgresConnectionString = "Host=h;Maximum Pool Size=7;Timeout=9;Options=-c search_path=a",
                 DataFolder = "x",
             }
         );
-        var plain = PostgresDialect.ReaderConnection(new() { PostgresConnectionString = "Host=h", DataFolder = "x" });
+        var plain = PostgresDialect.ReaderConnectionSettings(
+            new() { PostgresConnectionString = "Host=h", DataFolder = "x" }
+        );
 
         Assert.Equal((7, 9), (given.MaxPoolSize, given.Timeout));
         Assert.Equal(("-c search_path=a", null), (given.Options, plain.Options));

@@ -16,7 +16,7 @@ public class StartingAfterALongMigration
         var builder = Host.CreateEmptyApplicationBuilder(settings: null);
         builder.Services.AddSingleton<IHostedService>(services =>
         {
-            wasReady = services.GetRequiredService<StorageStart>().Ready.IsCompleted;
+            wasReady = services.GetRequiredService<StorageStart>().WhenReady.IsCompleted;
             throw new NotSupportedException("The test needs no running silo.");
         });
         builder.AddNetworkSilo(new() { DataFolder = database.Folder });

@@ -115,11 +115,11 @@ public class TheSchema
                 await Task.WhenAll(
                     Enumerable
                         .Range(0, 2)
-                        .Select(_ => new ReadModelRebuild(database, []).RunIfDue(CancellationToken.None))
+                        .Select(_ => new ReadModelRebuild(database, []).RebuildIfDue(CancellationToken.None))
                 )
             ).Order()
         );
-        Assert.Equal(0, await new ReadModelRebuild(database, []).RunIfDue(CancellationToken.None));
+        Assert.Equal(0, await new ReadModelRebuild(database, []).RebuildIfDue(CancellationToken.None));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

@@ -174,7 +174,7 @@ public class WhenTheDatabaseFails
                     storage.Append(
                         Request("update/u:1", version, "a") with
                         {
-                            Texts = [WrittenText.ToStored($"{version}", big)],
+                            Texts = [StoredTextFactory.ToStored($"{version}", big)],
                         }
                     )
                 ) is AppendResult.Appended
@@ -190,7 +190,7 @@ public class WhenTheDatabaseFails
                     storage.Append(
                         Request("update/u:1", version, "a") with
                         {
-                            Texts = [WrittenText.ToStored($"{version}", big)],
+                            Texts = [StoredTextFactory.ToStored($"{version}", big)],
                         }
                     )
                 )
@@ -202,7 +202,7 @@ public class WhenTheDatabaseFails
                 await storage.Append(
                     Request("update/u:1", version, "a") with
                     {
-                        Texts = [WrittenText.ToStored($"{version}", big)],
+                        Texts = [StoredTextFactory.ToStored($"{version}", big)],
                     }
                 )
             );

@@ -99,7 +99,7 @@ internal sealed class DeskKeys(Server server, string page)
         var centre = key.GetProperty("organisation").GetString()!;
         var scopes = key.GetProperty(scopesField).Deserialize<ImmutableArray<string>>();
         KeyRequest request = new("Manual", new(centre), Role.Editor, Person: null, scopes, Expires: null);
-        var purposes = ProgramPurpose.MatchingKey(request);
+        var purposes = ProgramPurpose.PurposesOfKey(request);
         Assert.Empty(purposes.Except(NamedPurposes));
         return Make(centre, [.. purposes]);
     }

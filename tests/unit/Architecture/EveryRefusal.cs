@@ -27,7 +27,7 @@ public class EveryRefusal
     {
         Assert.True(codes.Count > 70);
         Assert.Contains(ConsultationRefusals.NotFound.Code, codes);
-        Assert.Contains(ConsultationRefusals.SectionsNotRead("1").Code, codes);
+        Assert.Contains(ConsultationRefusals.SectionHashesMissing("1").Code, codes);
         Assert.Equal(["c.d", "a"], WithoutTest(["a.b", "c.d", "a"], ["it is \"a.b\"", "not c.d"]));
     }
 

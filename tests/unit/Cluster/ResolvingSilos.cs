@@ -8,7 +8,7 @@ public class ResolvingSilos
 {
     private static readonly IPEndPoint a = IPEndPoint.Parse("192.0.2.1:30000");
     private static readonly IPEndPoint b = IPEndPoint.Parse("192.0.2.2:30000");
-    private readonly NamedSilos _silos;
+    private readonly SiloDnsResolver _silos;
     private Task<IPAddress[]> _answer = Task.FromResult<IPAddress[]>([a.Address]);
     private int _lookups;
 

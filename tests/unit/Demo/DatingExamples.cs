@@ -41,13 +41,13 @@ public class DatingExamples
         Assert.All(moments, loaded =>
         {
             WeeklyTime always = new([.. Enum.GetValues<DayOfWeek>()], TimeOnly.MinValue, TimeOnly.MinValue);
-            WeeklyTimes week = new([always], DemoDates.UsualHoursForSeasons(Oslo.DayOf(loaded)), OnHolidays: true);
+            WeeklyTimes week = new([always], DemoDates.AsUsualAnswersForSeasons(Oslo.DayOf(loaded)), OnHolidays: true);
             CentreHours hours = new(week, Visits.WalkIn, Checked: Oslo.DayOf(loaded));
             Assert.Null(week.Check());
             foreach (var now in new[] { loaded, loaded.AddDays(58) })
             {
                 Assert.Equal(DoorState.Open, OpeningDays.StateAt(hours, now).State);
-                Assert.Null(Seasons.UnansweredQuestion(hours, Oslo.DayOf(now)));
+                Assert.Null(Seasons.FindUnansweredSeasonQuestion(hours, Oslo.DayOf(now)));
             }
         });
 }

@@ -28,8 +28,8 @@ public class ReadingADemoFile
             Assert.Equal(it.Example, it.Name.StartsWith("Eksempel", StringComparison.Ordinal))
         );
         Assert.All(demo.Updates, it => Assert.NotNull(it.English));
-        Assert.Equal("Samling.", demo.MarkIfExample("sagatun", "Samling.", "nb"));
-        Assert.Equal("Tea.\n\nThis is a made-up example.", demo.MarkIfExample("eksempel-midt", "Tea.\n", "en"));
+        Assert.Equal("Samling.", demo.AppendNoticeIfExample("sagatun", "Samling.", "nb"));
+        Assert.Equal("Tea.\n\nThis is a made-up example.", demo.AppendNoticeIfExample("eksempel-midt", "Tea.\n", "en"));
     }
 
     [Theory, InlineData("en"), InlineData("nb")]

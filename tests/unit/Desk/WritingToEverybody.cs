@@ -77,7 +77,10 @@ public class WritingToEverybody
 
     [Fact]
     public void only_participants_without_an_email_address_are_listed_to_call() =>
-        Assert.Equal(["Person 1"], List("ola@senteret.example", null).ToCall.Select(it => it.Details!.Name));
+        Assert.Equal(
+            ["Person 1"],
+            List("ola@senteret.example", null).ParticipantsToCall.Select(it => it.Details!.Name)
+        );
 
     [Fact]
     public void no_mailto_link_is_offered_for_too_many_addresses()

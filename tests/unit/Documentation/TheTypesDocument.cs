@@ -63,7 +63,7 @@ public partial class TheTypesDocument
 
     /// <summary>A webhook's own messages are never in the change log, so its resource declares no types.</summary>
     private static string[] TypesOf(ChangedThing resource) =>
-        resource.Name == "webhook" ? [WebhookMessage.TestType, WebhookResync.Type] : [.. resource.Types];
+        resource.Name == "webhook" ? [WebhookMessage.TestType, WebhookResyncNotice.Type] : [.. resource.Types];
 
     private static IEnumerable<string> Tasks()
     {

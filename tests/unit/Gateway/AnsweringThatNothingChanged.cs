@@ -64,7 +64,7 @@ public class AnsweringThatNothingChanged
             http.Request.Headers[name] = value;
         }
 
-        await page.Serve(http, "no-cache");
+        await page.SendOrNotModified(http, "no-cache");
         return http.Response;
     }
 }

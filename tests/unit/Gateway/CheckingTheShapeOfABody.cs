@@ -120,7 +120,7 @@ public class CheckingTheShapeOfABody
         var (path, errors) = Of(typeof(KeyBody), """{"label":"l","role":"reader","scopes":["updates.write","all"]}""")!
             .Errors!.Single();
         Assert.Equal(
-            ("$.scopes[1]", $"must be one of {string.Join(", ", Permission.Names)}"),
+            ("$.scopes[1]", $"must be one of {string.Join(", ", Permission.AllScopeNames)}"),
             (path, Assert.Single(errors))
         );
     }

@@ -32,7 +32,7 @@ public class ChoosingARepresentation
     {
         var request = new DefaultHttpContext().Request;
         request.Headers.Accept = accept;
-        Assert.Equal(takes, ContentNegotiationMiddleware.AcceptsJson(request));
+        Assert.Equal(takes, RequireJsonAcceptMiddleware.AcceptsJson(request));
     }
 
     [Theory]
@@ -53,6 +53,6 @@ public class ChoosingARepresentation
     public void literal_path_segments_are_case_sensitive_and_ids_are_not_checked(string path, bool isAsWritten) =>
         Assert.Equal(
             isAsWritten,
-            PathCaseMiddleware.MatchesRouteCase(RoutePatternFactory.Parse("/v1/centres/{id}"), path)
+            PathCaseValidationMiddleware.MatchesRouteCase(RoutePatternFactory.Parse("/v1/centres/{id}"), path)
         );
 }

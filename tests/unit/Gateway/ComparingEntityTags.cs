@@ -15,7 +15,8 @@ public class ComparingEntityTags
     [InlineData("\"7-full-gzip\"")]
     [InlineData("\"6\", \"7-full\"")]
     [InlineData("*")]
-    public void an_etag_matches_in_any_content_encoding(string field) => Assert.NotNull(tag.FindMatchIn(field));
+    public void an_etag_matches_in_any_content_encoding(string field) =>
+        Assert.NotNull(tag.FindMatchingClientTag(field));
 
     [Theory]
     [InlineData("\"7\"")]
@@ -24,7 +25,7 @@ public class ComparingEntityTags
     [InlineData("7-full")]
     [InlineData("\"7-full-zstd\"")]
     [InlineData("")]
-    public void a_different_etag_does_not_match(string field) => Assert.Null(tag.FindMatchIn(field));
+    public void a_different_etag_does_not_match(string field) => Assert.Null(tag.FindMatchingClientTag(field));
 
     [Theory]
     [InlineData("\"7-full-gzip\"", "\"7-full-gzip\"")]
@@ -32,11 +33,11 @@ public class ComparingEntityTags
     [InlineData("*", "\"7-full\"")]
     [InlineData("\"7\"", null)]
     public void the_matching_etag_is_picked_from_the_header(string field, string? named) =>
-        Assert.Equal(named, tag.FindMatchIn(field));
+        Assert.Equal(named, tag.FindMatchingClientTag(field));
 
     [Fact]
     public void an_etag_on_a_second_header_line_matches() =>
-        Assert.NotNull(tag.FindMatchIn(new StringValues(["\"1\"", "\"7-full\""])));
+        Assert.NotNull(tag.FindMatchingClientTag(new StringValues(["\"1\"", "\"7-full\""])));
 
     [Theory]
     [InlineData("\"7\"", 7L)]

@@ -19,5 +19,5 @@ public class DiallingANumber
     [InlineData("0046 8 123 456 78", "+46812345678")]
     [InlineData("ring meg", "")]
     public void only_the_first_phone_number_in_a_text_is_dialled(string written, string dialled) =>
-        Assert.Equal(dialled, DialledNumber.Extract(written));
+        Assert.Equal(dialled, DialledNumber.ExtractFirstNumber(written));
 }

@@ -25,7 +25,7 @@ public class ShowingAProblemToPeople
         string method,
         string? accept,
         bool isWanted
-    ) => Assert.Equal(isWanted, ErrorPage.IsPreferredBy(Request(method, accept, null, "")));
+    ) => Assert.Equal(isWanted, ErrorPage.IsPreferredOverJsonBy(Request(method, accept, null, "")));
 
     [Theory]
     [InlineData(null, "", "nb")]

@@ -35,17 +35,20 @@ public class SpendingTokens
     public void a_request_takes_its_cost_or_gets_the_wait_for_the_missing_tokens()
     {
         using var buckets = Of(60);
-        Assert.Equal((0, 50), (buckets.TakeTokens(_one, 10, out var left), left));
-        Assert.Equal((0, 10), (buckets.TakeTokens(_one, 40, out left), left));
-        Assert.Equal((15, 10), (buckets.TakeTokens(_one, 25, out left), left));
-        Assert.Equal((0, 0), (buckets.TakeTokens(_one, 10, out left), left));
+        Assert.Equal((0, 50), (buckets.TakeTokensOrGetWait(_one, 10, out var left), left));
+        Assert.Equal((0, 10), (buckets.TakeTokensOrGetWait(_one, 40, out left), left));
+        Assert.Equal((15, 10), (buckets.TakeTokensOrGetWait(_one, 25, out left), left));
+        Assert.Equal((0, 0), (buckets.TakeTokensOrGetWait(_one, 10, out left), left));
     }
 
     [Fact]
     public void a_cost_above_the_capacity_is_capped_at_a_full_bucket()
     {
         using var buckets = Of(60);
-        Assert.Equal((0, 60), (buckets.TakeTokens(_one, 1000, out _), buckets.TakeTokens(_one, 1000, out _)));
+        Assert.Equal(
+            (0, 60),
+            (buckets.TakeTokensOrGetWait(_one, 1000, out _), buckets.TakeTokensOrGetWait(_one, 1000, out _))
+        );
     }
 
     [Fact]
@@ -73,7 +76,7 @@ public class SpendingTokens
     private static TokenBuckets Of(int perMinute) => TokenBuckets.CreateIfLimited("read", perMinute, new Idle())!;
 
     private static int Take(TokenBuckets buckets, ClientKey spender) =>
-        buckets.TakeTokens(new DefaultHttpContext(), spender);
+        buckets.TakeTokensOrGetWait(new DefaultHttpContext(), spender);
 
     /// <summary>A clock whose timers never tick.</summary>
     private sealed class Idle : TimeProvider

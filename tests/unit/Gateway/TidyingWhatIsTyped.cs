@@ -15,12 +15,12 @@ public class TidyingWhatIsTyped
     [InlineData("\u0645\u06CC\u200C\u0646\u0627", "\u0645\u06CC\u200C\u0646\u0627")]
     [InlineData("\u200B \u2060", "")]
     public void a_name_is_trimmed_to_one_line_without_invisible_characters(string typed, string name) =>
-        Assert.Equal(name, TextCleaner.CleanName(typed));
+        Assert.Equal(name, TextCleaner.NormaliseName(typed));
 
     [Theory]
     [InlineData("\u00C5rsm\u00F8te 10\u009612. mars", "\u00C5rsm\u00F8te 10\u201312. mars")]
     [InlineData("\u0093Hei\u0094\u0085", "\u201CHei\u201D\u2026")]
     [InlineData(" To  blanke og\ttabulator ", " To  blanke og\ttabulator ")]
     public void a_title_keeps_its_spacing_and_gets_windows_1252_punctuation_repaired(string typed, string title) =>
-        Assert.Equal(title, TextCleaner.CleanTitle(typed));
+        Assert.Equal(title, TextCleaner.ReplacePastedControlCharacters(typed));
 }

@@ -43,7 +43,11 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
 
     public static Op Answer(Caller by, OrganisationId centre, ConsentAnswer answer) =>
         new($"{answer} for {centre}", by, (it, _) =>
-            it.Answer(by, new(centre, answer), new(ReadWritingNumber: null, CommentHash: null, ClosedCentres: []))
+            it.Answer(
+                by,
+                new(centre, answer),
+                new(ReadWritingNumber: null, CommentHash: null, AnsweringCentreIfClosedDown: [])
+            )
         );
 }
 

@@ -107,7 +107,7 @@ internal sealed class UpdateActivation(
 
         Decision<UpdateEvent> Decide(Update before)
         {
-            var decision = FeedChanges.AddToDecision(id, before, op.Decide(before, clock.Now()));
+            var decision = FeedChanges.AddFeedEventsToDecision(id, before, op.Decide(before, clock.Now()));
             first ??= decision.SharedEvents;
             return bug switch
             {
@@ -126,7 +126,7 @@ internal sealed class UpdateActivation(
 
     /// <summary>As if everybody who was asked had said yes.</summary>
     private Decision<UpdateEvent> Believing(Update before, Decision<UpdateEvent> decision) =>
-        FeedChanges.AddToDecision(
+        FeedChanges.AddFeedEventsToDecision(
             id,
             AllAccepted(before),
             decision with

@@ -47,7 +47,7 @@ public class AddressingPages
     [InlineData("en-tittel-upd-aaaaaaaaaaaa")]
     [InlineData("om-upd-bbbbbbbbbbbb-og-mer-upd-aaaaaaaaaaaa")]
     public void the_update_id_is_read_from_a_url_segment(string part) =>
-        Assert.Equal(id, SiteLinks.ExtractId<UpdateId>(part, "upd"));
+        Assert.Equal(id, SiteLinks.ParseTrailingId<UpdateId>(part, "upd"));
 
     [Theory]
     [InlineData("en-tittel")]
@@ -55,5 +55,5 @@ public class AddressingPages
     [InlineData("upd-AAAAAAAAAAAA")]
     [InlineData("upd-aaaaaaaaaaaa-")]
     public void a_url_segment_without_a_valid_id_gives_no_id(string part) =>
-        Assert.Null(SiteLinks.ExtractId<UpdateId>(part, "upd"));
+        Assert.Null(SiteLinks.ParseTrailingId<UpdateId>(part, "upd"));
 }

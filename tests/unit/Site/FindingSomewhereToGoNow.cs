@@ -65,7 +65,7 @@ public class FindingSomewhereToGoNow
 
         var doors = Enumerable
             .Range(17, 4)
-            .Select(hour => directory.OpenCentresAt(At(Tuesday, hour)).InDisplayOrder[0]);
+            .Select(hour => directory.OpenCentresAt(At(Tuesday, hour)).StatusesInDisplayOrder[0]);
 
         Assert.Equal(
             [("Gruppe", false), ("Kafé", true), ("Kafé", true), ("Gruppe", false)],
@@ -92,7 +92,7 @@ public class FindingSomewhereToGoNow
         var page = await List(street, "Oslo", At(Tuesday, 19));
 
         Assert.Equal(state, Assert.Single(street.CentresToVisit([Centre.Id])).State);
-        Assert.Null(street.NearestAnsweredTelephone(Centre));
+        Assert.Null(street.TelephoneOfNearestOpenCentre(Centre));
         Assert.Equal("open for-item", page.QuerySelector(".doors li")!.ClassName);
         Assert.NotNull(page.QuerySelector("a[href='tel:116123']"));
     }
@@ -126,7 +126,7 @@ public class FindingSomewhereToGoNow
 
         var door = new AgendaSources([host], [], [exhibition])
             .Directory.OpenCentresAt(At(Tuesday.AddDays(1), 3))
-            .InDisplayOrder[0];
+            .StatusesInDisplayOrder[0];
 
         Assert.NotNull(door.WalkIn);
         Assert.False(door.CanWalkIn);
@@ -192,9 +192,9 @@ public class FindingSomewhereToGoNow
                 var street = directory.OpenCentresAt(now);
                 var list = await List(street, home, now);
                 var search = await Render<SearchPage>(
-                    new ShownResults(home, SearchResults: [], NextPageUrl: null, SuggestedQueries: [])
+                    new SearchPageModel(home, SearchResults: [], NextPageUrl: null, SuggestedQueries: [])
                     {
-                        NearPlace = From(street, home),
+                        CentresNearSearchedPlace = From(street, home),
                     },
                     now
                 );
@@ -206,7 +206,7 @@ public class FindingSomewhereToGoNow
                 Assert.NotNull(search.RowOf(nearest));
                 Assert.Equal(
                     isLit,
-                    TownOnMap.FromCentres(street.InDisplayOrder).Any(it => it.Name == near && it.HasOpenCentre)
+                    TownOnMap.FromCentres(street.StatusesInDisplayOrder).Any(it => it.Name == near && it.HasOpenCentre)
                 );
                 Assert.Equal(isLit, street.CentresToVisit([]).Any(it => it.Centre == host.Id));
             }
@@ -216,7 +216,7 @@ public class FindingSomewhereToGoNow
     private static DoorsFromPlace From(OpenCentres street, string town)
     {
         var sought = PlaceLocator.FindSoughtPlace(town)!;
-        return sought.WithCentres(street.ByDistanceFrom(sought.Place));
+        return sought.ToNearestCentresResult(street.StatusesByDistanceFrom(sought.Place));
     }
 
     private static Task<IElement> List(OpenCentres street, string town, DateTimeOffset now)

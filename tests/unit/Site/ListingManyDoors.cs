@@ -27,7 +27,7 @@ public class ListingManyDoors
             Telephone: null,
             distance
         );
-        ShownCentres model = new(TypedPlace: null, NearPlace: null, [.. Enumerable.Repeat(door, doors)]);
+        ShownCentres model = new(TypedPlace: null, DistancesFromPlace: null, [.. Enumerable.Repeat(door, doors)]);
         using PageRenderer renderer = new(NullLoggerFactory.Instance);
 
         var page = await renderer.RenderSitePage<CentresPage>(new(SiteWords.English, "", "/sentre", now), model);
@@ -62,7 +62,7 @@ public class ListingManyDoors
         );
         var near = PlaceLocator
             .FindSoughtPlace("Hamar")!
-            .WithCentres([
+            .ToNearestCentresResult([
                 closed with
                 {
                     WalkIn = cafe,

@@ -109,7 +109,7 @@ public class SayingWhatIsOpen
         ];
         Assert.Equal(
             ["24.–26. desember: Stengt, jul", "28. desember: 10–14"],
-            SiteWords.Bokmal.DescribeExceptions(days).AsEnumerable()
+            SiteWords.Bokmal.DescribeExceptionDays(days).AsEnumerable()
         );
     }
 
@@ -117,7 +117,7 @@ public class SayingWhatIsOpen
     public void a_page_expires_at_the_first_change_of_a_centres_opening_status() =>
         Assert.Equal(
             noon.AddHours(1),
-            new SitePage("").ValidUntilStatusChanges(door, door with { ChangesAt = noon.AddHours(1) }).ValidUntil
+            new SitePage("").WithExpiryAtStatusChange(door, door with { ChangesAt = noon.AddHours(1) }).ValidUntil
         );
 
     [Fact]

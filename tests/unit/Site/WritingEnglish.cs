@@ -69,7 +69,7 @@ public class WritingEnglish
     public void norwegian_user_text_in_an_english_sentence_is_escaped_and_marked_with_lang() =>
         Assert.Equal(
             "Closed, <span lang=\"no\">på &lt;tur&gt;</span>",
-            LanguageMarks.MarkUserText("Closed, på <tur>", "no", null, "jul", "på <tur>").Value
+            LanguageMarks.MarkLanguageOfUserText("Closed, på <tur>", "no", null, "jul", "på <tur>").Value
         );
 
     [Theory]
@@ -83,7 +83,7 @@ public class WritingEnglish
         InlineData("https://help.example/om", "https://help.example/om")
     ]
     public void help_links_on_english_pages_lead_to_english_pages(string typed, string address) =>
-        Assert.Equal(address, new SiteLinks("/en").WithLanguagePrefix(typed));
+        Assert.Equal(address, new SiteLinks("/en").LocaliseKnownSitePath(typed));
 
     private static DateTimeOffset At(string time) => DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
 }

@@ -24,7 +24,7 @@ public class FailingInTheBackground
         var builder = Host.CreateEmptyApplicationBuilder(settings: null);
         builder.Services.AddHostedService(_ => new AwaitingService(work.Task));
         using var host = builder.Build();
-        return await Record.ExceptionAsync(() => BackgroundFailures.RunAndRethrow(host, async () =>
+        return await Record.ExceptionAsync(() => BackgroundServiceFailures.RunAndRethrowServiceFailure(host, async () =>
             {
                 await host.StartAsync();
                 afterStart(work, host.Services.GetRequiredService<IHostApplicationLifetime>());

@@ -29,7 +29,7 @@ public class ChoosingWhatToRestore
             "3200; 3466 16800 EVENT TRIGGER - watch postgres",
         ];
 
-        var (kept, others) = ArchiveContents.SplitOwnFromOthers(
+        var (kept, others) = ArchiveContents.PartitionEntriesByServerOwnership(
             string.Join('\n', [";", "; Selected TOC Entries:", .. added, .. own, ""])
         );
 
@@ -46,6 +46,6 @@ public class ChoosingWhatToRestore
             "3500; 0 16400 TABLE DATA our network journal_head network",
         ];
 
-        Assert.Equal(lines, ArchiveContents.SplitOwnFromOthers(string.Join('\n', lines)).Own);
+        Assert.Equal(lines, ArchiveContents.PartitionEntriesByServerOwnership(string.Join('\n', lines)).Own);
     }
 }

@@ -132,5 +132,5 @@ public class InsertingRowsTogether
         );
 
     private BatchStatement[] Together(params BatchStatement[] statements) =>
-        [.. _inserts.StatementsForRows(statements)];
+        [.. _inserts.StatementsForOtherRows(statements)];
 }

@@ -38,7 +38,7 @@ public class SummingIncrements
             )
             select BatchStatement.ForEventRow(recorded.Version, row, position: 1);
         return Increments
-            .MergeByRow([.. statements])
+            .MergeIncrementsOfSameRow([.. statements])
             .Select(it => it.Statement)
             .Where(it => it.Sql.Contains("feed_row", StringComparison.Ordinal))
             .Select(it => string.Join(' ', it.Values.Take(3)));

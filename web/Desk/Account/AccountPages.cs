@@ -37,9 +37,9 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     public ImmutableArray<DeskPage> Pages =>
     [
         new("accountPage", "GET", DeskLinks.Routes.Account, Role.Reader, Show),
-        new("askToMakePasskey", "POST", DeskLinks.Routes.Account.PasskeyChallenge, Role.Reader, StartPasskeyRegistration) { NeedsRecentSignIn = true },
-        new("addPasskey", "POST", DeskLinks.Routes.Account.AddPasskeyForm, Role.Reader, CompletePasskeyRegistration) { NeedsRecentSignIn = true },
-        new("chooseMail", "POST", DeskLinks.Routes.Account.MailPreferencesForm, Role.Reader, SaveMailPreferences),
+        new("askToMakePasskey", "POST", DeskLinks.Routes.Account.PasskeyChallengePath, Role.Reader, StartPasskeyRegistration) { NeedsRecentSignIn = true },
+        new("addPasskey", "POST", DeskLinks.Routes.Account.AddPasskeyFormPath, Role.Reader, CompletePasskeyRegistration) { NeedsRecentSignIn = true },
+        new("chooseMail", "POST", DeskLinks.Routes.Account.MailPreferencesFormPath, Role.Reader, SaveMailPreferences),
         new("signOutElsewhere", "POST", DeskLinks.Routes.Account, Role.Reader, RevokeSessionOrPasskey),
     ];
 

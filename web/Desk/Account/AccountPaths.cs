@@ -14,9 +14,9 @@ internal static class AccountPaths
 /// <summary>The page of a person's settings, and its forms.</summary>
 internal sealed record AccountLinks(string Path) : DeskAddress(Path)
 {
-    public string MailPreferencesForm => $"{Path}/epost";
+    public string MailPreferencesFormPath => $"{Path}/epost";
 
-    public string AddPasskeyForm => $"{Path}/passnokkel";
+    public string AddPasskeyFormPath => $"{Path}/passnokkel";
 
-    public string PasskeyChallenge => $"{AddPasskeyForm}/start";
+    public string PasskeyChallengePath => $"{AddPasskeyFormPath}/start";
 }

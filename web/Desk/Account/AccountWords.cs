@@ -18,7 +18,7 @@ internal static class AccountWords
             "Med fingeravtrykk, ansikt eller skjermlås:",
             "Use your fingerprint, face or screen lock:"];
         public string NotNow => words["Ikke nå", "Ikkje no", "Not now"];
-        public string ChooseSignInBy(string time) => words[
+        public string SignInSetUpDeadlineText(string time) => words[
             $"Velg innen {time} hvordan du vil logge inn neste gang",
             $"Vel innan {time} korleis du vil logge inn neste gong",
             $"Set up your next sign-in by {time}"];

@@ -7,12 +7,12 @@ using NetworkBackend.Web.Desk.SignIn;
 namespace NetworkBackend.Web.Desk.Account;
 
 /// <summary>The ways in which the caller can sign in next time, as the desk shows them.</summary>
-/// <param name="Address">The caller's sign-in address.</param>
+/// <param name="OwnSignInEmail">The caller's sign-in address.</param>
 /// <param name="OffersPasskey">True if the card offers a passkey.</param>
 /// <param name="OffersEmailSignIn">True if the card offers a sign-in address.</param>
 /// <param name="NeedsLinkFromOthers">True for staff who have neither.</param>
 public sealed record NextSignInOptions(
-    OwnSignInAddress Address,
+    OwnSignInAddress OwnSignInEmail,
     bool OffersPasskey,
     bool OffersEmailSignIn,
     bool NeedsLinkFromOthers

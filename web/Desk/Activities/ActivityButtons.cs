@@ -24,6 +24,6 @@ internal static class ActivityButtons
     public const string ProposeDate = "ny";
     public const string AnswerDates = "svar";
 
-    public static ImmutableArray<string> StepButtons { get; } =
+    public static ImmutableArray<string> StateChangeButtons { get; } =
     [Open, Confirm, MarkHeld, SaveCount, PublishReport, GoAhead, Undo];
 }

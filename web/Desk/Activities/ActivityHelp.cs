@@ -60,7 +60,7 @@ internal static class ActivityHelp
                 words[
                     $"**{words.WhoComes}** har lista. Skriv den ut, eller trykk på **{words.TickOff}** når folk kommer.",
                     $"**{words.WhoComes}** har lista. Skriv ho ut, eller trykk på **{words.TickOff}** når folk kjem.",
-                    $"The list is under **{words.AttendanceListButton(isOver: false)}**. Print it, or press **{words.TickOff}** as people arrive."],
+                    $"The list is under **{words.AttendanceListButtonLabel(isOver: false)}**. Print it, or press **{words.TickOff}** as people arrive."],
                 words[
                     $"Tar frivillige imot? **{words.MakeDoorLink}** viser dem bare navnene, uten innlogging.",
                     $"Tek frivillige imot? **{words.MakeDoorLink}** viser dei berre namna, utan innlogging.",

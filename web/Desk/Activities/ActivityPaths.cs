@@ -8,7 +8,7 @@ internal static class ActivityPaths
 {
     public static string DoorLinkPath(ActivityId id, string code) => $"/dor/{id}/{code}";
 
-    public static string EvaluationForm(ActivityId id) => $"/evaluering/{id}";
+    public static string EvaluationFormPath(ActivityId id) => $"/evaluering/{id}";
 
     extension(DeskLinks links)
     {
@@ -29,17 +29,17 @@ internal sealed record ActivityLinks(string Path) : DeskAddress(Path)
 {
     public static ActivityLinks Route { get; } = DeskLinks.Routes.Activity(new("{id}"));
 
-    public string Edit => $"{Path}?rett=ja";
+    public string EditFormPath => $"{Path}?rett=ja";
 
-    public string ChangeState => $"{Path}/trinn";
+    public string ChangeStatePath => $"{Path}/trinn";
 
-    public string AnswerInvitation => $"{Path}/svar";
+    public string AnswerInvitationPath => $"{Path}/svar";
 
     public string DatePoll => $"{Path}/datoer";
 
-    public string ProposeAgain => $"{Path}/igjen";
+    public string ProposeAgainPath => $"{Path}/igjen";
 
-    public string LegacyEdit => $"{Path}/endre";
+    public string LegacyEditPath => $"{Path}/endre";
 
     public string AttendanceList => $"{Path}/folk";
 

@@ -31,10 +31,10 @@ internal static class ActivityWords
         public string When => words["Når", "Når", "When"];
         public string NoDateYet => words["Ingen dato ennå", "Ingen dato enno", "No date yet"];
         public string NoSignUp => words["Ingen påmelding", "Inga påmelding", "No sign-up needed"];
-        public string SeatsTaken(int taken, int capacity) => words[
+        public string SeatsTakenText(int taken, int capacity) => words[
             $"{taken} av {capacity} er tatt", $"{taken} av {capacity} er tekne", $"{taken} of {capacity} taken"];
-        public string SignedUpCount(int people) => words[$"{people} påmeldt", $"{people} påmelde", $"{people} signed up"];
-        public string AttendedCount(int people) => words[$"{people} var med", $"{people} var med", $"{people} attended"];
+        public string SignedUpCountText(int people) => words[$"{people} påmeldt", $"{people} påmelde", $"{people} signed up"];
+        public string AttendedCountText(int people) => words[$"{people} var med", $"{people} var med", $"{people} attended"];
         public string ParticipantList => words["Deltakerliste", "Deltakarliste", "Participant list"];
         public string SignUpOptions => words["Påmelding", "Påmelding", "Sign-up options"];
         public string NewsOnTheSite => words["I nyhetene", "I nyheitene", "In the news"];
@@ -119,7 +119,7 @@ internal static class ActivityWords
             $"Vi forstår ikke «{line}» i programmet. Skriv hvert punkt på en egen linje, slik: 10.00–11.00 Velkommen. Skriv datoer slik: 10. februar",
             $"Vi forstår ikkje «{line}» i programmet. Skriv kvart punkt på ei eiga linje, slik: 10.00–11.00 Velkomen. Skriv datoar slik: 10. februar",
             $"We could not read ‘{line}’ in the programme. Put each item on its own line, using the 24-hour clock: 13:00–14:00 Welcome. Write dates as 10 February."];
-        public string LineOutsideActivity(string line) => words[
+        public string LineOutsideTimesHint(string line) => words[
             $"Se på «{line}».", $"Sjå på «{line}».", $"Check ‘{line}’."];
         public string KeepSeats => words[
             "Hold av plasser til folk fra hvert senter. En uke før blir de ledige for alle",
@@ -142,11 +142,11 @@ internal static class ActivityWords
 
         public string AttendanceListTitle(bool isOver) => isOver ? words["Hvem kom?", "Kven kom?", "Who came"] : words.WhoComes;
 
-        public string AttendanceListButton(bool isOver) => isOver
+        public string AttendanceListButtonLabel(bool isOver) => isOver
             ? words["Hvem kom?", "Kven kom?", "See who came"]
             : words["Hvem kommer?", "Kven kjem?", "See who is coming"];
 
-        public string OrganiserRole(ConsentState consent) => consent switch
+        public string OrganiserRoleLabel(ConsentState consent) => consent switch
         {
             ConsentState.Owner => words["Hovedarrangør", "Hovudarrangør", "Lead"],
             ConsentState.Accepted => words["Medarrangør", "Medarrangør", "Co-organiser"],

@@ -115,7 +115,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         };
         ImmutableArray<ActivityView> coming = before is not null
             ? []
-            : await AllPages.ReadAll<ActivityView>(
+            : await PaginatedLists.ReadAll<ActivityView>(
                 (last, limit) =>
                     grains.ActivityQueries.List(
                         by,

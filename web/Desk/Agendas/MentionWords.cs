@@ -48,13 +48,13 @@ internal static class MentionWords
             "Dette er i huset deres. Sier dere nei, ber vi de påmeldte og alle andre ringe arrangøren først.",
             "Dette er i huset dykkar. Seier de nei, ber vi dei påmelde og alle andre ringje arrangøren først.",
             "This is being held at your centre. If you decline, we will ask everyone to call first, including those who have signed up."];
-        public string FirstHostedDay(string day) => words[$"Fra {day}.", $"Frå {day}.", $"From {day}."];
-        public string LastHostedDay(string day) => words[$"Til og med {day}.", $"Til og med {day}.", $"Until {day}."];
+        public string HostedFromText(string day) => words[$"Fra {day}.", $"Frå {day}.", $"From {day}."];
+        public string HostedUntilText(string day) => words[$"Til og med {day}.", $"Til og med {day}.", $"Until {day}."];
         public string OthersInOurHouse => words[
             "Andre som låner huset",
             "Andre som låner huset",
             "Others using your centre"];
-        public string HasHostAgreed(string host) => words[
+        public string HasHostAgreedQuestion(string host) => words[
             $"Har {host} sagt ja?",
             $"Har {host} sagt ja?",
             $"Has {host} agreed?"];

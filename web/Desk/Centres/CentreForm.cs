@@ -17,7 +17,7 @@ internal sealed class CentreForm : Form
     /// </summary>
     public const string IsWhole = "hele-siden";
 
-    public static CentreForm Combine(DeskRequest request, Form profile, Form week, bool isAboutHours)
+    public static CentreForm CombineProfileAndHours(DeskRequest request, Form profile, Form week, bool isAboutHours)
     {
         var words = request.Context.Words;
         var ofWeek = week.Fields.ExceptBy(profile.Fields.Select(it => it.Name), it => it.Name).ToArray();
@@ -39,8 +39,9 @@ internal sealed class CentreForm : Form
     }
 
     public static DeskHandler SaveHandler(FormEditor editor, PageRenderer renderer) =>
-        editor.SaveHandler<ProfilePage, CentreModel>(ProfilePages.LoadCentreModel, (edit, model, cancellation) =>
-            SaveProfileAndHours(renderer, edit, model, cancellation)
+        editor.CreateMergeAndSaveHandler<ProfilePage, CentreModel>(
+            ProfilePages.LoadCentreModel,
+            (edit, model, cancellation) => SaveProfileAndHours(renderer, edit, model, cancellation)
         );
 
     /// <summary>
@@ -71,7 +72,7 @@ internal sealed class CentreForm : Form
             Times: week,
             Profile: hasProfile ? model.ProfileForm.ApplySubmittedChanges(request) : null
         );
-        if (await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
@@ -81,7 +82,7 @@ internal sealed class CentreForm : Form
             await request.Context.Grains.HouseWatch.MarkCorrection(
                 request.By,
                 planned,
-                ChangeQuestion.IsCorrection(request),
+                ChangeQuestion.IsAnsweredAsCorrection(request),
                 cancellation
             );
         }

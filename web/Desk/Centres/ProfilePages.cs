@@ -45,7 +45,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("profilePage", "GET", DeskLinks.Routes.CentreProfile, Role.Reader, renderer.ShowHandler<ProfilePage, CentreModel>(LoadCentreModel)),
+        new("profilePage", "GET", DeskLinks.Routes.CentreProfile, Role.Reader, renderer.CreateShowPageHandler<ProfilePage, CentreModel>(LoadCentreModel)),
         new("saveProfile", "POST", DeskLinks.Routes.CentreProfile, Role.Editor, CentreForm.SaveHandler(editor, renderer)),
     ];
 
@@ -61,7 +61,10 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
         }
 
         HoursForm hours = (await at.Grains.Hours(centre.Id).Get(cancellation)).Value is { } view
-            ? new(view.Hours, view.Version, view.Question, view.NeedsCheck) { DifferingProfileContact = view.InProfile }
+            ? new(view.Hours, view.Version, view.Question, view.NeedsCheck)
+            {
+                ConflictingProfileContact = view.InProfile,
+            }
             : new(
                 new CentreHours(WeeklyTimes.None, Visits.WalkIn, profile.Contact?.Address, profile.Contact?.Telephone),
                 0,
@@ -72,7 +75,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
             .AddFields(await PictureUploads.LoadFields(at, profile.Picture, cancellation));
         var week = hours.BuildForm(at);
         var isAboutHours = request.Path.StartsWith(at.Links.Hours, StringComparison.OrdinalIgnoreCase);
-        var whole = CentreForm.Combine(request, form, week, isAboutHours);
+        var whole = CentreForm.CombineProfileAndHours(request, form, week, isAboutHours);
         Form half = isAboutHours ? week : form;
         return new(centre, form, hours, week, isAboutHours)
         {

@@ -41,7 +41,12 @@ internal sealed class ProfileVersions(IGrainFactory grains) : IVersionedTextKind
                     : new(form.TextFieldsOfVersion(earlier), async (command, expected) =>
                     {
                         var conditional = command with { Expected = expected };
-                        return await RestoreProfile(conditional, centre.Id, form.RestoreTexts(earlier), cancellation);
+                        return await RestoreProfile(
+                            conditional,
+                            centre.Id,
+                            form.WithTextsOfVersion(earlier),
+                            cancellation
+                        );
                     }),
         };
 

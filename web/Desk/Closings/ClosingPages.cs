@@ -87,15 +87,15 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
     public ImmutableArray<DeskPage> Pages =>
     [
         new("closingPage", "GET", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Reader,
-            renderer.ShowHandler<ClosingPage, ShownClosing>(LoadClosing)),
-        new("goOnInClosedCentre", "POST", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Editor, Resolving(LoadClosing, SetDespiteClosing))
+            renderer.CreateShowPageHandler<ClosingPage, ShownClosing>(LoadClosing)),
+        new("goOnInClosedCentre", "POST", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Editor, WithRouteItemOrRedirect(LoadClosing, SetOfferingDespiteClosing))
             { ButtonName = "svar", AllowedButtonValues = ClosingButtons.All },
     ];
 
     /// <summary>
     /// Records that all dates of one offering on the page take place although the centre is closed, or takes that back.
     /// </summary>
-    private async Task<DeskResponse> SetDespiteClosing(
+    private async Task<DeskResponse> SetOfferingDespiteClosing(
         DeskRequest request,
         ShownClosing closing,
         CancellationToken cancellation
@@ -126,7 +126,7 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
             .Offering!.Facts.Place.Location?.Centre;
         if (
             answer == ClosingButtons.GoAhead
-            && await HostQuestion.AskIfNeeded(renderer, request, house, here) is { } aboutHost
+            && await HostQuestion.RenderQuestionIfNeeded(renderer, request, house, here) is { } aboutHost
         )
         {
             return aboutHost;
@@ -138,7 +138,7 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
             ClosedDays: days,
             GoesOn: answer == ClosingButtons.GoAhead
         );
-        if (await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }

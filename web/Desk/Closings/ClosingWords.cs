@@ -16,7 +16,7 @@ internal static class ClosingWords
             "Denne gangen har påmelding. Endre eller avlys den der.",
             "Denne gongen har påmelding. Endre eller avlys han der.",
             "This date takes sign-ups. Open it to edit or cancel it."];
-        public string AffectedCountText(int number) => words[$"{number} ganger", $"{number} gonger", $"{number} dates"];
+        public string AffectedDateCountText(int number) => words[$"{number} ganger", $"{number} gonger", $"{number} dates"];
         public string NothingAffected => words[
             "Ingenting er planlagt som dette endrer.",
             "Ingenting er planlagt som dette endrar.",

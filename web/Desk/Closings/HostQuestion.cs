@@ -14,7 +14,7 @@ public sealed record HostQuestion(OrganisationId HostCentre, string FormPath, st
     internal const string Answer = "vert-enig";
 
     /// <summary>The page with the question; null on the caller's own premises, and once it is answered.</summary>
-    internal static async Task<DeskResponse?> AskIfNeeded(
+    internal static async Task<DeskResponse?> RenderQuestionIfNeeded(
         PageRenderer renderer,
         DeskRequest request,
         OrganisationId? house,

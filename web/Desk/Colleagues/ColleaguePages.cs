@@ -42,14 +42,14 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     public ImmutableArray<DeskPage> Pages =>
     [
         new("colleaguesPage", "GET", DeskLinks.Routes.Colleagues, Role.Reader, ShowColleagues),
-        new("addColleague", "POST", DeskLinks.Routes.Colleagues, Role.Leader, Add) { NeedsRecentSignIn = true, HasPersonalData = true },
-        new("changeColleague", "POST", ColleagueLinks.Route, Role.Leader, Resolving<PersonId>(ChangeColleague))
+        new("addColleague", "POST", DeskLinks.Routes.Colleagues, Role.Leader, Add) { NeedsRecentSignIn = true, DropsFormFromHistory = true },
+        new("changeColleague", "POST", ColleagueLinks.Route, Role.Leader, WithRouteItemOrRedirect<PersonId>(ChangeRoleOrSignIn))
         {
             NeedsRecentSignIn = true,
             ButtonName = "rolle",
             AllowedButtonValues = [ColleagueButtons.NewLink, ColleagueButtons.Remove, ColleagueButtons.RevokeAddress, .. Enum.GetNames<Role>()],
         },
-        new("removeColleaguePage", "GET", ColleagueLinks.Route.RemovalQuestion, Role.Leader, ShowRemovalQuestion) { NeedsRecentSignIn = true },
+        new("removeColleaguePage", "GET", ColleagueLinks.Route.RemovalQuestionPath, Role.Leader, ShowRemovalQuestion) { NeedsRecentSignIn = true },
     ];
 
     private async Task<DeskResponse> ShowColleagues(DeskRequest request, CancellationToken cancellation)
@@ -109,7 +109,11 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     }
 
     /// <summary>Creates a new sign-in link, revokes the sign-in address, or changes or revokes the role.</summary>
-    private async Task<DeskResponse> ChangeColleague(DeskRequest request, PersonId id, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeRoleOrSignIn(
+        DeskRequest request,
+        PersonId id,
+        CancellationToken cancellation
+    )
     {
         var person = grains.Person(id);
         if (request.PressedButton == ColleagueButtons.NewLink)
@@ -145,7 +149,7 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
             return DeskResponse.Redirect(request.Context.Links.Colleagues, done);
         }
 
-        var refused = request.Context.Words.RefusalOfRole(changed.Refusal) is { } text
+        var refused = request.Context.Words.RoleRefusalMessage(changed.Refusal) is { } text
             ? request.WithError(text)
             : request.WithError(changed.Refusal);
         return await ShowColleagues(refused, cancellation);
@@ -190,7 +194,7 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         return link.Succeeded
             ? await renderer.RenderDeskPage<LinkPage>(request.Context, shown) with
             {
-                HasSavedText = true,
+                ClearsUnsavedText = true,
             }
             : await ShowColleagues(request.WithError(link.Refusal), cancellation);
     }

@@ -19,9 +19,9 @@ internal sealed record ColleagueLinks(string Path) : DeskAddress(Path)
 {
     public static ColleagueLinks Route { get; } = DeskLinks.Routes.Colleague(new PersonId("{id}"));
 
-    public string RemovalQuestion => $"{Path}/fjern";
+    public string RemovalQuestionPath => $"{Path}/fjern";
 
-    public string SignOutEverywhere => $"{Path}/logg-ut-overalt";
+    public string SignOutEverywherePath => $"{Path}/logg-ut-overalt";
 
-    public string AfterSignOutEverywhere => $"{Path}/logget-ut";
+    public string AfterSignOutEverywherePath => $"{Path}/logget-ut";
 }

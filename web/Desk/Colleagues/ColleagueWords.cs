@@ -53,7 +53,7 @@ internal static class ColleagueWords
         public string RemoveQuestion(string name) => words[$"Fjern {name}?", $"Fjern {name}?", $"Remove {name}?"];
 
         /// <summary>The text for a refusal that only this page shows; null for all others.</summary>
-        public string? RefusalOfRole(Refusal refusal) => refusal.Code is "staff.needs_operator" or "person.not_found" ? words.OperatorRaises : null;
+        public string? RoleRefusalMessage(Refusal refusal) => refusal.Code is "staff.needs_operator" or "person.not_found" ? words.OperatorRaises : null;
 
         public string RoleLabel(Role role) => role switch
         {
@@ -78,6 +78,6 @@ internal static class ColleagueWords
 
         public string SignInLinkTitle(string name) => $"{words["Lenke til", "Lenke til", "Link for"]} {name}";
 
-        public string SignInTo(string name) => $"{words["Logg inn hos", "Logg inn hos", "Sign in to"]} {name}:";
+        public string SignInToOrganisationText(string name) => $"{words["Logg inn hos", "Logg inn hos", "Sign in to"]} {name}:";
     }
 }

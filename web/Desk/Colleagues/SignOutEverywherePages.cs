@@ -20,11 +20,11 @@ internal sealed class SignOutEverywherePages(IGrainFactory grains, PageRenderer 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("signOutEverywherePage", "GET", ColleagueLinks.Route.SignOutEverywhere, Role.Reader, Resolving<PersonId>(ShowConfirmation))
+        new("signOutEverywherePage", "GET", ColleagueLinks.Route.SignOutEverywherePath, Role.Reader, WithRouteItemOrRedirect<PersonId>(ShowConfirmation))
             { NeedsRecentSignIn = true },
-        new("signOutEverywhere", "POST", ColleagueLinks.Route.SignOutEverywhere, Role.Reader, Resolving<PersonId>(SignOutEverywhere))
+        new("signOutEverywhere", "POST", ColleagueLinks.Route.SignOutEverywherePath, Role.Reader, WithRouteItemOrRedirect<PersonId>(SignOutEverywhere))
             { NeedsRecentSignIn = true },
-        new("signedOutEverywherePage", "GET", ColleagueLinks.Route.AfterSignOutEverywhere, Role.Reader, Resolving<PersonId>(ShowNextSteps)),
+        new("signedOutEverywherePage", "GET", ColleagueLinks.Route.AfterSignOutEverywherePath, Role.Reader, WithRouteItemOrRedirect<PersonId>(ShowNextSteps)),
     ];
 
     private async Task<DeskResponse> ShowConfirmation(
@@ -51,7 +51,7 @@ internal sealed class SignOutEverywherePages(IGrainFactory grains, PageRenderer 
         var done = IsOwnAccount(request, person)
             ? ColleagueMessages.SignedOutElsewhere
             : ColleagueMessages.SignedOutEverywhere;
-        return DeskResponse.Redirect(request.Context.Links.Colleague(person).AfterSignOutEverywhere, done);
+        return DeskResponse.Redirect(request.Context.Links.Colleague(person).AfterSignOutEverywherePath, done);
     }
 
     private async Task<DeskResponse> ShowNextSteps(DeskRequest request, PersonId person, CancellationToken cancellation)

@@ -35,7 +35,7 @@ internal static class SignOutEverywhereWords
             "personlige API-nøkler",
             "personlege API-nøklar",
             "personal API keys"];
-        public string RevokedDoorLinks(string name) => words[
+        public string RevokedDoorLinksText(string name) => words[
             $"lenker som {name} har laget til frivillige i døra",
             $"lenker som {name} har laga til frivillige i døra",
             $"door links that {name} created for volunteers"];
@@ -47,7 +47,7 @@ internal static class SignOutEverywhereWords
             "Du er fortsatt logget inn i denne nettleseren. Etterpå velger du hvordan du vil logge inn neste gang.",
             "Du er framleis logga inn i denne nettlesaren. Etterpå vel du korleis du vil logge inn neste gong.",
             "You will stay signed in on this browser, and can then choose how to sign in next time."];
-        public string NeedsNewLink(string name) => words[
+        public string NeedsNewLinkNotice(string name) => words[
             $"{name} beholder rettighetene sine, men trenger en ny lenke for å komme inn igjen.",
             $"{name} har framleis rettane sine, men treng ei ny lenke for å kome inn att.",
             $"{name} keeps their role, but will need a new link to sign in."];
@@ -79,7 +79,7 @@ internal static class SignOutEverywhereWords
             "Adressen for varsler blir stående, og andre kan ha satt inn sin egen. Sjekk at den er din.",
             "Adressa for varsel blir ståande, og andre kan ha sett inn si eiga. Sjekk at ho er di.",
             "Your notification address has been kept, but someone else could have changed it. Check that it is still yours."];
-        public string AskToCheckNotificationAddress(string name) => words[
+        public string CheckNotificationAddressAdvice(string name) => words[
             $"Adressen for varsler blir stående, og andre kan ha satt inn sin egen. Be {name} sjekke den.",
             $"Adressa for varsel blir ståande, og andre kan ha sett inn si eiga. Be {name} sjekke henne.",
             $"The notification address has been kept, but someone else could have changed it. Ask {name} to check it."];

@@ -72,7 +72,7 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
                 ?? (await ShowLinkExpired(request)) with
                 {
                     StatusCode = 401,
-                    CountsAsGuess = true,
+                    CountsTowardsGuessLimit = true,
                 };
         }
 
@@ -122,7 +122,7 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
 
     /// <summary>The desk remembers the language of the first request that has a session.</summary>
     private static DeskResponse RedirectToDesk(DeskRequest request, OrganisationId centre) =>
-        DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(DeskLinks.Of(centre).HomePath));
+        DeskResponse.Redirect(request.Context.UrlWithCurrentLanguage(DeskLinks.Of(centre).HomePath));
 
     private async Task<DeskResponse> ShowLinkExpired(DeskRequest request) =>
         await renderer.RenderDeskPage<DemoSignInPage>(request.Context, new DemoSignInModel("", []));

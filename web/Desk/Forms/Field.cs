@@ -79,7 +79,7 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
 
     /// <summary>The value as people read it.</summary>
     public string DisplayValue =>
-        string.Join(" – ", GroupInputsOrSelf.Select(it => it.ChosenLabels).Where(it => it.Length > 0));
+        string.Join(" – ", GroupInputsOrSelf.Select(it => it.SelectedOptionLabels).Where(it => it.Length > 0));
 
     /// <summary>
     /// Changes with the value, but not with line ends, surrounding white space or the order of boxes.
@@ -87,7 +87,7 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
     public string ValueDigest =>
         Digests.ShortHash(string.Join('\u001e', GroupInputsOrSelf.Select(it => it.NormalisedValue)), length: 16);
 
-    private string ChosenLabels =>
+    private string SelectedOptionLabels =>
         string.Join(", ", StoredValues.Select(value => Options.FirstOrDefault(it => it.Value == value).Label ?? value));
 
     private string NormalisedValue =>
@@ -100,7 +100,7 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
         );
 
     /// <summary>The input for a declared text, with its type, its limit, and whether it is public.</summary>
-    public static Field For(TextField text, string label, string name, string? value = null)
+    public static Field ForDeclaredText(TextField text, string label, string name, string? value = null)
     {
         var type = text.Kind switch
         {

@@ -63,7 +63,7 @@ public abstract class Form
     internal bool IsPublic { get; init; }
 
     /// <summary>Says whether it is public after a merged request; null if no button changes that.</summary>
-    internal Func<DeskRequest, bool>? IsPublicAfter { get; init; }
+    internal Func<DeskRequest, bool>? IsPublicAfterRequest { get; init; }
 
     /// <summary>
     /// Gives the digest that a field is merged with in a form of release 0.4; null if that form does not say.
@@ -73,8 +73,8 @@ public abstract class Form
     /// <summary>Other public texts, whose passages need no question.</summary>
     internal IEnumerable<string> KnownPublicTexts { get; init; } = [];
 
-    /// <inheritdoc cref="TextsToPublish.AsksAboutNames"/>
-    internal bool AsksAboutNames { get; init; }
+    /// <inheritdoc cref="TextsToPublish.AsksAboutPersonNames"/>
+    internal bool AsksAboutPersonNames { get; init; }
 
     /// <summary>Stored texts that are not in the form, and become public with it.</summary>
     internal ImmutableArray<PublicText> AlsoPublishedTexts { get; init; } = [];
@@ -106,13 +106,13 @@ public abstract class Form
     /// <summary>
     /// What becomes public. A number or an address in a field of its own is meant to, and may be repeated in the texts.
     /// </summary>
-    internal TextsToPublish PublicTexts(DeskRequest request)
+    internal TextsToPublish ReadTextsToPublish(DeskRequest request)
     {
         var texts = FlattenedInputs.Where(it => it.IsPublic && (it.IsMultiline || it.Type == InputType.Text)).ToArray();
         var contacts = FlattenedInputs
             .Where(it => it.Type is InputType.Tel or InputType.Email)
             .Select(it => $"Telefon {it.ReadSubmittedText(request)}");
-        return TextsToPublish.Of(
+        return TextsToPublish.FromFormTexts(
             [
                 IsPublic ? string.Join("\n\n", texts.Select(it => it.DisplayValue)) : "",
                 .. contacts,
@@ -135,7 +135,7 @@ public sealed class Form<T>(T stored) : Form
     /// <summary>Adds a declared text.</summary>
     internal Form<T> AddText(TextField<T> text, string label, string name, Func<Field, Field?>? adjust = null)
     {
-        var usual = Field.For(text, label, name, text.Get(stored));
+        var usual = Field.ForDeclaredText(text, label, name, text.Get(stored));
         var field = adjust is null ? usual : adjust(usual);
         texts.Add((field ?? usual, text));
         return Add(field, (record, request) => text.With(record, field!.ReadSubmittedText(request)));
@@ -215,6 +215,6 @@ public sealed class Form<T>(T stored) : Form
         [.. texts.Select(it => it.Field with { StoredValues = it.Text.Get(earlier) ?? "" })];
 
     /// <summary>The stored record with the declared texts of an earlier version.</summary>
-    internal T RestoreTexts(T earlier) =>
+    internal T WithTextsOfVersion(T earlier) =>
         texts.Aggregate(stored, (record, it) => it.Text.With(record, it.Text.Get(earlier)));
 }

@@ -61,8 +61,8 @@ internal sealed class FormEditor(
     /// <summary>Returns the handler that reads, merges, asks about personal data and writes.</summary>
     /// <param name="load">Reads what is stored; null if the caller cannot edit it.</param>
     /// <param name="write">Sends the command, and returns where to go afterwards.</param>
-    public DeskHandler SaveHandler<TPage, TModel>(
-        Finder<TModel> load,
+    public DeskHandler CreateMergeAndSaveHandler<TPage, TModel>(
+        RouteItemFinder<TModel> load,
         Func<SubmittedEdit, TModel, CancellationToken, Task<Outcome<DeskResponse>>> write
     )
         where TPage : DeskPageOf<TModel>
@@ -93,7 +93,7 @@ internal sealed class FormEditor(
                 );
                 if (
                     !hasConflicts
-                    && (form.IsPublicAfter?.Invoke(merged) ?? form.IsPublic)
+                    && (form.IsPublicAfterRequest?.Invoke(merged) ?? form.IsPublic)
                     && await AskAboutPersonalData(request, form, edit, cancellation) is { } question
                 )
                 {
@@ -117,7 +117,7 @@ internal sealed class FormEditor(
                 }
             }
 
-            return request.RedirectToSection();
+            return request.RedirectToSectionList();
         };
 
     private async Task<DeskResponse?> AskAboutPersonalData(
@@ -127,8 +127,8 @@ internal sealed class FormEditor(
         CancellationToken cancellation
     )
     {
-        var texts = await files.AddTextsOfNewFiles(
-            form.PublicTexts(edit.MergedRequest),
+        var texts = await files.WithTextsOfNewFiles(
+            form.ReadTextsToPublish(edit.MergedRequest),
             form.IsPublic ? form.Files : [],
             edit.Files,
             sent.Context.HomePath,
@@ -137,7 +137,7 @@ internal sealed class FormEditor(
         texts = texts with
         {
             Texts = [.. texts.Texts, .. form.AlsoPublishedTexts],
-            AsksAboutNames = form.AsksAboutNames,
+            AsksAboutPersonNames = form.AsksAboutPersonNames,
         };
         return await gate.AskAboutFindings(sent, texts, cancellation);
     }

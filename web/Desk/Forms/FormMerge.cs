@@ -26,7 +26,7 @@ internal static class FormMerge
         string.Join(' ', stored.Select(it => $"{it.Name}:{earlier?.Invoke(it) ?? it.ValueDigest}"));
 
     /// <summary>True if somebody saw both versions of a text, and keeps their own alone.</summary>
-    public static bool KeepsOwnVersion(DeskRequest merged, string field) =>
+    public static bool DiscardsOtherEditorsText(DeskRequest merged, string field) =>
         merged.HasField($"{Mine}-{field}") && merged.ReadText($"{Mine}-{field}") == merged.ReadText(field);
 
     /// <summary>Returns the request with the merged form and its conflicts.</summary>
@@ -81,7 +81,7 @@ internal static class FormMerge
                 var text = field.IsMultiline
                     ? await mergeText(field, before)
                     : new("", "", "", [(typed.DisplayValue, field.DisplayValue)]);
-                merged.Add((field.Name, field.IsMultiline ? text.WithBoth : typed.StoredValues));
+                merged.Add((field.Name, field.IsMultiline ? text.TextWithBothVersions : typed.StoredValues));
                 conflicts.AddRange(text.ConflictingParagraphs.IsEmpty ? [] : [(field, text)]);
             }
         }

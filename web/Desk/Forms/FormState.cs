@@ -31,7 +31,7 @@ public sealed class FormState(
 
     internal Form? Form => form;
 
-    internal UnsavedText? RestoredText => restored;
+    internal UnsavedText? RestoredUnsavedText => restored;
 
     /// <summary>True if the page answers this form, and it was not saved.</summary>
     internal bool IsSubmittedButUnsaved =>
@@ -53,7 +53,7 @@ public sealed class FormState(
         );
 
     /// <summary>Unsaved text for which the form has no input any more.</summary>
-    internal IEnumerable<string> OrphanedTexts =>
+    internal IEnumerable<string> UnsavedTextsWithoutInput =>
         FormOrigin.ChangedTexts(typed.Values.Where(it => !inputs.ContainsKey(it.Name)));
 
     /// <summary>
@@ -73,7 +73,7 @@ public sealed class FormState(
         key is null || !HasVisibleInput
             ? null
             : new(
-                at.UnsavedFormTexts.PagePath ?? action.Split('?')[0],
+                at.UnsavedFormTexts.ReopenPagePath ?? action.Split('?')[0],
                 key,
                 restored is null ? null : new(restored.Of.Number, restored.Version),
                 [
@@ -89,7 +89,7 @@ public sealed class FormState(
     private bool HasVisibleInput => inputs.Values.Any(it => it.Type != InputType.Hidden);
 
     /// <summary>Returns the values that an input shows, and opens its fold if they are not the stored ones.</summary>
-    internal StringValues RegisterInput(Field input, Fold? fold)
+    internal StringValues RegisterAndGetShownValues(Field input, Fold? fold)
     {
         inputs[input.Name] = inputs.TryGetValue(input.Name, out var first)
             ? first with
@@ -124,7 +124,7 @@ public sealed class FormState(
         }
 
         // Browsers send nothing for boxes without a tick.
-        var wasUnticked = input.Type == InputType.Checkbox && SubmittedDigest(input) is not null;
+        var wasUnticked = input.Type == InputType.Checkbox && SubmittedInitialDigest(input) is not null;
         return IsSubmittedButUnsaved && (wasUnticked || at.SubmittedFields.ContainsKey(input.Name))
             ? at.SubmittedFields[input.Name]
             : input.StoredValues;
@@ -133,13 +133,13 @@ public sealed class FormState(
     /// <summary>An input counts as changed for as long as it differs from what it had when the person began.</summary>
     private string OriginalDigest(Field input) =>
         typed.GetValueOrDefault(input.Name)?.Before
-        ?? (form is null ? SubmittedDigest(input) : null)
+        ?? (form is null ? SubmittedInitialDigest(input) : null)
         ?? Digests.HashInputValues(input.StoredValues);
 
-    private string? SubmittedDigest(Field input) =>
+    private string? SubmittedInitialDigest(Field input) =>
         IsSubmittedButUnsaved
             ? at
-                .UnsavedFormTexts.SubmittedOrigin?.InitialFields.FirstOrDefault(it => it.Name == input.Name)
+                .UnsavedFormTexts.SubmittedOrigin?.InitialFieldDigests.FirstOrDefault(it => it.Name == input.Name)
                 ?.ValueDigest
             : null;
 

@@ -5,7 +5,13 @@ using NetworkBackend.Web.Desk.Layout;
 namespace NetworkBackend.Web.Desk.Forms;
 
 /// <summary>An organisation in the <see cref="OrganisationPicker"/>.</summary>
-internal sealed record OrganisationChoice(string Id, string Name, bool IsRegional, bool IsMember, bool IsUnattended)
+internal sealed record OrganisationChoice(
+    string Id,
+    string Name,
+    bool IsRegional,
+    bool IsMember,
+    bool HasNobodyToAnswer
+)
 {
     /// <summary>The value that stands for all other regional centres.</summary>
     public const string AllRegional = "regionale";
@@ -23,10 +29,10 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
     /// <summary>True if it is chosen or likely, so that nobody has to search for it.</summary>
     public bool IsShownWithoutSearch { get; init; }
 
-    public string Label => IsUnattended ? $"{Name} *" : Name;
+    public string Label => HasNobodyToAnswer ? $"{Name} *" : Name;
 
     /// <summary>The options of a field. They keep their order, on which the digest of unsaved input depends.</summary>
-    public static async Task<ImmutableArray<OrganisationChoice>> Load(
+    public static async Task<ImmutableArray<OrganisationChoice>> LoadOptionsOfField(
         DeskContext at,
         Field field,
         IEnumerable<string?> chosen
@@ -73,7 +79,7 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
         if (at.IsDemoExample)
         {
             // Whoever tries the demo would wait in vain for an answer from the others.
-            return all.Where(it => !it.IsUnattended);
+            return all.Where(it => !it.HasNobodyToAnswer);
         }
 
         var own = at.Site.Centres.FirstOrDefault(it => it.Id == at.Organisation)?.Profile;

@@ -15,14 +15,16 @@ internal sealed class HelpPages(PageRenderer renderer) : IDeskSection
     /// <param name="here">Its path, or that of the menu's entry that it belongs to.</param>
     public static string HelpUrlFor(DeskContext at, string here)
     {
-        var entry = DeskMenuEntry.ForPage(at, here).FirstOrDefault(it => !it.HelpTopics(at.Words).IsEmpty);
-        return $"{at.Links.Help}{(entry is null ? "" : $"#{AnchorOf(entry)}")}";
+        var entry = DeskMenuEntry
+            .EntriesContainingPage(at, here)
+            .FirstOrDefault(it => !it.HelpTopics(at.Words).IsEmpty);
+        return $"{at.Links.Help}{(entry is null ? "" : $"#{AnchorIdOf(entry)}")}";
     }
 
     /// <summary>The id of an entry's part on the page.</summary>
-    public static string AnchorOf(DeskMenuEntry entry) =>
+    public static string AnchorIdOf(DeskMenuEntry entry) =>
         entry.RelativePath.Length == 0 ? "oppgaver" : entry.RelativePath[1..].Replace('/', '-');
 
     /// <summary>The id of a topic of that part, counted from 0.</summary>
-    public static string AnchorOf(DeskMenuEntry entry, int topic) => $"{AnchorOf(entry)}-{topic + 1}";
+    public static string AnchorIdOf(DeskMenuEntry entry, int topic) => $"{AnchorIdOf(entry)}-{topic + 1}";
 }

@@ -53,11 +53,11 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>
     /// The text that stands for something in lists: the English one at the English desk, otherwise the first.
     /// </summary>
-    internal UpdateText? ChooseText(ImmutableArray<UpdateText> texts) =>
+    internal UpdateText? ChooseTranslation(ImmutableArray<UpdateText> texts) =>
         Languages.Choose(texts, Words.IsEnglish ? "en" : null, it => it.Language);
 
-    /// <inheritdoc cref="ChooseText(ImmutableArray{UpdateText})"/>
-    internal EntryText? ChooseText(ImmutableArray<EntryText> texts) =>
+    /// <inheritdoc cref="ChooseTranslation(ImmutableArray{UpdateText})"/>
+    internal EntryText? ChooseTranslation(ImmutableArray<EntryText> texts) =>
         Languages.Choose(texts, Words.IsEnglish ? "en" : null);
 
     /// <summary>True if the caller may manage the organisation's people.</summary>
@@ -80,7 +80,7 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     }
 
     /// <summary>Adds the language to a public URL, because anonymous visitors get no cookie.</summary>
-    public string PublicUrlWithLanguage(string address) => DeskLanguage.AddToUrl(address, Words.Language);
+    public string UrlWithCurrentLanguage(string address) => DeskLanguage.AddToUrl(address, Words.Language);
 
     /// <summary>The language that the URL of the request names; null for none.</summary>
     public string? LanguageInUrl { get; init; }
@@ -88,13 +88,13 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>
     /// Adds the language to a URL only if it was just chosen, so that a default never replaces a stored choice.
     /// </summary>
-    public string WithChosenLanguage(string address) => DeskLanguage.AddToUrl(address, LanguageInUrl);
+    public string UrlWithExplicitLanguage(string address) => DeskLanguage.AddToUrl(address, LanguageInUrl);
 
     /// <summary>The URL of the page, without its language.</summary>
     public string PageUrl { get; init; } = "";
 
     /// <summary>The URL of the same page in a language.</summary>
-    public string AddressInLanguage(SiteWords words) => DeskLanguage.AddToUrl(PageUrl, words.Language);
+    public string PageUrlInLanguage(SiteWords words) => DeskLanguage.AddToUrl(PageUrl, words.Language);
 
     /// <summary>The submitted fields; empty for a GET request.</summary>
     public IFormCollection SubmittedFields { get; init; } = FormCollection.Empty;

@@ -7,7 +7,7 @@ namespace NetworkBackend.Web.Desk.Layout;
 internal delegate Task<DeskResponse> DeskHandler(DeskRequest request, CancellationToken cancellation);
 
 /// <summary>Reads what a path names; null if it does not exist, or is not the caller's.</summary>
-internal delegate Task<T?> Finder<T>(DeskRequest request, CancellationToken cancellation)
+internal delegate Task<T?> RouteItemFinder<T>(DeskRequest request, CancellationToken cancellation)
     where T : class;
 
 /// <summary>
@@ -15,23 +15,27 @@ internal delegate Task<T?> Finder<T>(DeskRequest request, CancellationToken canc
 /// </summary>
 internal static class DeskHandlers
 {
-    public static DeskHandler Resolving<T>(
-        Finder<T> find,
+    public static DeskHandler WithRouteItemOrRedirect<T>(
+        RouteItemFinder<T> find,
         Func<DeskRequest, T, CancellationToken, Task<DeskResponse>> answer
     )
         where T : class =>
         async (request, cancellation) =>
             await find(request, cancellation) is { } found
                 ? await answer(request, found, cancellation)
-                : request.RedirectToSection();
+                : request.RedirectToSectionList();
 
-    public static DeskHandler Resolving<TId>(Func<DeskRequest, TId, CancellationToken, Task<DeskResponse>> answer)
+    public static DeskHandler WithRouteItemOrRedirect<TId>(
+        Func<DeskRequest, TId, CancellationToken, Task<DeskResponse>> answer
+    )
         where TId : struct, IId<TId> =>
         async (request, cancellation) =>
-            request.RouteId<TId>() is { } id ? await answer(request, id, cancellation) : request.RedirectToSection();
+            request.RouteId<TId>() is { } id
+                ? await answer(request, id, cancellation)
+                : request.RedirectToSectionList();
 
-    public static DeskHandler ShowHandler<TPage, T>(this PageRenderer renderer, Finder<T> find)
+    public static DeskHandler CreateShowPageHandler<TPage, T>(this PageRenderer renderer, RouteItemFinder<T> find)
         where TPage : DeskPageOf<T>
         where T : class =>
-        Resolving(find, (request, model, _) => renderer.RenderDeskPage<TPage>(request.Context, model));
+        WithRouteItemOrRedirect(find, (request, model, _) => renderer.RenderDeskPage<TPage>(request.Context, model));
 }

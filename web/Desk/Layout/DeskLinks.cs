@@ -28,7 +28,7 @@ internal readonly record struct DeskLinks(string HomePath)
     public static DeskLinks ForOperator { get; } = new(Operation);
 
     /// <summary>The addresses without the path of the start page.</summary>
-    public static DeskLinks Relative { get; } = new("");
+    public static DeskLinks RelativeToHome { get; } = new("");
 
     public static DeskLinks Of(OrganisationId organisation) => new($"{Choice}/{organisation}");
 }

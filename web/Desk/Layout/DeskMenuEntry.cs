@@ -30,7 +30,7 @@ internal sealed partial record DeskMenuEntry(
     public static ImmutableArray<DeskMenuEntry> All { get; } = [.. DiscoverEntries().OrderBy(it => it.Order)];
 
     /// <summary>The path, without that of the organisation.</summary>
-    public string RelativePath { get; } = SelectPath(DeskLinks.Relative);
+    public string RelativePath { get; } = SelectPath(DeskLinks.RelativeToHome);
 
     /// <summary>What the help says about its pages. Without topics, the entry with the path above has them.</summary>
     public Func<DeskWords, ImmutableArray<HelpTopic>> HelpTopics { get; init; } = _ => [];
@@ -47,7 +47,7 @@ internal sealed partial record DeskMenuEntry(
         All.Where(it => it.Part == part && it.IsVisibleTo(at));
 
     /// <summary>The entries that a page belongs to, the closest first.</summary>
-    public static IEnumerable<DeskMenuEntry> ForPage(DeskContext at, string path) =>
+    public static IEnumerable<DeskMenuEntry> EntriesContainingPage(DeskContext at, string path) =>
         All.Where(it => it.IsVisibleTo(at) && path.StartsWith(it.SelectPath(at.Links), StringComparison.Ordinal))
             .OrderByDescending(it => it.RelativePath.Length);
 

@@ -54,13 +54,13 @@ internal sealed record DeskPage(
     public bool AcceptsFileUploads { get; init; }
 
     /// <summary>True for a form that sends no text to save.</summary>
-    public bool KeepsNoUnsavedText { get; init; }
+    public bool SkipsKeepingUnsavedText { get; init; }
 
     /// <summary>
     /// True for a form with a person's details, which Back and reload must not send again. Its path must have a page
     /// too.
     /// </summary>
-    public bool HasPersonalData { get; init; }
+    public bool DropsFormFromHistory { get; init; }
 
     /// <summary>
     /// True for public forms that take a seat or send an e-mail. Their handler heeds
@@ -95,7 +95,7 @@ public abstract class DeskComponent : ComponentBase
     /// <summary>
     /// A hidden field with a declared button's value, for a form that a script sends without a click.
     /// </summary>
-    protected static MarkupString HiddenButton(string value) =>
+    protected static MarkupString HiddenButtonValueInput(string value) =>
         new($"<input type=\"hidden\" name=\"knapp\" value=\"{value}\">");
 
     /// <summary>

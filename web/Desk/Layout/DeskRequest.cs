@@ -74,14 +74,14 @@ public sealed record DeskRequest(
         return this with
         {
             Context = Context with { SubmittedFields = form },
-            FormAsSubmitted = FormAsSubmitted ?? SubmittedFields,
+            FieldsBeforeMerge = FieldsBeforeMerge ?? SubmittedFields,
         };
     }
 
     /// <summary>
     /// Redirects to the list that the page belongs to, such as <c>/desk/sagatun/saker</c>, or else to the tasks.
     /// </summary>
-    public DeskResponse RedirectToSection() =>
+    public DeskResponse RedirectToSectionList() =>
         DeskResponse.Redirect(
             Path.Split('/') is [_, _, _, not VersionPaths.Segment and var section, _, ..]
                 ? $"{Context.HomePath}/{section}"
@@ -94,8 +94,8 @@ public sealed record DeskRequest(
     /// <summary>True if <see cref="Forms.EraseEarlier"/> is ticked.</summary>
     public bool ErasesEarlierVersions => HasField("slett-gammelt");
 
-    /// <summary>True after <see cref="DeskResponse.MarksPageOpened"/>, until the browser closes.</summary>
-    public bool HasOpenedPage { get; init; }
+    /// <summary>True after <see cref="DeskResponse.RemembersPageOpenedInBrowser"/>, until the browser closes.</summary>
+    public bool HasPressedOpenPageButton { get; init; }
 
     /// <summary>
     /// True if the sender's address has made too many sign-ups. The form is then given back, and nothing is done.
@@ -108,7 +108,7 @@ public sealed record DeskRequest(
     /// <summary>
     /// The fields as they were sent, if changes of others were merged into <see cref="SubmittedFields"/> afterwards.
     /// </summary>
-    public IFormCollection? FormAsSubmitted { get; init; }
+    public IFormCollection? FieldsBeforeMerge { get; init; }
 
     /// <summary>The caller.</summary>
     public Caller By => Context.By;
@@ -196,7 +196,7 @@ public sealed record DeskRequest(
     public int? RouteNumber(string name) => ParseNumber(RouteValues.GetValueOrDefault(name));
 
     /// <summary>Returns a <c>datetime-local</c> value as local time in Norway; null if it is invalid.</summary>
-    public Moment? ReadTime(string name) =>
+    public Moment? ReadLocalDateTime(string name) =>
         DateTime.TryParseExact(
             ReadText(name),
             "yyyy-MM-dd'T'HH:mm",
@@ -349,7 +349,7 @@ public sealed record DeskRequest(
     /// <summary>Returns a digest of the form and its content, which identifies the submission.</summary>
     public string SubmissionDigest(string step = "")
     {
-        var sent = FormAsSubmitted ?? SubmittedFields;
+        var sent = FieldsBeforeMerge ?? SubmittedFields;
         var fields = sent.OrderBy(it => it.Key, StringComparer.Ordinal)
             .Select(it => $"{it.Key}={string.Join('\u001f', it.Value.ToArray())}");
         var files = SubmittedFields.Files.Select(it =>

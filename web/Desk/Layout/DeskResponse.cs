@@ -35,7 +35,7 @@ public sealed record DeskResponse
     public string? RedirectTo { get; init; }
 
     /// <summary>True if the text of the submitted form is saved now, and no copy of unsaved text is needed.</summary>
-    public bool HasSavedText { get; init; }
+    public bool ClearsUnsavedText { get; init; }
 
     /// <summary>The session to start.</summary>
     public KeyView? NewSession { get; init; }
@@ -53,10 +53,10 @@ public sealed record DeskResponse
     /// True if this browser may see the page from now on. Chats and mail programs open links to show or scan them, so
     /// other people's names wait for a button.
     /// </summary>
-    public bool MarksPageOpened { get; init; }
+    public bool RemembersPageOpenedInBrowser { get; init; }
 
     /// <summary>True for an invalid link or code, which counts towards the rate limit against guessing.</summary>
-    public bool CountsAsGuess { get; init; }
+    public bool CountsTowardsGuessLimit { get; init; }
 
     /// <summary>Returns a Word document.</summary>
     public static DeskResponse WordDocument(ImmutableArray<byte> content) =>
@@ -105,7 +105,7 @@ public sealed record DeskResponse
             RedirectTo = done is null
                 ? address
                 : $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{DoneParameter}={done.Key}",
-            HasSavedText = done is not null,
+            ClearsUnsavedText = done is not null,
         };
 
     /// <summary>The query parameter with the key of the success message.</summary>

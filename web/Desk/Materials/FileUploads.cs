@@ -57,7 +57,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     /// <param name="sent">The file.</param>
     /// <param name="time">Shared by the files of the form.</param>
     /// <param name="cancellation">Stops receiving.</param>
-    public async Task<KeyValuePair<string, StringValues>> ReceiveFile(
+    public async Task<KeyValuePair<string, StringValues>> StoreFileAsFormField(
         Caller by,
         OrganisationId organisation,
         UploadedFormFile sent,
@@ -112,7 +112,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     /// <param name="published">The files that are public already.</param>
     /// <param name="chosen">The files after the form.</param>
     /// <param name="desk">The start page of the organisation's desk.</param>
-    public async Task<TextsToPublish> AddTextsOfNewFiles(
+    public async Task<TextsToPublish> WithTextsOfNewFiles(
         TextsToPublish form,
         ImmutableArray<AttachedFile> published,
         ImmutableArray<AttachedFile> chosen,
@@ -131,7 +131,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
                     )
                 ),
             ],
-            [.. form.ExistingTexts, .. (await ReadFileTexts(published, cancellation)).Select(it => it.Text)]
+            [.. form.AlreadyPublicTexts, .. (await ReadFileTexts(published, cancellation)).Select(it => it.Text)]
         )
         {
             FilesNeedingReview = await FindFilesToReview([.. chosen.Except(published)], cancellation),

@@ -11,7 +11,7 @@ internal static class FileWords
     {
         public string AttachFile => words["Legg ved fil", "Legg ved fil", "Attach a file"];
         public string AttachAnother => words["Legg ved en fil til", "Legg ved ei fil til", "Attach another file"];
-        public string NewVersionOf(string name) => words[
+        public string NewVersionLabel(string name) => words[
             $"Ny versjon av «{name}»", $"Ny versjon av «{name}»", $"New version of ‘{name}’"];
         public string RemoveFile => words["Ta bort fila", "Ta bort fila", "Remove file"];
         public string AddressStays => words[

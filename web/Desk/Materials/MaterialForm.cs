@@ -29,7 +29,7 @@ internal static class MaterialForm
             let link = stored.Media.ElementAtOrDefault(number)
             select Field.Group(
                 "",
-                Field.For(MediaLinkFields.Url, words.FilmOrSound, $"lenke-{number}", link?.Url),
+                Field.ForDeclaredText(MediaLinkFields.Url, words.FilmOrSound, $"lenke-{number}", link?.Url),
                 Field.SingleLine(
                     words.HowLong,
                     $"lengde-{number}",

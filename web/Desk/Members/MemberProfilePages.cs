@@ -26,9 +26,9 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
     public ImmutableArray<DeskPage> Pages =>
     [
         new("memberProfilePage", "GET", DeskLinks.Routes.MemberProfile, Role.Leader,
-            renderer.ShowHandler<MemberProfilePage, MemberProfileModel>(LoadFormModel)),
+            renderer.CreateShowPageHandler<MemberProfilePage, MemberProfileModel>(LoadFormModel)),
         new("saveMemberProfile", "POST", DeskLinks.Routes.MemberProfile, Role.Leader,
-            editor.SaveHandler<MemberProfilePage, MemberProfileModel>(LoadFormModel, SaveProfile)),
+            editor.CreateMergeAndSaveHandler<MemberProfilePage, MemberProfileModel>(LoadFormModel, SaveProfile)),
     ];
 
     private async Task<MemberProfileModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)

@@ -18,12 +18,12 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("partnerListPage", "GET", ActivityLinks.Route.PartnerSignUpList, Role.Editor, renderer.ShowHandler<PartnerListPage, PartnerListModel>(LoadModel))
+        new("partnerListPage", "GET", ActivityLinks.Route.PartnerSignUpList, Role.Editor, renderer.CreateShowPageHandler<PartnerListPage, PartnerListModel>(LoadModel))
             { NeedsRecentSignIn = true },
-        new("changePartnerList", "POST", ActivityLinks.Route.PartnerSignUpList, Role.Editor, DeskHandlers.Resolving<PartnerListModel>(LoadModel, ChangeSignUps))
+        new("changePartnerList", "POST", ActivityLinks.Route.PartnerSignUpList, Role.Editor, DeskHandlers.WithRouteItemOrRedirect<PartnerListModel>(LoadModel, RegisterOrCancelParticipant))
         {
             NeedsRecentSignIn = true,
-            HasPersonalData = true,
+            DropsFormFromHistory = true,
         },
     ];
 
@@ -37,7 +37,7 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             return null;
         }
 
-        var people = await AllPages.ReadAll<RegistrationView>(
+        var people = await PaginatedLists.ReadAll<RegistrationView>(
             async (last, limit) =>
             {
                 var page = await grains
@@ -49,7 +49,7 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
         return new(activity, people.RemoveAll(it => it.State == RegistrationState.Cancelled));
     }
 
-    private async Task<DeskResponse> ChangeSignUps(
+    private async Task<DeskResponse> RegisterOrCancelParticipant(
         DeskRequest request,
         PartnerListModel model,
         CancellationToken cancellation

@@ -35,7 +35,7 @@ public sealed record NetworkChoice(
         IEnumerable<NetworkId>? stored,
         CancellationToken cancellation
     ) =>
-        await LoadAmong(
+        await LoadFromAllowedNetworks(
             request,
             await request.Context.Grains.NetworkQueries.OpenTo(owner, cancellation),
             stored,
@@ -43,7 +43,7 @@ public sealed record NetworkChoice(
         );
 
     /// <summary>The same, given the networks in which the owner may post.</summary>
-    internal static async Task<NetworkChoice> LoadAmong(
+    internal static async Task<NetworkChoice> LoadFromAllowedNetworks(
         DeskRequest request,
         ImmutableArray<NetworkId> open,
         IEnumerable<NetworkId>? stored,
@@ -83,7 +83,7 @@ public sealed record NetworkChoice(
     /// <summary>
     /// The national network, if a form without a script asks for it and all invited centres belong to it.
     /// </summary>
-    internal NetworkId? NetworkForJointItem(DeskRequest request, ImmutableArray<OrganisationId> invited)
+    internal NetworkId? NationalNetworkIfRequested(DeskRequest request, ImmutableArray<OrganisationId> invited)
     {
         var centres = invited.Intersect(request.Context.Site.Centres.Select(it => it.Id)).ToList();
         return request.HasField(IfJoint) && centres.Count > 0 && centres.TrueForAll(NationalMembers.Contains)

@@ -36,7 +36,7 @@ public sealed record NetworkDeskModel(
     public ImmutableArray<ConsultationView> JointTexts { get; init; } = [];
 
     /// <summary>The invited organisations whose acceptance a coordinator can record.</summary>
-    public ImmutableArray<OrganisationId> RecordableInvitees { get; init; } = [];
+    public ImmutableArray<OrganisationId> InviteesWithRecordableAcceptance { get; init; } = [];
 
     /// <summary>The membership that a coordinator has chosen to change; null for none.</summary>
     public MembershipView? SelectedMembership { get; init; }
@@ -70,21 +70,21 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
                 "GET",
                 NetworkLinks.Route,
                 Role.Reader,
-                DeskHandlers.Resolving<NetworkId>(ShowNetwork)
+                DeskHandlers.WithRouteItemOrRedirect<NetworkId>(ShowNetwork)
             ),
             new(
                 "inviteToNetwork",
                 "POST",
                 NetworkLinks.Route.Invite,
                 Role.Leader,
-                DeskHandlers.Resolving<NetworkId>(InviteAndRedirect)
+                DeskHandlers.WithRouteItemOrRedirect<NetworkId>(InviteAndRedirect)
             ),
             new(
                 "changeMembership",
                 "POST",
                 NetworkLinks.Route.Membership,
                 Role.Leader,
-                DeskHandlers.Resolving<NetworkId>(ChangeMembership)
+                DeskHandlers.WithRouteItemOrRedirect<NetworkId>(ChangeMembership)
             )
             {
                 AllowedButtonValues =
@@ -131,10 +131,10 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     {
         if ((await grains.Network(id).Get(cancellation)).Value is not { } network)
         {
-            return request.RedirectToSection();
+            return request.RedirectToSectionList();
         }
 
-        var memberships = await AllPages.ReadAll<MembershipView>(
+        var memberships = await PaginatedLists.ReadAll<MembershipView>(
             (last, limit) =>
                 grains.NetworkQueries.Members(
                     id,
@@ -164,14 +164,14 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             UpcomingActivities = [.. coming],
             Offerings = await LoadPublicOfferings(id, cancellation),
             JointTexts = await JointTextsOf(id, cancellation),
-            RecordableInvitees = await grains.NetworkQueries.Recordable(id, cancellation),
+            InviteesWithRecordableAcceptance = await grains.NetworkQueries.Recordable(id, cancellation),
             SelectedMembership = memberships.FirstOrDefault(it => it.Member.Value == request.Query["medlem"]),
         };
         return await renderer.RenderDeskPage<OwnNetworkPage>(request.Context, model);
     }
 
     private Task<ImmutableArray<OfferingView>> LoadPublicOfferings(NetworkId id, CancellationToken cancellation) =>
-        AllPages.ReadAll<OfferingView>(
+        PaginatedLists.ReadAll<OfferingView>(
             (last, limit) =>
                 grains.OfferingQueries.Select(
                     Caller.Public,
@@ -186,7 +186,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     {
         var kinds = Enum.GetValues<JointTextKind>().Select(it => SelectionRules.NameOf(it));
         Selection selection = new() { Networks = [id], Kinds = [.. kinds] };
-        return AllPages.ReadAll<ConsultationView>(
+        return PaginatedLists.ReadAll<ConsultationView>(
             (last, limit) =>
                 grains.ConsultationQueries.Select(
                     Caller.Public,

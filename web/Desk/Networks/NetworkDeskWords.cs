@@ -74,7 +74,7 @@ internal static class NetworkDeskWords
             "Spør dem, og trykk når de har sagt ja. Da viser nettstedet at de er med «ifølge koordinatoren». De får ingen tilgang.",
             "Spør dei, og trykk når dei har sagt ja. Då viser nettstaden at dei er med «ifølgje koordinatoren». Dei får ingen tilgang.",
             "Ask them directly, and record it here when they accept. The site will list them ‘according to the coordinator’. This does not give them access."];
-        public string HasAcceptedInvitation(string name) => words[$"{name} har sagt ja", $"{name} har sagt ja", $"{name} has accepted"];
+        public string AcceptedInvitationLabel(string name) => words[$"{name} har sagt ja", $"{name} har sagt ja", $"{name} has accepted"];
         public string TakeBackYes => words["Ta tilbake svaret", "Ta tilbake svaret", "Undo acceptance"];
         public string DenyRecordedYes => words[
             "Si nei, og fjern navnet for godt", "Sei nei, og fjern namnet for godt", "Decline and remove the name permanently"];

@@ -30,28 +30,28 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
                 "GET",
                 DeskLinks.Routes.NewNetwork,
                 Role.Leader,
-                renderer.ShowHandler<NetworkFormPage, NetworkFormModel>(BlankModel)
+                renderer.CreateShowPageHandler<NetworkFormPage, NetworkFormModel>(BlankModel)
             ),
             new(
                 "startNetwork",
                 "POST",
                 DeskLinks.Routes.NewNetwork,
                 Role.Leader,
-                editor.SaveHandler<NetworkFormPage, NetworkFormModel>(BlankModel, SaveNetwork)
+                editor.CreateMergeAndSaveHandler<NetworkFormPage, NetworkFormModel>(BlankModel, SaveNetwork)
             ),
             new(
                 "editNetworkPage",
                 "GET",
                 NetworkLinks.Route.Edit,
                 Role.Leader,
-                renderer.ShowHandler<NetworkFormPage, NetworkFormModel>(LoadFormModel)
+                renderer.CreateShowPageHandler<NetworkFormPage, NetworkFormModel>(LoadFormModel)
             ),
             new(
                 "saveNetwork",
                 "POST",
                 NetworkLinks.Route.Edit,
                 Role.Leader,
-                editor.SaveHandler<NetworkFormPage, NetworkFormModel>(LoadFormModel, SaveNetwork)
+                editor.CreateMergeAndSaveHandler<NetworkFormPage, NetworkFormModel>(LoadFormModel, SaveNetwork)
             ),
         ];
 

@@ -30,21 +30,21 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
                 "GET",
                 NetworkLinks.Route.ItemRemoval("{item}"),
                 Role.Leader,
-                renderer.ShowHandler<NetworkRemovalPage, RemovableItem>(FindItem)
+                renderer.CreateShowPageHandler<NetworkRemovalPage, RemovableItem>(FindItem)
             ),
             new(
                 "removeFromNetwork",
                 "POST",
                 NetworkLinks.Route.ItemRemoval("{item}"),
                 Role.Leader,
-                DeskHandlers.Resolving<RemovableItem>(FindItem, RemoveFromNetwork)
+                DeskHandlers.WithRouteItemOrRedirect<RemovableItem>(FindItem, RemoveFromNetwork)
             ),
             new(
                 "acknowledgeRemoval",
                 "POST",
                 NetworkLinks.Route.AcknowledgeRemoval("{item}"),
                 Role.Editor,
-                DeskHandlers.Resolving<NetworkId>(AcknowledgeRemoval)
+                DeskHandlers.WithRouteItemOrRedirect<NetworkId>(AcknowledgeRemoval)
             ),
         ];
 
@@ -86,7 +86,9 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
     )
     {
         var grain = grains.Update(id);
-        var text = request.Context.ChooseText((await grain.Get(request.By, cancellation)).Value?.Content.Texts ?? []);
+        var text = request.Context.ChooseTranslation(
+            (await grain.Get(request.By, cancellation)).Value?.Content.Texts ?? []
+        );
         return text is null
             ? null
             : new(network, id.Value, text.Title, request.Context.Words.TakingOutMeans, grain.RemoveNetwork);
@@ -100,7 +102,9 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
     )
     {
         var grain = grains.Offering(id);
-        var text = request.Context.ChooseText((await grain.Get(request.By, cancellation)).Value?.Facts.Texts ?? []);
+        var text = request.Context.ChooseTranslation(
+            (await grain.Get(request.By, cancellation)).Value?.Facts.Texts ?? []
+        );
         return text is null
             ? null
             : new(network, id.Value, text.Title, request.Context.Words.TakingOutKeepsPage, grain.RemoveNetwork);

@@ -23,7 +23,7 @@ internal static class EndedOfferingForm
                 at.Site.Words,
                 at.Site.Now
             )
-            select Field.For(
+            select Field.ForDeclaredText(
                 WeeklyExceptionFields.Reason,
                 day,
                 ReasonFieldName(exception.Item, exception.Index),
@@ -36,14 +36,14 @@ internal static class EndedOfferingForm
     }
 
     /// <summary>The stored facts with the texts of a merged form.</summary>
-    public static OfferingFacts ReadEditedTexts(OfferingForm stored, DeskRequest request)
+    public static OfferingFacts ReadFactsWithEditedTexts(OfferingForm stored, DeskRequest request)
     {
         var typed = stored.Form.ApplySubmittedChanges(request);
         var times = stored.Facts.Times;
         var exceptions = times.Exceptions.Select(
             (it, index) => it with { Reason = request.ReadLineOrNull(ReasonFieldName(it, index)) }
         );
-        return stored.Form.RestoreTexts(typed) with
+        return stored.Form.WithTextsOfVersion(typed) with
         {
             Texts = stored.ReadTexts(request),
             Tags = typed.Tags,

@@ -34,18 +34,19 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         new("addOffering", "POST", DeskLinks.Routes.NewOffering, Role.Editor, Save) { AllowedButtonValues = [OfferingButtons.Publish] },
         new("offeringPage", "GET", OfferingLinks.Route, Role.Reader, Show),
         new("saveOffering", "POST", OfferingLinks.Route, Role.Editor, Save) { AllowedButtonValues = [OfferingButtons.Publish] },
-        new("changeOfferingDate", "POST", OfferingLinks.Route.ChangeDate, Role.Editor, Resolving(FindOwnOffering, ChangeDate))
+        new("changeOfferingDate", "POST", OfferingLinks.Route.ChangeDate, Role.Editor, WithRouteItemOrRedirect(FindOwnOffering, ChangeDate))
             { FindPublicTexts = TextsToPublish.FromExceptionReason, ButtonName = "svar", AllowedButtonValues = OfferingDateButtons.All },
-        new("countOffering", "POST", OfferingLinks.Route.Count, Role.Editor, Resolving(FindOwnOffering, Count)),
-        new("confirmOffering", "POST", OfferingLinks.Route.ConfirmStillCorrect, Role.Editor, Resolving(FindOwnOffering, ConfirmStillCorrect)),
-        new("endOfferingPage", "GET", OfferingLinks.Route.End, Role.Editor, AskToEnd),
-        new("moveOffering", "POST", OfferingLinks.Route.End, Role.Editor, Resolving(FindOwnOffering, ChangeState))
+        new("countOffering", "POST", OfferingLinks.Route.Count, Role.Editor, WithRouteItemOrRedirect(FindOwnOffering, Count)),
+        new("confirmOffering", "POST", OfferingLinks.Route.ConfirmStillCorrect, Role.Editor, WithRouteItemOrRedirect(FindOwnOffering, ConfirmStillCorrect)),
+        new("endOfferingPage", "GET", OfferingLinks.Route.End, Role.Editor, ShowEndConfirmation),
+        new("moveOffering", "POST", OfferingLinks.Route.End, Role.Editor, WithRouteItemOrRedirect(FindOwnOffering, ChangeStateOrEraseTexts))
             { ButtonName = "til", AllowedButtonValues = [OfferingButtons.Pause, OfferingButtons.Publish, OfferingButtons.End, DeskButtons.Erase] },
     ];
 
-    private DeskHandler Show => renderer.ShowHandler<OfferingEditPage, OfferingForm>(LoadFormModel);
+    private DeskHandler Show => renderer.CreateShowPageHandler<OfferingEditPage, OfferingForm>(LoadFormModel);
 
-    private DeskHandler Save => editor.SaveHandler<OfferingEditPage, OfferingForm>(LoadFormModel, SaveOrPublish);
+    private DeskHandler Save =>
+        editor.CreateMergeAndSaveHandler<OfferingEditPage, OfferingForm>(LoadFormModel, SaveOrPublish);
 
     /// <summary>Saves an offering. A new one or a draft can be published in the same step.</summary>
     private async Task<Outcome<DeskResponse>> SaveOrPublish(
@@ -65,7 +66,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         {
             var corrected = await grains
                 .Offering(ended.Id)
-                .Correct(edit.Command, EndedOfferingForm.ReadEditedTexts(stored, request), cancellation);
+                .Correct(edit.Command, EndedOfferingForm.ReadFactsWithEditedTexts(stored, request), cancellation);
             return corrected.Select(_ => RedirectToOffering(request, OfferingMessages.ChangesSaved));
         }
 
@@ -106,13 +107,13 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         return saved.Select(after =>
             DeskResponse.Redirect(
                 address,
-                !publishes && HasLostDates(before, after) ? OfferingMessages.DatesRemoved : done
+                !publishes && HasDroppedDatesWithOwnTimes(before, after) ? OfferingMessages.DatesRemoved : done
             )
         );
     }
 
     /// <summary>True if a date with its own times is off because the series has changed.</summary>
-    private static bool HasLostDates(OfferingView before, OfferingView after) =>
+    private static bool HasDroppedDatesWithOwnTimes(OfferingView before, OfferingView after) =>
         after.Facts.Times.Exceptions.Except(before.Facts.Times.Exceptions).Any(it => it.OnClosedDays == false);
 
     /// <summary>Cancels one date, adds one, gives it another time, or lets it be as usual again.</summary>
@@ -140,7 +141,12 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
 
         var house = answer == OfferingDateButtons.GoAhead ? saved.Facts.Place.Location?.Centre : null;
         if (
-            await HostQuestion.AskIfNeeded(renderer, request, house, request.Context.Links.Offering(saved.Id)) is
+            await HostQuestion.RenderQuestionIfNeeded(
+                renderer,
+                request,
+                house,
+                request.Context.Links.Offering(saved.Id)
+            ) is
             { } aboutHost
         )
         {
@@ -162,7 +168,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             OfferingDateButtons.Undo when isOwn => new(saved.Owner, saved.Id, saved.Facts.Times.Without(day)),
             _ => new(saved.Owner, saved.Id, saved.Facts.Times.With(date)),
         };
-        if (await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
@@ -220,7 +226,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     {
         ImmutableArray<OfferingCount> counts =
         [
-            .. from day in (await LoadFormModel(request, cancellation))?.PastDays ?? []
+            .. from day in (await LoadFormModel(request, cancellation))?.RecentDaysForAttendance ?? []
             where request.ReadLine(OfferingForm.AttendanceFieldName(day)).Length > 0
             select new OfferingCount(day, request.ReadNumber(OfferingForm.AttendanceFieldName(day)) ?? -1),
         ];
@@ -245,13 +251,13 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             : await Show(request.WithError(done.Refusal), cancellation);
     }
 
-    private async Task<DeskResponse> AskToEnd(DeskRequest request, CancellationToken cancellation) =>
+    private async Task<DeskResponse> ShowEndConfirmation(DeskRequest request, CancellationToken cancellation) =>
         await FindOwnOffering(request, cancellation) is { State: not OfferingState.Ended } saved
             ? await renderer.RenderDeskPage<EndOfferingPage>(request.Context, saved)
             : RedirectToList(request);
 
     /// <summary>Pauses an offering, publishes it again, ends it, or erases the texts of one that has ended.</summary>
-    private async Task<DeskResponse> ChangeState(
+    private async Task<DeskResponse> ChangeStateOrEraseTexts(
         DeskRequest request,
         OfferingView saved,
         CancellationToken cancellation
@@ -274,7 +280,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var times = to == OfferingState.Published ? saved.Facts.Times : WeeklyTimes.None;
         var isResumed = to == OfferingState.Published && saved.State != to && saved.Facts.MembersOf is null or [];
         PlannedChange planned = new(saved.Owner, saved.Id, times, IsResumed: isResumed);
-        if (await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
@@ -340,7 +346,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         {
             CentreLanguage = request.Context.WrittenLanguage,
             NextDates = [.. (await next).Dates.Where(date => date.Offering!.Id == id)],
-            PastDates =
+            RecentDatesForAttendance =
             [
                 .. past.Dates.Where(date => date.Offering!.Id == id && date.Starts <= now && !date.IsCancelled),
             ],

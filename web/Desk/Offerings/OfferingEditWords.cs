@@ -54,7 +54,7 @@ internal static class OfferingEditWords
             "Skriv antallet som et tall, for eksempel 12.",
             "Skriv talet på folk som eit tal, til dømes 12.",
             "Enter a number, such as 12."];
-        public string AttendanceInYear(int year, int visits, int days) => words[
+        public string DescribeAttendanceInYear(int year, int visits, int days) => words[
             $"{year}: {visits} besøk på {days} {(days == 1 ? "dag" : "dager")} med telling.",
             $"{year}: {visits} besøk på {days} {(days == 1 ? "dag" : "dagar")} med teljing.",
             $"{year}: {visits} {(visits == 1 ? "visit" : "visits")} over {days} recorded {(days == 1 ? "day" : "days")}."];
@@ -214,7 +214,7 @@ internal static class OfferingEditWords
             var when = time.OfMonth switch
             {
                 null => time.Every == 1 ? days : $"{words["annenhver", "annankvar", "every other"]} {days}",
-                { } week => $"{words.OrdinalOf(week)} {days} {words["i måneden", "i månaden", "of the month"]}",
+                { } week => $"{words.OrdinalWordOf(week)} {days} {words["i måneden", "i månaden", "of the month"]}",
             };
             return $"{when} {NorwegianDates.FormatTimeRange(time.Starts, time.Ends, words)}";
         }
@@ -223,7 +223,7 @@ internal static class OfferingEditWords
         public string DescribeTimes(WeeklyTimes times, SiteWords site) => times.Times.IsEmpty ? words.OnRequest
             : NorwegianDates.Capitalise(string.Join(", ", times.Times.Select(it => words.DescribeTimes(it, site))));
 
-        public string OrdinalOf(WeekOfMonth week) => week switch
+        public string OrdinalWordOf(WeekOfMonth week) => week switch
         {
             WeekOfMonth.First => words["første", "første", "first"],
             WeekOfMonth.Second => words["andre", "andre", "second"],

@@ -49,10 +49,11 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     public ImmutableArray<Occurrence> NextDates { get; init; } = [];
 
     /// <summary>Its dates of the last weeks, to count who came.</summary>
-    public ImmutableArray<Occurrence> PastDates { get; init; } = [];
+    public ImmutableArray<Occurrence> RecentDatesForAttendance { get; init; } = [];
 
     /// <summary>The last days on which it took place, latest first.</summary>
-    internal IEnumerable<DateOnly> PastDays => PastDates.Select(DayOf).Distinct().OrderDescending().Take(DaysToCount);
+    internal IEnumerable<DateOnly> RecentDaysForAttendance =>
+        RecentDatesForAttendance.Select(DayOf).Distinct().OrderDescending().Take(DaysToCount);
 
     /// <summary>The language that the centre writes in.</summary>
     public required string CentreLanguage { get; init; }
@@ -96,7 +97,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
         && offering.IsUncheckedFor(OfferingView.DaysUntilCheck, today);
 
     /// <summary>True if people agree on a time.</summary>
-    internal bool IsOnRequest => StoredOffering is { State: not OfferingState.Draft } && Facts.Times.Times.IsEmpty;
+    internal bool IsByAppointment => StoredOffering is { State: not OfferingState.Draft } && Facts.Times.Times.IsEmpty;
 
     internal OfferingForm WithFormFields(DeskRequest request, NetworkChoice networks)
     {
@@ -108,7 +109,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
             StoredVersion = StoredOffering?.Version ?? 0,
             EventStreamKey = ("offering", $"{StoredOffering?.Id}"),
             IsPublic = isPublic,
-            IsPublicAfter = it => isPublic || it.PressedButton == OfferingButtons.Publish,
+            IsPublicAfterRequest = it => isPublic || it.PressedButton == OfferingButtons.Publish,
         };
         form.Add(Title(main, "") with { Placeholder = words.TitleExample })
             .AddFields(
@@ -122,7 +123,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
             .Add(Field.Date(words.FirstTimeOn, "forste-dag", Facts.Times.From))
             .Add(Field.Date(words.LastTimeOn, "siste-dag", Facts.Times.Until))
             .Add(Field.Checkbox(words.AlsoOnHolidays, "helligdag", Facts.Times.OnHolidays))
-            .Add(Field.Checkbox(words.NoFixedTimes, "uten-tider", IsOnRequest))
+            .Add(Field.Checkbox(words.NoFixedTimes, "uten-tider", IsByAppointment))
             .BeginFold(words.WhereIsIt)
             .Add(LocationField.ToField(request.Context, Facts.Place.Location), WithLocationFromForm)
             .Add(
@@ -233,7 +234,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
         };
 
         Field Title(string language, string suffix) =>
-            Field.For(
+            Field.ForDeclaredText(
                 UpdateTextFields.Title,
                 words.WhatIsItCalled + suffix,
                 $"tittel-{language}",
@@ -244,7 +245,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
             };
 
         Field Body(string language, string suffix) =>
-            Field.For(
+            Field.ForDeclaredText(
                 UpdateTextFields.Body,
                 words.WhatHappens + suffix,
                 $"om-{language}",
@@ -267,7 +268,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
         var texts = ReadTexts(request);
         var words = request.Context.Words;
         var (times, hasError) = ReadTimes(request);
-        var isOnRequest = request.HasField("uten-tider") && (times.IsEmpty || !IsOnRequest);
+        var isOnRequest = request.HasField("uten-tider") && (times.IsEmpty || !IsByAppointment);
         var first = HoursForm.ParseDate(request.ReadLine("forste-dag"));
         var last = HoursForm.ParseDate(request.ReadLine("siste-dag"));
         var isOnline = request.HasField("nett");

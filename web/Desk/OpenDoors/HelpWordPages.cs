@@ -13,11 +13,14 @@ namespace NetworkBackend.Web.Desk.OpenDoors;
 /// <summary>The model of the page with the help words.</summary>
 /// <param name="Entries">The stored entries.</param>
 /// <param name="EntryForms">A form for each, and one for a new entry.</param>
-/// <param name="EntryIndex">The entry that the submitted form is about.</param>
-public sealed record HelpWordsModel(ImmutableArray<HelpEntry> Entries, ImmutableArray<Form> EntryForms, int EntryIndex)
-    : IFormModel
+/// <param name="SubmittedEntryIndex">The entry that the submitted form is about.</param>
+public sealed record HelpWordsModel(
+    ImmutableArray<HelpEntry> Entries,
+    ImmutableArray<Form> EntryForms,
+    int SubmittedEntryIndex
+) : IFormModel
 {
-    public Form Form => EntryForms[EntryIndex];
+    public Form Form => EntryForms[SubmittedEntryIndex];
 }
 
 /// <summary>
@@ -31,8 +34,8 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("helpWordsPage", "GET", DeskLinks.Routes.HelpWords, Role.Reader, renderer.ShowHandler<HelpWordsPage, HelpWordsModel>(LoadModel)),
-        new("saveHelpWords", "POST", DeskLinks.Routes.HelpWords, Role.Editor, editor.SaveHandler<HelpWordsPage, HelpWordsModel>(LoadModel, SaveEntry)),
+        new("helpWordsPage", "GET", DeskLinks.Routes.HelpWords, Role.Reader, renderer.CreateShowPageHandler<HelpWordsPage, HelpWordsModel>(LoadModel)),
+        new("saveHelpWords", "POST", DeskLinks.Routes.HelpWords, Role.Editor, editor.CreateMergeAndSaveHandler<HelpWordsPage, HelpWordsModel>(LoadModel, SaveEntry)),
     ];
 
     private async Task<HelpWordsModel?> LoadModel(DeskRequest request, CancellationToken cancellation)
@@ -51,7 +54,7 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
                 IsPublic = true,
                 KnownPublicTexts = known,
             }.AddFields(FieldsOf(entry, request.Context));
-        return new(list.Entries, [.. forms], FindEntryIndex(request, list.Entries));
+        return new(list.Entries, [.. forms], FindSubmittedEntryIndex(request, list.Entries));
     }
 
     /// <summary>Saves one entry. Without words, it is removed; after the last one, it is new.</summary>
@@ -62,7 +65,10 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     )
     {
         var noSuchTarget = DeskWords.InvalidInputRefusal(edit.MergedRequest.Context.Words.NoSuchTarget);
-        if (WithFormInput(edit.MergedRequest, model.Entries.ElementAtOrDefault(model.EntryIndex)) is not { } written)
+        if (
+            WithFormInput(edit.MergedRequest, model.Entries.ElementAtOrDefault(model.SubmittedEntryIndex))
+            is not { } written
+        )
         {
             return noSuchTarget;
         }
@@ -75,7 +81,11 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
         HelpEntry[] kept = written.Words.IsEmpty ? [] : [written];
         var saved = await grains.HelpWords.Write(
             edit.Command,
-            [.. model.Entries.Take(model.EntryIndex), .. kept, .. model.Entries.Skip(model.EntryIndex + 1)],
+            [
+                .. model.Entries.Take(model.SubmittedEntryIndex),
+                .. kept,
+                .. model.Entries.Skip(model.SubmittedEntryIndex + 1),
+            ],
             cancellation
         );
         return saved.Refusal?.Kind == RefusalKind.Invalid
@@ -95,8 +105,13 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
             {
                 MaxLength = HelpTargetLimits.Target,
             };
-            yield return Field.For(HelpTargetFields.TitleInNynorsk, at.Words.Heading, $"navn-{row}", title);
-            yield return Field.For(HelpTargetFields.TextInNynorsk, at.Words.Explanation, $"tekst-{row}", text);
+            yield return Field.ForDeclaredText(HelpTargetFields.TitleInNynorsk, at.Words.Heading, $"navn-{row}", title);
+            yield return Field.ForDeclaredText(
+                HelpTargetFields.TextInNynorsk,
+                at.Words.Explanation,
+                $"tekst-{row}",
+                text
+            );
         }
     }
 
@@ -109,7 +124,7 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     /// before it: the entry still has some of the fields that the form was based on. If nothing is left of it, somebody
     /// removed it, and the form's entry is a new one.
     /// </summary>
-    private static int FindEntryIndex(DeskRequest request, ImmutableArray<HelpEntry> entries)
+    private static int FindSubmittedEntryIndex(DeskRequest request, ImmutableArray<HelpEntry> entries)
     {
         var nothing = FieldsOf(null, request.Context).Select(DigestOf).ToHashSet();
         var fields = request.ReadText(FormMerge.Base).Split(' ').Except(nothing).ToHashSet();

@@ -25,10 +25,10 @@ public sealed record HoursForm(
     /// <summary>
     /// The telephone number and the address in the centre's profile, where the hours have others; null if they agree.
     /// </summary>
-    public CentreContact? DifferingProfileContact { get; init; }
+    public CentreContact? ConflictingProfileContact { get; init; }
 
     /// <summary>The refusal of days that differ, if it is a question to their author.</summary>
-    public Refusal? RefusalToConfirm { get; init; }
+    public Refusal? OverridableRefusal { get; init; }
 
     /// <summary>Monday to Sunday.</summary>
     internal static ImmutableArray<DayOfWeek> DaysOfWeek { get; } =
@@ -53,7 +53,7 @@ public sealed record HoursForm(
     /// The times that the seven rows do not show, each with the days on which they do not: further ones on a day, and
     /// those of some weeks.
     /// </summary>
-    internal IEnumerable<WeeklyTime> AdditionalTimes =>
+    internal IEnumerable<WeeklyTime> TimesBeyondWeekdayRows =>
         Hours
             .Week.Times.Select(it =>
                 it with
@@ -72,7 +72,7 @@ public sealed record HoursForm(
     /// The Monday of the next week, or this one, in which a new time for every second week would be; null if its author
     /// can choose.
     /// </summary>
-    internal DateOnly? FixedFortnightlyMonday(DateOnly today)
+    internal DateOnly? NextFortnightlyMondayIfFixed(DateOnly today)
     {
         if (Hours.Week.From is not { } first || (first <= today && Hours.Week.Times.All(it => it.Every == 1)))
         {
@@ -80,7 +80,7 @@ public sealed record HoursForm(
         }
 
         var monday = MondayOf(first > today ? first : today);
-        return AreEvenWeeksApart(first, monday) ? monday : monday.AddDays(DaysOfWeek.Length);
+        return AreSameWeekParity(first, monday) ? monday : monday.AddDays(DaysOfWeek.Length);
     }
 
     /// <summary>
@@ -123,7 +123,7 @@ public sealed record HoursForm(
             }
         }
 
-        var others = AdditionalTimes.Where(other => !request.SubmittedFields["bort"].Contains(KeyOf(other)));
+        var others = TimesBeyondWeekdayRows.Where(other => !request.SubmittedFields["bort"].Contains(KeyOf(other)));
         ImmutableArray<WeeklyTime> all = [.. times, .. others];
 
         // Times that say the same stay grouped as their author had them.
@@ -188,14 +188,12 @@ public sealed record HoursForm(
                     Placeholder = words.FirstVisitExample,
                 }
             )
-            .Add(Field.For(CentreContactFields.Telephone, site.Telephone, "telefon", Hours.Telephone), (hours, typed) =>
-                hours with
-                {
-                    Telephone = typed.ReadLine("telefon"),
-                }
+            .Add(
+                Field.ForDeclaredText(CentreContactFields.Telephone, site.Telephone, "telefon", Hours.Telephone),
+                (hours, typed) => hours with { Telephone = typed.ReadLine("telefon") }
             )
             .Add(
-                Field.For(CentreContactFields.Address, words.AddressWithTown, "adresse", Hours.Address),
+                Field.ForDeclaredText(CentreContactFields.Address, words.AddressWithTown, "adresse", Hours.Address),
                 (hours, typed) => hours with { Address = typed.ReadLine("adresse") }
             );
     }
@@ -316,7 +314,7 @@ public sealed record HoursForm(
 
     private static DateOnly MondayOf(DateOnly day) => day.AddDays(-DaysOfWeek.IndexOf(day.DayOfWeek));
 
-    private static bool AreEvenWeeksApart(DateOnly one, DateOnly other) =>
+    private static bool AreSameWeekParity(DateOnly one, DateOnly other) =>
         (MondayOf(one).DayNumber - MondayOf(other).DayNumber) / DaysOfWeek.Length % 2 == 0;
 
     /// <summary>Lets the times apply from now on. Those of every second week stay in the same weeks.</summary>
@@ -332,7 +330,7 @@ public sealed record HoursForm(
             return week with { Until = null, From = null };
         }
 
-        var monday = MondayOf(today).AddDays(AreEvenWeeksApart(first, today) ? 0 : -DaysOfWeek.Length);
+        var monday = MondayOf(today).AddDays(AreSameWeekParity(first, today) ? 0 : -DaysOfWeek.Length);
         return week with { Until = null, From = monday };
     }
 
@@ -355,14 +353,15 @@ public sealed record HoursForm(
                 ? weekOfMonth
                 : (WeekOfMonth?)null;
         var isOther = often is "denne" or "neste";
-        var monday = FixedFortnightlyMonday(today) ?? MondayOf(today).AddDays(often == "neste" ? DaysOfWeek.Length : 0);
+        var monday = NextFortnightlyMondayIfFixed(today)
+            ?? MondayOf(today).AddDays(often == "neste" ? DaysOfWeek.Length : 0);
         return week with
         {
             Times = [.. week.Times, new(days, time.Starts, time.Ends, isOther ? 2 : 1, month, time.Overnight)],
             From =
-                !isOther || (week.From is { } first && AreEvenWeeksApart(first, monday))
+                !isOther || (week.From is { } first && AreSameWeekParity(first, monday))
                     ? week.From
-                    : MondayOf(today).AddDays(AreEvenWeeksApart(today, monday) ? 0 : -DaysOfWeek.Length),
+                    : MondayOf(today).AddDays(AreSameWeekParity(today, monday) ? 0 : -DaysOfWeek.Length),
         };
     }
 }

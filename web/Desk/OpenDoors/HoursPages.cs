@@ -18,7 +18,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
         [
             new("hoursPage", "GET", DeskLinks.Routes.Hours, Role.Reader, Show),
             new("saveHours", "POST", DeskLinks.Routes.Hours, Role.Editor, CentreForm.SaveHandler(editor, renderer)),
-            new("saveOtherDays", "POST", DeskLinks.Routes.Hours.ExceptionDaysForm, Role.Editor, SaveException)
+            new("saveOtherDays", "POST", DeskLinks.Routes.Hours.ExceptionDaysForm, Role.Editor, SaveExceptionDays)
             {
                 FindPublicTexts = TextsToPublish.FromExceptionReason,
                 ButtonName = "svar",
@@ -44,7 +44,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
                 refusal is null ? request.Context : request.Context.WithError(refusal),
                 model with
                 {
-                    OpeningHoursModel = model.OpeningHoursModel with { RefusalToConfirm = refusal },
+                    OpeningHoursModel = model.OpeningHoursModel with { OverridableRefusal = refusal },
                 }
             );
 
@@ -52,14 +52,14 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     /// Adds a day or several that differ, or changes some in the list. What colleagues do with other days does not
     /// matter.
     /// </summary>
-    private async Task<DeskResponse> SaveException(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> SaveExceptionDays(DeskRequest request, CancellationToken cancellation)
     {
         if (request.HasField(OtherDaysForm.Remove) || request.HasField(OtherDaysForm.Widen))
         {
-            return await editor.SaveHandler<ProfilePage, CentreModel>(ProfilePages.LoadCentreModel, ChangeException)(
-                request,
-                cancellation
-            );
+            return await editor.CreateMergeAndSaveHandler<ProfilePage, CentreModel>(
+                ProfilePages.LoadCentreModel,
+                RemoveOrWidenException
+            )(request, cancellation);
         }
 
         var (exception, error) = OtherDaysForm.ReadNewException(request);
@@ -73,7 +73,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
             Added: exception,
             Overlap: request.ReadChoice(OtherDaysForm.Others, Overlap.Ask)
         );
-        if (await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
@@ -82,12 +82,12 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
             .Hours(request.Organisation)
             .AddException(request.CreateCommand(), exception, planned.Overlap, cancellation);
         return saved.Succeeded
-            ? await RedirectAfterException(request, exception, cancellation)
+            ? await RedirectToAffectedItems(request, exception, cancellation)
             : await Show(request, saved.Refusal, cancellation);
     }
 
     /// <summary>Leads to the page that names what the days affect, if they affect anything.</summary>
-    private async Task<DeskResponse> RedirectAfterException(
+    private async Task<DeskResponse> RedirectToAffectedItems(
         DeskRequest request,
         WeeklyException saved,
         CancellationToken cancellation
@@ -103,7 +103,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
         );
     }
 
-    private async Task<Outcome<DeskResponse>> ChangeException(
+    private async Task<Outcome<DeskResponse>> RemoveOrWidenException(
         SubmittedEdit edit,
         CentreModel model,
         CancellationToken cancellation
@@ -111,12 +111,15 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     {
         var changed = model.OpeningHoursModel.Hours with
         {
-            Week = OtherDaysForm.ApplyButtonToWeek(edit.MergedRequest, model.OpeningHoursModel.Hours.Week),
+            Week = OtherDaysForm.RemoveOrWidenChosenException(edit.MergedRequest, model.OpeningHoursModel.Hours.Week),
             Telephone = null,
             Address = null,
         };
         PlannedChange planned = new(model.Centre.Id, Times: changed.Week);
-        if (await ChangeQuestion.AskIfNeeded(renderer, edit.MergedRequest, planned, cancellation) is { } question)
+        if (
+            await ChangeQuestion.RenderQuestionIfNeeded(renderer, edit.MergedRequest, planned, cancellation) is
+            { } question
+        )
         {
             return question;
         }
@@ -176,12 +179,12 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
             await grains.HouseWatch.MarkCorrection(
                 request.By,
                 planned,
-                ChangeQuestion.IsCorrection(request),
+                ChangeQuestion.IsAnsweredAsCorrection(request),
                 cancellation
             );
         }
 
-        return await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation);
+        return await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation);
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>

@@ -135,13 +135,13 @@ internal static class OpenDoorsWords
         public string EveryOtherWeekFrom(string monday) => words[
             $"Annenhver uke, fra {monday}", $"Annakvar veke, frå {monday}", $"Every other week, starting {monday}"];
 
-        public string TwoValuesAreStored(string? shown) => words[
+        public string ConflictingValuesNotice(string? shown) => words[
             $"Vi har to ulike. Nettsiden viser {shown} til dere har valgt.",
             $"Vi har to ulike. Nettsida viser {shown} til de har valt.",
             $"We have two on record. The site will show {shown} until you choose one."];
 
         /// <summary>Says from which day and until which the times apply.</summary>
-        public string OnlyInPeriod(string? first, string? last)
+        public string DescribeValidityPeriod(string? first, string? last)
         {
             var from = first is null ? "" : $" {words.From} {first}";
             var days = last is null ? from : $"{from} {words["til", "til", "until"]} {last}";

@@ -70,7 +70,7 @@ internal static class OtherDaysForm
     /// <summary>
     /// The times after a button in the list. An exception that a colleague has removed meanwhile stays away.
     /// </summary>
-    public static WeeklyTimes ApplyButtonToWeek(DeskRequest request, WeeklyTimes week)
+    public static WeeklyTimes RemoveOrWidenChosenException(DeskRequest request, WeeklyTimes week)
     {
         var chosen = week.Exceptions.FirstOrDefault(one =>
             KeyOf(one) == request.ReadText(request.HasField(Remove) ? Remove : Widen)

@@ -14,12 +14,12 @@ namespace NetworkBackend.Web.Desk.Operation;
 /// <param name="Centres">The centres that are not closed.</param>
 /// <param name="ApiKeys">The valid API keys of machine clients.</param>
 /// <param name="Sessions">The operator's own sessions.</param>
-/// <param name="Installation">The state of the installation.</param>
+/// <param name="InstallationHealth">The state of the installation.</param>
 public sealed record OperationModel(
     ImmutableArray<CentreSetup> Centres,
     ImmutableArray<KeyView> ApiKeys,
     ImmutableArray<KeyView> Sessions,
-    StatusModel Installation
+    StatusModel InstallationHealth
 )
 {
     /// <summary>True if the operator has a passkey on any device.</summary>
@@ -29,10 +29,10 @@ public sealed record OperationModel(
     public bool HasCoordinator { get; init; }
 
     /// <summary>The id of the centre that is being added, until the operator has seen it.</summary>
-    public string? NewCentreId { get; init; }
+    public string? ProposedCentreId { get; init; }
 
     /// <summary>The same for a member organisation.</summary>
-    public string? NewOrganisationId { get; init; }
+    public string? ProposedOrganisationId { get; init; }
 }
 
 /// <summary>The state of the installation, as the operators' page shows it.</summary>
@@ -49,7 +49,7 @@ public sealed record StatusModel(
 internal sealed class OperationPages(
     IGrainFactory grains,
     PageRenderer renderer,
-    DashboardMode dashboard,
+    OrleansDashboardSetting dashboard,
     ProxyFaults proxyFaults,
     Passkeys passkeys
 ) : IDeskSection
@@ -58,11 +58,11 @@ internal sealed class OperationPages(
         [
             new("operationPage", "GET", DeskLinks.Operation, Role.Operator, ShowOperatorsPage)
             {
-                OutageHandler = ShowStatus,
+                OutageHandler = ShowStatusDuringOutage,
             },
             new("addCentre", "POST", OperationPaths.Centres, Role.Operator, AddCentre),
             new("addOrganisation", "POST", OperationPaths.Organisations, Role.Operator, AddOrganisation),
-            new("revokeKey", "POST", OperationPaths.Key(new("{id}")), Role.Operator, RevokeKey),
+            new("revokeKey", "POST", OperationPaths.RevokeKey(new("{id}")), Role.Operator, RevokeKey),
             new(
                 "askToMakeOperatorPasskey",
                 "POST",
@@ -90,7 +90,7 @@ internal sealed class OperationPages(
         var site = request.Context.Site;
         var keys = await CentreSetup.LoadAllKeys(grains, request.By, cancellation);
         var centres = await Task.WhenAll(
-            site.Centres.Select(centre => CentreSetup.Read(grains, request.By, centre, keys, cancellation))
+            site.Centres.Select(centre => CentreSetup.LoadForCentre(grains, request.By, centre, keys, cancellation))
         );
         var coordinators = site.NationalNetwork is { } national
             ? await NetworkSetupPages.LoadCurrentMembers(
@@ -110,13 +110,13 @@ internal sealed class OperationPages(
             HasCoordinator = coordinators.Any(coordinator =>
                 site.Centres.Any(centre => centre.Id == coordinator.Member)
             ),
-            NewCentreId = request.HasField("navn") ? ProposeId(request, "navn") : null,
-            NewOrganisationId = request.HasField("organisasjon") ? ProposeId(request, "organisasjon") : null,
+            ProposedCentreId = request.HasField("navn") ? ProposeId(request, "navn") : null,
+            ProposedOrganisationId = request.HasField("organisasjon") ? ProposeId(request, "organisasjon") : null,
         };
         return await renderer.RenderDeskPage<OperationPage>(request.Context, installation);
     }
 
-    private async Task<DeskResponse> ShowStatus(DeskRequest request, CancellationToken cancellation) =>
+    private async Task<DeskResponse> ShowStatusDuringOutage(DeskRequest request, CancellationToken cancellation) =>
         await renderer.RenderDeskPage<OutagePage>(request.Context, await LoadStatus(request.By, cancellation));
 
     private async Task<StatusModel> LoadStatus(Caller by, CancellationToken cancellation) =>

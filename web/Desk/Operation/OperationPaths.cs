@@ -18,5 +18,5 @@ internal static class OperationPaths
 
     public const string Organisations = $"{DeskLinks.Operation}/organisasjoner";
 
-    public static string Key(KeyId id) => $"{DeskLinks.Operation}/nokler/{id}";
+    public static string RevokeKey(KeyId id) => $"{DeskLinks.Operation}/nokler/{id}";
 }

@@ -27,7 +27,7 @@ internal sealed class ProxyFaults(TimeProvider clock) : ISingleton
     public ImmutableArray<ProxyFault> RecentFaults => [.. _noted.Keys.Where(IsRecent).Order()];
 
     /// <summary>Completes a silo's list of troubles with what only this gateway knows.</summary>
-    public ImmutableArray<TroubleKind> AddToTroubles(ImmutableArray<TroubleKind> troubles) =>
+    public ImmutableArray<TroubleKind> WithProxyTroubleIfAny(ImmutableArray<TroubleKind> troubles) =>
         RecentFaults.IsEmpty ? troubles : troubles.Add(TroubleKind.ProxyMisconfigured);
 
     /// <summary>Returns true if the fault is new.</summary>

@@ -66,7 +66,7 @@ internal static class StatusWords
             "Orleans-dashbordet verkar når alle siloane er starta med --dashboard.",
             "To use the Orleans dashboard, start every silo with --dashboard."];
 
-        public string RespondingSiloCount(int active, int all) => words[
+        public string DescribeRespondingSilos(int active, int all) => words[
             $"{active} av {all} siloer svarer. De som svarer, tar over arbeidet.",
             $"{active} av {all} siloar svarar. Dei som svarar, tek over arbeidet.",
             $"Silos responding: {active} of {all}. The remaining silos take over the work."];
@@ -76,7 +76,7 @@ internal static class StatusWords
             $"Versjon {version}, starta {started}",
             $"Version {version}, started {started}"];
 
-        public string WaitingInOutbox(long messages, string oldest) => messages == 1
+        public string DescribeOutboxBacklog(long messages, string oldest) => messages == 1
             ? words[
                 $"1 melding har ventet siden {oldest}.",
                 $"1 melding har venta sidan {oldest}.",
@@ -86,7 +86,7 @@ internal static class StatusWords
                 $"{messages} meldingar ventar, den eldste sidan {oldest}.",
                 $"{messages} messages are waiting, the oldest since {oldest}."];
 
-        public string PendingErasures(long waiting) => waiting switch
+        public string DescribePendingErasures(long waiting) => waiting switch
         {
             0 => words["Ingen slettinger venter.", "Ingen slettingar ventar.", "No erasures pending."],
             1 => words[
@@ -104,7 +104,7 @@ internal static class StatusWords
             $"Det som vart sletta {erased}, kan framleis liggje i databasefilene. Ofte står ein gammal transaksjon open. Sjå i loggen.",
             $"Data erased on {erased} may still be in the database files. This often means an old transaction is still open. Check the log."];
 
-        public string StateOf(SiloState state) => state switch
+        public string StateLabelOf(SiloState state) => state switch
         {
             SiloState.Active => words["I drift", "I drift", "Running"],
             SiloState.Joining => words["Starter", "Startar", "Starting"],
@@ -113,7 +113,7 @@ internal static class StatusWords
             _ => words["Ute av drift", "Ute av drift", "Down"],
         };
 
-        public string StateOf(MailState state) => state switch
+        public string StateLabelOf(MailState state) => state switch
         {
             MailState.Off => words.HasNoMail,
             MailState.Working => words.HasMail,

@@ -15,9 +15,9 @@ internal sealed class PastingPages : IDeskSection
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
-        [new("pasteText", "POST", DeskLinks.Routes.ConvertPastedText, Role.Editor, (it, _) => Task.FromResult(AnswerPasteRequest(it)))];
+        [new("pasteText", "POST", DeskLinks.Routes.ConvertPastedText, Role.Editor, (it, _) => Task.FromResult(ConvertOrDescribePastedText(it)))];
 
-    private static DeskResponse AnswerPasteRequest(DeskRequest request) =>
+    private static DeskResponse ConvertOrDescribePastedText(DeskRequest request) =>
         request.ReadLine("som") switch
         {
             "bilder" => PlainTextResponse(DescribeOmittedPictures(request)),

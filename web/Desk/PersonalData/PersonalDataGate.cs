@@ -21,11 +21,11 @@ internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer render
             new PublicationTexts(
                 request.Organisation,
                 [.. form.Texts.Select(it => it.Text)],
-                form.ExistingTexts,
+                form.AlreadyPublicTexts,
                 confirmed
             )
             {
-                FindsNames = form.AsksAboutNames,
+                FindsNames = form.AsksAboutPersonNames,
             },
             cancellation
         );

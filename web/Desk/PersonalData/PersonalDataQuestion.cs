@@ -30,7 +30,7 @@ public sealed record PersonalDataQuestion(
         form[Confirmed].SelectMany(ids => (ids ?? "").Split(' '));
 
     /// <summary>True if something else than a publication follows, such as signing.</summary>
-    public bool IsIntermediateStep { get; init; }
+    public bool PrecedesNonPublishingStep { get; init; }
 
     /// <summary>False if the caller can only correct the passages.</summary>
     public bool CanBeConfirmed { get; init; } = true;

@@ -4,10 +4,10 @@ using NetworkBackend.Web.Desk.Layout;
 namespace NetworkBackend.Web.Desk.PersonalData;
 
 /// <summary>The texts that become public with a form.</summary>
-/// <param name="ExistingTexts">
+/// <param name="AlreadyPublicTexts">
 /// What is public in their place now, and what else was said about the same: its passages need no question.
 /// </param>
-internal sealed record TextsToPublish(ImmutableArray<PublicText> Texts, ImmutableArray<string> ExistingTexts)
+internal sealed record TextsToPublish(ImmutableArray<PublicText> Texts, ImmutableArray<string> AlreadyPublicTexts)
 {
     /// <summary>
     /// New files that have authors or a title, or were not checked completely. Somebody has to see that before they are
@@ -18,15 +18,15 @@ internal sealed record TextsToPublish(ImmutableArray<PublicText> Texts, Immutabl
     /// <summary>
     /// True for texts that say what happened at an activity: that somebody came is health information.
     /// </summary>
-    public bool AsksAboutNames { get; init; }
+    public bool AsksAboutPersonNames { get; init; }
 
     /// <summary>Texts that are in the form.</summary>
-    public static TextsToPublish Of(ImmutableArray<string> before, params IEnumerable<string> texts) =>
+    public static TextsToPublish FromFormTexts(ImmutableArray<string> before, params IEnumerable<string> texts) =>
         new([.. texts.Where(text => text.Length > 0).Select(text => new PublicText(text))], before);
 
     /// <summary>The reason why a day is different.</summary>
     public static Task<TextsToPublish?> FromExceptionReason(DeskRequest request, CancellationToken _) =>
-        Task.FromResult<TextsToPublish?>(Of([], request.ReadText("grunn")));
+        Task.FromResult<TextsToPublish?>(FromFormTexts([], request.ReadText("grunn")));
 
     /// <summary>The values of the form's fields with this beginning of their names.</summary>
     public static IEnumerable<string> FieldValuesWithPrefix(DeskRequest request, string prefix) =>

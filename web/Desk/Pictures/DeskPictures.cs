@@ -13,13 +13,16 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
     public ImmutableArray<DeskPage> Pages =>
         [
             new("deskPicture", "GET", DeskLinks.Routes.Pictures + "/{id}-{bredde}.jpg", Role.Reader, ServePicture),
-            new("addPicture", "POST", DeskLinks.Routes.Pictures, Role.Editor, Upload) { KeepsNoUnsavedText = true },
+            new("addPicture", "POST", DeskLinks.Routes.Pictures, Role.Editor, Upload)
+            {
+                SkipsKeepingUnsavedText = true,
+            },
             new(
                 "erasePicturePage",
                 "GET",
                 DeskLinks.Routes.ErasePicture(new("{id}")),
                 Role.Editor,
-                renderer.ShowHandler<ErasePicturePage, PictureView>(FindOwnPicture)
+                renderer.CreateShowPageHandler<ErasePicturePage, PictureView>(FindOwnPicture)
             ),
             new("erasePicture", "POST", DeskLinks.Routes.ErasePicture(new("{id}")), Role.Editor, Erase),
         ];
@@ -41,7 +44,7 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
     {
         if (await FindOwnPicture(request, cancellation) is not { } found)
         {
-            return request.RedirectToSection();
+            return request.RedirectToSectionList();
         }
 
         var erased = await grains.Picture(found.Picture.Id).Remove(request.CreateCommand(), cancellation);

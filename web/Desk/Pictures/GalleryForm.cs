@@ -34,10 +34,15 @@ public sealed class GalleryForm
         Field.Checkbox(words.RemovePicture, $"uten-{id}");
 
     internal static Field CaptionField(DeskWords words, UpdatePicture picture) =>
-        Field.For(UpdatePictureFields.Caption, words.Caption, CaptionFieldName(picture.Id), picture.Caption);
+        Field.ForDeclaredText(
+            UpdatePictureFields.Caption,
+            words.Caption,
+            CaptionFieldName(picture.Id),
+            picture.Caption
+        );
 
     internal static Field CreditField(DeskWords words, UpdatePicture picture) =>
-        Field.For(UpdatePictureFields.Credit, words.Credit, $"foto-{picture.Id}", picture.Credit);
+        Field.ForDeclaredText(UpdatePictureFields.Credit, words.Credit, $"foto-{picture.Id}", picture.Credit);
 
     /// <param name="key">What the form's unsaved text is stored under.</param>
     /// <param name="stored">The update's pictures.</param>
@@ -96,7 +101,7 @@ public sealed class GalleryForm
     /// <summary>
     /// The pictures in their order, given the one that the inputs of <see cref="PictureUploads"/> have now.
     /// </summary>
-    internal ImmutableArray<ShownPicture> OrderedPictures(PictureId? lead) =>
+    internal ImmutableArray<ShownPicture> OrderedPicturesWithLead(PictureId? lead) =>
         [
             .. PictureOrder
                 .ReplacePicture(OrderedPictureIds, LeadPictureId, lead)
@@ -108,7 +113,7 @@ public sealed class GalleryForm
         var words = edit.MergedRequest.Context.Words;
         return
         [
-            .. from row in OrderedPictures(edit.Picture)
+            .. from row in OrderedPicturesWithLead(edit.Picture)
             where !edit.MergedRequest.HasField(RemovalCheckbox(words, row.Id).Name)
             let picture = StoredPictures.FirstOrDefault(it => it.Id == row.Id) ?? new(row.Id)
             select picture with
@@ -136,7 +141,7 @@ public sealed class GalleryForm
                 && ReadAltText(edit, picture.Id) is ""
                 && !edit.MergedRequest.HasField($"pynt-{picture.Id}")
             );
-        var number = OrderedPictures(edit.Picture).TakeWhile(it => it.Id != undescribed?.Id).Count() + 1;
+        var number = OrderedPicturesWithLead(edit.Picture).TakeWhile(it => it.Id != undescribed?.Id).Count() + 1;
         return undescribed is null
             ? null
             : DeskWords.InvalidInputRefusal($"{words.Picture} {number}: {words.DescribePicture}");

@@ -25,7 +25,7 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("programsPage", "GET", DeskLinks.Routes.Programs, Role.Leader, ListKeysAndFailingWebhooks)
+            new("programsPage", "GET", DeskLinks.Routes.Programs, Role.Leader, ShowKeysAndFailingWebhooks)
             {
                 NeedsRecentSignIn = true,
             },
@@ -38,7 +38,7 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
                 "POST",
                 DeskLinks.Routes.Program(new KeyId("{id}")),
                 Role.Leader,
-                Resolving<KeyView>(FindKey, RotateOrRevokeKey)
+                WithRouteItemOrRedirect<KeyView>(FindKey, RotateOrRevokeKey)
             )
             {
                 NeedsRecentSignIn = true,
@@ -46,7 +46,7 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
             },
         ];
 
-    private async Task<DeskResponse> ListKeysAndFailingWebhooks(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowKeysAndFailingWebhooks(DeskRequest request, CancellationToken cancellation)
     {
         var keys = await grains.KeyQueries.OfPrograms(request.By, request.Organisation, cancellation);
         var webhooks = await FailingWebhook.LoadAll(request, grains, cancellation);
@@ -69,7 +69,7 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
         // A key without scopes would have all the permissions of its role.
         if (scopes.IsEmpty)
         {
-            return await ListKeysAndFailingWebhooks(
+            return await ShowKeysAndFailingWebhooks(
                 request.WithError(request.Context.Words.ChoosePurpose),
                 cancellation
             );
@@ -108,8 +108,11 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
     ) =>
         key switch
         {
-            { Refusal: { } refusal } => await ListKeysAndFailingWebhooks(request.WithError(refusal), cancellation),
+            { Refusal: { } refusal } => await ShowKeysAndFailingWebhooks(request.WithError(refusal), cancellation),
             { Value.Secret: null } => DeskResponse.Redirect(request.Context.Links.Programs, ProgramMessages.KeyRevoked),
-            _ => await renderer.RenderDeskPage<NewKeyPage>(request.Context, key.Value) with { HasSavedText = true },
+            _ => await renderer.RenderDeskPage<NewKeyPage>(request.Context, key.Value) with
+            {
+                ClearsUnsavedText = true,
+            },
         };
 }

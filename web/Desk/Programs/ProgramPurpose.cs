@@ -8,13 +8,13 @@ namespace NetworkBackend.Web.Desk.Programs;
 /// <param name="FormValue">Its value in the form.</param>
 /// <param name="Label">Its text.</param>
 /// <param name="PermissionsText">What the program can then do, in plain words.</param>
-/// <param name="GuidePage">The page of the integrators' manual to begin with.</param>
+/// <param name="ManualPageSlug">The page of the integrators' manual to begin with.</param>
 /// <param name="Scopes">The scopes of its key, which has the role of an editor.</param>
 internal sealed record ProgramPurpose(
     string FormValue,
     Func<DeskWords, string> Label,
     Func<DeskWords, string> PermissionsText,
-    string GuidePage,
+    string ManualPageSlug,
     params ImmutableArray<string> Scopes
 )
 {
@@ -102,7 +102,7 @@ internal sealed record ProgramPurpose(
     /// The purposes that add up to exactly the permissions of a key; none for other keys, which were issued through the
     /// API.
     /// </summary>
-    public static ImmutableArray<ProgramPurpose> MatchingKey(KeyRequest key)
+    public static ImmutableArray<ProgramPurpose> PurposesOfKey(KeyRequest key)
     {
         var scopes = key.Scopes.ToHashSet();
         var granted = All.Where(it => scopes.IsSupersetOf(it.Scopes)).ToArray();
@@ -111,8 +111,8 @@ internal sealed record ProgramPurpose(
             return [];
         }
 
-        return [.. granted.Where(it => !granted.Any(it.IsPartOf))];
+        return [.. granted.Where(it => !granted.Any(it.IsScopeSubsetOf))];
     }
 
-    private bool IsPartOf(ProgramPurpose other) => Scopes.ToHashSet().IsProperSubsetOf(other.Scopes);
+    private bool IsScopeSubsetOf(ProgramPurpose other) => Scopes.ToHashSet().IsProperSubsetOf(other.Scopes);
 }

@@ -144,7 +144,7 @@ internal static class ProgramWords
             $"{host} får ikkje melding om endringar.",
             $"{host} is not receiving webhooks."];
 
-        public string DescribePermissions(KeyRequest key) => ProgramPurpose.MatchingKey(key) switch
+        public string DescribePermissions(KeyRequest key) => ProgramPurpose.PurposesOfKey(key) switch
         {
             { IsEmpty: false } purposes => string.Join(". ", purposes.Select(it => it.Label(words))),
             _ when key.Scopes.IsEmpty => words.RoleLabel(key.Role),

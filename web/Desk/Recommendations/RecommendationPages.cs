@@ -15,11 +15,11 @@ namespace NetworkBackend.Web.Desk.Recommendations;
 /// <summary>The model of a report's recommendations.</summary>
 /// <param name="ReportUpdate">The update that has the report.</param>
 /// <param name="Recommendations">The recommendations.</param>
-/// <param name="UnattendedServices">The services where nobody can answer.</param>
+/// <param name="ServicesWithNobodyToAnswer">The services where nobody can answer.</param>
 public sealed record RecommendationsModel(
     UpdateView ReportUpdate,
     ImmutableArray<RecommendationView> Recommendations,
-    ImmutableArray<OrganisationId> UnattendedServices
+    ImmutableArray<OrganisationId> ServicesWithNobodyToAnswer
 );
 
 /// <summary>Centres write recommendations, services answer them, and both record what became of them.</summary>
@@ -35,9 +35,9 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     public ImmutableArray<DeskPage> Pages =>
     [
         new("recommendationsPage", "GET", UpdateLinks.Route.Recommendations, Role.Reader, Show),
-        new("writeRecommendation", "POST", UpdateLinks.Route.Recommendations, Role.Editor, Resolving<UpdateId>(SaveRecommendation))
+        new("writeRecommendation", "POST", UpdateLinks.Route.Recommendations, Role.Editor, WithRouteItemOrRedirect<UpdateId>(SaveRecommendation))
             { FindPublicTexts = LoadTextsToPublish },
-        new("followRecommendation", "POST", UpdateLinks.Route.Recommendation("{number}"), Role.Editor, RecordFollowUp)
+        new("followRecommendation", "POST", UpdateLinks.Route.Recommendation("{number}"), Role.Editor, RecordAnswerOrObservation)
             { FindPublicTexts = LoadTextsToPublish },
     ];
 
@@ -79,11 +79,11 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
                 .Recommendations(id)
                 .Put(request.CreateCommand(), ReadRecommendation(request, number), cancellation);
         var done = request.HasField("fjern") ? RecommendationMessages.Removed : RecommendationMessages.Saved;
-        return await RespondToOutcome(request, id, outcome, done, cancellation);
+        return await RedirectOrShowRefusal(request, id, outcome, done, cancellation);
     }
 
     /// <summary>Records an answer, or what was seen.</summary>
-    private async Task<DeskResponse> RecordFollowUp(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> RecordAnswerOrObservation(DeskRequest request, CancellationToken cancellation)
     {
         if (request.RouteId<UpdateId>() is not { } id || request.RouteNumber("number") is not { } number)
         {
@@ -106,7 +106,7 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         if (isAnswer)
         {
             var answered = await grain.Answer(command, number, answer, request.ErasesEarlierVersions, cancellation);
-            return await RespondToOutcome(request, id, answered, RecommendationMessages.AnswerSaved, cancellation);
+            return await RedirectOrShowRefusal(request, id, answered, RecommendationMessages.AnswerSaved, cancellation);
         }
 
         var observation = request.ReadText(FieldName("sett", number), CommandTextLimits.Observation);
@@ -119,10 +119,10 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
             request.ErasesEarlierVersions,
             cancellation
         );
-        return await RespondToOutcome(request, id, outcome, RecommendationMessages.FollowUpSaved, cancellation);
+        return await RedirectOrShowRefusal(request, id, outcome, RecommendationMessages.FollowUpSaved, cancellation);
     }
 
-    private async Task<DeskResponse> RespondToOutcome(
+    private async Task<DeskResponse> RedirectOrShowRefusal(
         DeskRequest request,
         UpdateId id,
         Outcome<RecommendationsView> outcome,
@@ -169,7 +169,7 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         }
 
         var known = (await grains.Recommendations(id).Get(request.By, cancellation)).Value?.Items ?? [];
-        return TextsToPublish.Of(
+        return TextsToPublish.FromFormTexts(
             [.. known.SelectMany(item => item.History).Select(entry => entry.Text).OfType<string>()],
             texts.SelectMany(field => TextsToPublish.FieldValuesWithPrefix(request, field))
         );

@@ -29,10 +29,10 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
         };
 
     // csharpier-ignore
-    public ImmutableArray<DeskPage> Pages => [.. PagesForScope("", DeskLinks.Routes, Role.Leader), .. PagesForScope("Everywhere", DeskLinks.ForOperator, Role.Operator)];
+    public ImmutableArray<DeskPage> Pages => [.. DeclareDeskPages("", DeskLinks.Routes, Role.Leader), .. DeclareDeskPages("Everywhere", DeskLinks.ForOperator, Role.Operator)];
 
     /// <summary>Words and ids are sent in forms only: addresses end up in histories and logs.</summary>
-    private DeskPage[] PagesForScope(string where, DeskLinks links, Role least) =>
+    private DeskPage[] DeclareDeskPages(string where, DeskLinks links, Role least) =>
         [
             new($"requestsPage{where}", "GET", links.PersonRequests, least, (it, _) => ShowSearchForm(it))
             {
@@ -44,7 +44,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
             new($"findPerson{where}", "POST", links.PersonRequests, least, FindPeople)
             {
                 NeedsRecentSignIn = true,
-                HasPersonalData = true,
+                DropsFormFromHistory = true,
             },
             new($"showPerson{where}", "POST", links.PersonRequests.StoredData, least, ShowStoredData)
             {
@@ -150,5 +150,5 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
 }
 
 /// <summary>The model of the search page.</summary>
-/// <param name="Found">The people; null before a search.</param>
-public sealed record FindPersonModel(FoundPeople? Found);
+/// <param name="SearchResults">The people; null before a search.</param>
+public sealed record FindPersonModel(FoundPeople? SearchResults);

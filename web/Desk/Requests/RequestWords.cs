@@ -120,7 +120,7 @@ internal static class RequestWords
             "Your centre cannot erase all of this data. Ask the operator to erase the rest."];
         public string NewSearch => words["Nytt søk", "Nytt søk", "New search"];
 
-        public string SignUpCount(int count) => string.Create(
+        public string SignUpCountLabel(int count) => string.Create(
             CultureInfo.InvariantCulture,
             $"{count} {(count == 1 ? words["påmelding", "påmelding", "sign-up"] : words["påmeldinger", "påmeldingar", "sign-ups"])}");
 

@@ -23,14 +23,14 @@ internal static class TextHitPaths
 {
     extension(DeskLinks links)
     {
-        public string WhereToErase(TextHit hit) =>
+        public string ErasurePagePathOf(TextHit hit) =>
             hit.Kind switch
             {
                 TextHitKind.Update when hit.IsEarlierVersion => links.Update(new(hit.Item)).Versions,
                 TextHitKind.Recommendation => links.Update(new(hit.Item)).Recommendations,
                 TextHitKind.Picture => links.ErasePicture(new(hit.Item)),
                 TextHitKind.Page or TextHitKind.PageFile => links.SitePage(new(hit.Item)),
-                TextHitKind.Proceedings => ProceedingsForm(links.Activity(new(hit.Item)), hit.ProceedingsPart),
+                TextHitKind.Proceedings => NotesOrMinutesPath(links.Activity(new(hit.Item)), hit.ProceedingsPart),
                 TextHitKind.EvaluationAnswer => links.Activity(new(hit.Item)).Evaluation,
                 TextHitKind.CentreProfile => links.CentreProfile,
                 TextHitKind.OpeningHours => links.Hours,
@@ -38,14 +38,14 @@ internal static class TextHitPaths
                 TextHitKind.Network => links.Network(new(hit.Item)).Edit,
                 TextHitKind.HelpWords => links.HelpWords,
                 TextHitKind.RemovalReason => PageWithRemovalReason(links, hit.Item),
-                _ when ActivityId.TryFrom(hit.Item, out var activity) => links.Activity(activity).Edit,
+                _ when ActivityId.TryFrom(hit.Item, out var activity) => links.Activity(activity).EditFormPath,
                 _ => PageOfItem(links, hit.Item),
             };
     }
 
-    private static string ProceedingsForm(ActivityLinks activity, PartId? part) =>
+    private static string NotesOrMinutesPath(ActivityLinks activity, PartId? part) =>
         part is { Question: not null } notes
-            ? activity.GroupNotes(ProceedingsPages.ToUrlName(notes))
+            ? activity.GroupNotes(ProceedingsPages.FormatPartIdForUrl(notes))
             : activity.Minutes;
 
     /// <summary>The reasons for removing offerings and joint texts stand among the tasks.</summary>

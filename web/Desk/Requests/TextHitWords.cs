@@ -29,7 +29,7 @@ internal static class TextHitWords
         public string HitIsInternal => words["Internt", "Internt", "Not public"];
         public string HitInEarlierVersion => words["Tidligere versjon", "Tidlegare versjon", "Earlier version"];
 
-        public string KindOfHit(TextHit hit) => hit.Kind switch
+        public string HitKindLabel(TextHit hit) => hit.Kind switch
         {
             TextHitKind.Draft => words["Utkast til sak", "Utkast til sak", "Draft update"],
             TextHitKind.RemovedUpdate => words["Fjernet sak", "Fjerna sak", "Removed update"],
@@ -66,7 +66,7 @@ internal static class TextHitWords
         };
 
         /// <summary>What to do where <c>HowToEraseInTexts</c> does not apply; else null.</summary>
-        public string? AdviceFor(TextHit hit, SiteContext site) => hit switch
+        public string? SpecialErasureAdviceFor(TextHit hit, SiteContext site) => hit switch
         {
             { OrganisationToAsk: { } other } => words[
                 $"Be {site.NameOf(other)} om å slette dette.",

@@ -7,7 +7,7 @@ internal static class AskingWords
 {
     extension(DeskWords words)
     {
-        public string AgreedSignatures(int count) => words[
+        public string AgreedSignaturesNotice(int count) => words[
             $"Dere har avtalt at minst {count} skal signere.",
             $"De har avtalt at minst {count} skal signere.",
             $"You agreed that at least {count} should sign."];
@@ -48,7 +48,7 @@ internal static class AskingWords
             "Alle blir spurt om de står bak teksten, også dere selv. Dere kan rette den til dere gjør den ferdig.",
             "Alle blir spurde om dei står bak teksten, også de sjølve. De kan rette han til de gjer han ferdig.",
             "Everyone is asked to sign, including you. You can keep editing until you finish the text."];
-        public string ReviewSuggestions(int count) => count == 1
+        public string ReviewSuggestionsLabel(int count) => count == 1
             ? words["Se på forslaget", "Sjå på forslaget", "Review suggestion"]
             : words[$"Se på {count} forslag", $"Sjå på {count} forslag", $"Review {count} suggestions"];
         public string AskForAnswers => words["Be om svar", "Be om svar", "Ask for answers"];
@@ -72,7 +72,7 @@ internal static class AskingWords
             "Siste dag for å signere er over. Velger de som leder arbeidet en senere dag, kan dere fortsette.",
             "Siste dag for å signere er over. Vel dei som leier arbeidet ein seinare dag, kan de halde fram.",
             "The signing deadline has passed. Work can continue if the lead extends it."];
-        public string SignaturesToFinish(int count) => words[
+        public string SignaturesToFinishNotice(int count) => words[
             $"Dere kan gjøre teksten ferdig når minst {count} har sagt ja til den slik den er nå.",
             $"De kan gjere teksten ferdig når minst {count} har sagt ja til han slik han er no.",
             $"You can finish once the current text has at least {count} {(count == 1 ? "signature" : "signatures")}."];

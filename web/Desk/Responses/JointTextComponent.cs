@@ -25,14 +25,15 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
     protected VerdictView? OwnVerdict =>
         Response.Verdicts.FirstOrDefault(it => Response.TakesVerdicts && it.Centre == At.Organisation);
 
-    protected bool IsOwnAnswerMissing => OwnVerdict is { } own && !IsCurrent(own);
+    protected bool IsOwnAnswerMissing => OwnVerdict is { } own && !IsVerdictOnCurrentText(own);
 
     /// <summary>Contributors could decide too, but would be offered their own suggestions.</summary>
     protected bool HasSuggestionsToDecide =>
         Response.CallerLeads && Response.Allows(ResponseAction.DecideAmendment) && Model.OpenAmendments.Any();
 
     /// <summary>True for an answer to the text as it reads now.</summary>
-    protected static bool IsCurrent(VerdictView verdict) => verdict is { HasAnswered: true, LapsedSections: [] };
+    protected static bool IsVerdictOnCurrentText(VerdictView verdict) =>
+        verdict is { HasAnswered: true, LapsedSections: [] };
 
     protected static bool IsSignature(VerdictView verdict) => verdict.Verdict is Verdict.Sign or Verdict.SignExcept;
 

@@ -18,24 +18,24 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     {
         if (request.RouteId<ConsultationId>() is not { } id)
         {
-            return request.RedirectToSection();
+            return request.RedirectToSectionList();
         }
 
         var text = grains.Consultation(id);
         if ((await text.Get(request.By, cancellation)).Value is not { } consultation)
         {
-            return request.RedirectToSection();
+            return request.RedirectToSectionList();
         }
 
         var response = (await text.Response(request.By, cancellation)).Value;
         var model = response is null
-            ? await LoadModelWithoutText(request, consultation, cancellation)
-            : await LoadModelWithText(request, consultation, response, cancellation);
+            ? await LoadModelWithoutResponse(request, consultation, cancellation)
+            : await LoadModelWithResponse(request, consultation, response, cancellation);
         return await renderer.RenderDeskPage<ManageResponsePage>(request.Context, model);
     }
 
     /// <summary>Returns to the page with the message <paramref name="done"/>, or with the refused form.</summary>
-    public async Task<DeskResponse> RespondAfterCommand(
+    public async Task<DeskResponse> RedirectOrShowRefusal(
         DeskRequest request,
         ConsultationId id,
         Refusal? refusal,
@@ -46,7 +46,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             ? DeskResponse.Redirect(request.Context.Links.Response(id), done)
             : await Show(request.WithError(refusal), cancellation);
 
-    private async Task<ManageResponseModel> LoadModelWithoutText(
+    private async Task<ManageResponseModel> LoadModelWithoutResponse(
         DeskRequest request,
         ConsultationView consultation,
         CancellationToken cancellation
@@ -54,11 +54,11 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         new(consultation, Response: null)
         {
             LeadOfUnreadableText = (await grains.Consultation(consultation.Id).Lead(request.By, cancellation)).Value,
-            Networks = await LabelFields.LoadNetworkChoice(request, consultation.Profile, cancellation),
+            Networks = await NetworkAndTopicFields.LoadNetworkChoice(request, consultation.Profile, cancellation),
             PossibleLeadCentres = consultation.Response is null ? await LoadCoordinators(request, cancellation) : [],
         };
 
-    private async Task<ManageResponseModel> LoadModelWithText(
+    private async Task<ManageResponseModel> LoadModelWithResponse(
         DeskRequest request,
         ConsultationView consultation,
         ResponseView response,
@@ -86,7 +86,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             TextParts = response.Allows(ResponseAction.Redact)
                 ? await text.Parts(request.By, words: "", cancellation)
                 : [],
-            UnansweredSections = waiting?.Unanswered ?? [],
+            SectionNumbersAwaitingReply = waiting?.Unanswered ?? [],
             RemovableParties = await text.RemovableParties(request.By, cancellation),
             UnseenPartyChanges = waiting?.PartyChanges ?? [],
             SuggestedContact = isSender ? await SuggestContact(request, cancellation) : null,
@@ -101,7 +101,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     )
     {
         var section = (await text.Section(request.By, number, cancellation)).Value;
-        var comments = await AllPages.ReadAll<CommentView>(
+        var comments = await PaginatedLists.ReadAll<CommentView>(
             async (last, limit) =>
                 (await text.Comments(request.By, number, last?.Id ?? 0, limit, cancellation)).OrEmpty()
         );
@@ -115,7 +115,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         CancellationToken cancellation
     )
     {
-        var all = await AllPages.ReadAll<AmendmentView>(
+        var all = await PaginatedLists.ReadAll<AmendmentView>(
             async (last, limit) =>
                 (await text.Amendments(request.By, state: null, last?.Id ?? 0, limit, cancellation)).OrEmpty()
         );

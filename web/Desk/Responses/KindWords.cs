@@ -72,7 +72,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words["Vis som manus", "Vis som manus", "Print"],
         words["Vis notatet", "Vis notatet", "Print"]);
 
-    public string DescribeText(string issuer) => PickByKind(
+    public string DescribeKindAndRecipient(string issuer) => PickByKind(
         words[
             $"Et felles høringssvar til {issuer}.",
             $"Eit felles høyringssvar til {issuer}.",

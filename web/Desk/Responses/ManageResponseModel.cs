@@ -26,7 +26,7 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
     public SubmissionView? Submission { get; init; }
 
     /// <summary>The numbers of sections where others wait for a reply from the organisation.</summary>
-    public ImmutableArray<int> UnansweredSections { get; init; } = [];
+    public ImmutableArray<int> SectionNumbersAwaitingReply { get; init; } = [];
 
     /// <summary>The centres that can begin a text. Empty if there is one already.</summary>
     public ImmutableArray<OrganisationId> PossibleLeadCentres { get; init; } = [];
@@ -52,7 +52,7 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
         Consultation.Profile.Questions.Except(Sections.Select(it => it.Section.Title));
 
     public IEnumerable<AmendmentView> OpenAmendments =>
-        Amendments.Select(it => it.Shown.Amendment).Where(it => it.State == AmendmentState.Open);
+        Amendments.Select(it => it.AmendmentWithDifferences.Amendment).Where(it => it.State == AmendmentState.Open);
 }
 
 /// <summary>A section with its text, and its comments from the oldest.</summary>

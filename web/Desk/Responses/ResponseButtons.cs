@@ -21,11 +21,11 @@ internal static class ResponseButtons
     public const string Close = "lukk";
     public const string EraseHeadline = "slett-overskrift";
 
-    public static ImmutableArray<string> StepButtons { get; } =
+    public static ImmutableArray<string> StepButtonValues { get; } =
     [Decline, AnswerAfterAll, EndSigning, Lock, BeginSigning, Reopen, DiscardFile, Abandon, Close, EraseHeadline];
 
     /// <summary>The message after a step was taken.</summary>
-    public static DeskMessage ConfirmationOf(string? button) =>
+    public static DeskMessage SuccessMessageFor(string? button) =>
         button switch
         {
             Decline => ResponseMessages.Declined,

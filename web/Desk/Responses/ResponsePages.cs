@@ -24,12 +24,12 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     [
         new("responsePage", "GET", ResponseLinks.Route, Role.Reader, Show),
         new("responseLetter", "GET", ResponseLinks.Route.Letter, Role.Reader, ShowLetter),
-        new("arrangeSections", "POST", ResponseLinks.Route.ArrangeSections, Role.Editor, ArrangeSection)
+        new("arrangeSections", "POST", ResponseLinks.Route.ArrangeSections, Role.Editor, MoveDeleteOrRestoreSection)
             { AllowedButtonValues = [SectionButtons.MoveUp, SectionButtons.MoveDown, SectionButtons.Delete, SectionButtons.Restore] },
-        new("responseFile", "GET", ResponseLinks.Route.WordFile, Role.Reader, Resolving<ConsultationId>(DownloadWordFile)),
-        new("moveResponse", "POST", ResponseLinks.Route.TakeStep, Role.Editor, Resolving<ConsultationId>(CheckAndTakeStep))
-            { AllowedButtonValues = ResponseButtons.StepButtons },
-        new("changeParties", "POST", ResponseLinks.Route.ChangeParties, Role.Editor, Resolving<ConsultationId>(ChangeParties))
+        new("responseFile", "GET", ResponseLinks.Route.WordFile, Role.Reader, WithRouteItemOrRedirect<ConsultationId>(DownloadWordFile)),
+        new("moveResponse", "POST", ResponseLinks.Route.TakeStep, Role.Editor, WithRouteItemOrRedirect<ConsultationId>(AskAboutFindingsOrTakeStep))
+            { AllowedButtonValues = ResponseButtons.StepButtonValues },
+        new("changeParties", "POST", ResponseLinks.Route.ChangeParties, Role.Editor, WithRouteItemOrRedirect<ConsultationId>(ChangeParties))
             { AllowedButtonValues = PartyButtons.All },
         new("changePlan", "POST", ResponseLinks.Route.ChangePlanDates, Role.Editor, ChangePlanDates),
         new("confirmFinding", "POST", ResponseLinks.Route.ConfirmFinding(new("{finding}")), Role.Editor, ConfirmFindingIsPublishable),
@@ -42,7 +42,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         page.Show(request, cancellation);
 
     /// <summary>Moves a section by one place, deletes it or brings it back.</summary>
-    private async Task<DeskResponse> ArrangeSection(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> MoveDeleteOrRestoreSection(DeskRequest request, CancellationToken cancellation)
     {
         if (
             request.RouteId<ConsultationId>() is not { } id
@@ -96,11 +96,11 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         var refusal = await PartyCommands.RunButtonCommand(request, grains.Consultation(id), cancellation);
         return refusal is null && request.PressedButton == PartyButtons.Leave
             ? DeskResponse.Redirect(request.Context.Links.Responses, ResponseMessages.Left)
-            : await page.RespondAfterCommand(
+            : await page.RedirectOrShowRefusal(
                 request,
                 id,
                 refusal,
-                PartyButtons.ConfirmationOf(request.PressedButton),
+                PartyButtons.SuccessMessageFor(request.PressedButton),
                 cancellation
             );
     }
@@ -109,7 +109,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     /// Changes the days of the plan. They are counted back from the deadline, so that they move with it.
     /// </summary>
     private Task<DeskResponse> ChangePlanDates(DeskRequest request, CancellationToken cancellation) =>
-        RunStep(
+        RunCommandAndRespond(
             request,
             ResponseMessages.DatesSaved,
             async grain =>
@@ -156,7 +156,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     /// <summary>
     /// Takes the step that the button names. Freezing and signing may lead to a question about personal data first.
     /// </summary>
-    private async Task<DeskResponse> CheckAndTakeStep(
+    private async Task<DeskResponse> AskAboutFindingsOrTakeStep(
         DeskRequest request,
         ConsultationId id,
         CancellationToken cancellation
@@ -185,19 +185,19 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         var question =
             refusal?.Code == "response.findings_open" ? await AskAboutFindings(request, id, cancellation) : null;
         return question
-            ?? await page.RespondAfterCommand(
+            ?? await page.RedirectOrShowRefusal(
                 request,
                 id,
                 refusal,
-                ResponseButtons.ConfirmationOf(request.PressedButton),
+                ResponseButtons.SuccessMessageFor(request.PressedButton),
                 cancellation
             );
     }
 
     private Task<DeskResponse> TakeChosenStep(DeskRequest request, CancellationToken cancellation) =>
-        RunStep(
+        RunCommandAndRespond(
             request,
-            ResponseButtons.ConfirmationOf(request.PressedButton),
+            ResponseButtons.SuccessMessageFor(request.PressedButton),
             async grain =>
                 request.PressedButton switch
                 {
@@ -281,7 +281,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             [.. findings.Select(finding => finding.Id.Value)]
         )
         {
-            IsIntermediateStep = true,
+            PrecedesNonPublishingStep = true,
             CanBeConfirmed = findings.All(finding => finding.CanBeConfirmed),
         };
         return (await renderer.RenderDeskPage<PersonalDataPage>(request.Context, question)) with
@@ -296,7 +296,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     /// <summary>Confirms that a finding may be published.</summary>
     private async Task<DeskResponse> ConfirmFindingIsPublishable(DeskRequest request, CancellationToken cancellation)
     {
-        var shown = await RunStep(
+        var shown = await RunCommandAndRespond(
             request,
             ResponseMessages.FindingConfirmed,
             async grain =>
@@ -315,7 +315,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
 
     /// <summary>A letter or notes have yet to be sent. An op-ed is printed already.</summary>
     private Task<DeskResponse> CreateSubmission(DeskRequest request, CancellationToken cancellation) =>
-        RunStep(
+        RunCommandAndRespond(
             request,
             ResponseMessages.Finished,
             async grain =>
@@ -358,7 +358,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
 
     /// <summary>Saves the authority's receipt and the outcome of each proposal.</summary>
     private Task<DeskResponse> SaveReceipt(DeskRequest request, CancellationToken cancellation) =>
-        RunStep(
+        RunCommandAndRespond(
             request,
             request.PressedButton == ResponseButtons.MarkSent
                 ? ResponseMessages.MarkedSent
@@ -422,15 +422,15 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             ? DeskResponse.PrintablePage([file.Content], request.Context.Links.Response(id), request.Context.Words)
             : DeskResponse.Redirect(request.Context.Links.Responses);
 
-    private async Task<DeskResponse> RunStep(
+    private async Task<DeskResponse> RunCommandAndRespond(
         DeskRequest request,
         DeskMessage done,
         Func<IConsultationGrain, Task<Refusal?>> take,
         CancellationToken cancellation
     ) =>
         request.RouteId<ConsultationId>() is { } id
-            ? await page.RespondAfterCommand(request, id, await take(grains.Consultation(id)), done, cancellation)
-            : request.RedirectToSection();
+            ? await page.RedirectOrShowRefusal(request, id, await take(grains.Consultation(id)), done, cancellation)
+            : request.RedirectToSectionList();
 
     /// <summary>What became of a response's proposals. The authority's receipt stays with the participants.</summary>
     private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation)
@@ -438,7 +438,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         var stored = request.RouteId<ConsultationId>() is { } id
             ? (await grains.Consultation(id).Submission(request.By, cancellation)).Value
             : null;
-        return TextsToPublish.Of(
+        return TextsToPublish.FromFormTexts(
             [.. stored?.Outcome.Select(point => $"{point.Asked}\n{point.Note}") ?? []],
             [
                 .. TextsToPublish.FieldValuesWithPrefix(request, "punkt-"),

@@ -26,7 +26,7 @@ internal static class ResponseWords
         public string AsLetter => words["Vis som brev", "Vis som brev", "Print"];
         public string AsWordFile => words["Word-fil", "Word-fil", "Word file"];
         public string SentHow => words["Hvordan sendte dere det?", "Korleis sende de det?", "How did you send it?"];
-        public string SendItYourselves(string issuer) => words[
+        public string SendFileYourselvesNotice(string issuer) => words[
             $"Fila er ikke sendt ennå. Send den til {issuer}, og trykk når det er gjort.",
             $"Fila er ikkje send enno. Send ho til {issuer}, og trykk når det er gjort.",
             $"Send the file to {issuer} yourself, and then mark it as sent."];
@@ -213,7 +213,7 @@ internal static class ResponseWords
         /// <summary>
         /// For example "3 av 5 har signert"; null outside the sign-off, and while answers are hidden.
         /// </summary>
-        public string? SignatureCount(ConsultationView consultation) =>
+        public string? SignatureCountLabel(ConsultationView consultation) =>
             consultation is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } count } forecast }
                 ? words[
                     $"{count} av {forecast.Centres} har signert",
@@ -222,7 +222,7 @@ internal static class ResponseWords
                 : null;
 
         /// <summary>For example "2 dager igjen"; null outside the sign-off.</summary>
-        public string? DaysLeftToSign(ConsultationView consultation) =>
+        public string? DaysLeftToSignLabel(ConsultationView consultation) =>
             consultation.Forecast is { } forecast && ShowsSignOffCountdown(consultation)
                 ? words.DaysLeftLabel(forecast.DaysLeft)
                 : null;

@@ -29,6 +29,6 @@ internal static class LostSignUps
 
         // A bookmark can still carry the message that confirmed the sign-up.
         var page = await renderer.RenderDeskPage<LostSignUpPage>(request.Context with { SuccessMessage = null });
-        return page with { StatusCode = 404, CountsAsGuess = true };
+        return page with { StatusCode = 404, CountsTowardsGuessLimit = true };
     }
 }

@@ -10,7 +10,7 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
     public ImmutableArray<DeskPage> Pages =>
         [
             new("restorePage", "GET", DeskLinks.Routes.AfterRestore, Role.Reader, ShowRestoreTasks),
-            new("answerRestore", "POST", DeskLinks.Routes.AfterRestore, Role.Editor, AnswerTask)
+            new("answerRestore", "POST", DeskLinks.Routes.AfterRestore, Role.Editor, MarkRestoreTaskDone)
             {
                 ButtonName = "oppgave",
                 AllowedButtonValues = RestoreTaskTypes.All,
@@ -36,7 +36,7 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
         return await renderer.RenderDeskPage<RestorePage>(request.Context, notes);
     }
 
-    private async Task<DeskResponse> AnswerTask(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> MarkRestoreTaskDone(DeskRequest request, CancellationToken cancellation)
     {
         var refusal = await grains.Restores.Answer(
             request.By,

@@ -33,11 +33,11 @@ public sealed record CentreSetup(
         Caller by,
         CancellationToken cancellation
     ) =>
-        AllPages.ReadAll<KeyView>(
+        PaginatedLists.ReadAll<KeyView>(
             async (last, limit) => (await grains.KeyQueries.List(by, last?.Id.Value, limit, cancellation)).Value
         );
 
-    internal static async Task<CentreSetup> Read(
+    internal static async Task<CentreSetup> LoadForCentre(
         IGrainFactory grains,
         Caller by,
         CentreView centre,
@@ -45,11 +45,11 @@ public sealed record CentreSetup(
         CancellationToken cancellation
     )
     {
-        var staff = await AllPages.ReadAll<StaffView>(
+        var staff = await PaginatedLists.ReadAll<StaffView>(
             async (last, limit) =>
                 (await grains.PersonQueries.Staff(by, centre.Id, last?.Person.Value, limit, cancellation)).Value
         );
-        var sources = await AllPages.ReadAll<SourceView>(
+        var sources = await PaginatedLists.ReadAll<SourceView>(
             async (last, limit) =>
                 (await grains.SourceQueries.List(by, centre.Id, last?.Id.Value, limit, cancellation)).Value
         );

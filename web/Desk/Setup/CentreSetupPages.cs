@@ -28,7 +28,7 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
         var keys = await CentreSetup.LoadAllKeys(grains, request.By, cancellation);
         return await renderer.RenderDeskPage<CentreSetupPage>(
             request.Context,
-            await CentreSetup.Read(grains, request.By, centre, keys, cancellation)
+            await CentreSetup.LoadForCentre(grains, request.By, centre, keys, cancellation)
         );
     }
 

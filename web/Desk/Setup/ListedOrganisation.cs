@@ -9,12 +9,12 @@ namespace NetworkBackend.Web.Desk.Setup;
 /// <summary>A line of a pasted list of organisations.</summary>
 /// <param name="Id">The id that it has or gets.</param>
 /// <param name="Profile">What the line says.</param>
-/// <param name="Exists">True if an organisation has this name.</param>
+/// <param name="IsAlreadyRegistered">True if an organisation has this name.</param>
 /// <param name="ErrorMessage">Why it cannot be added; null if it can.</param>
 public sealed partial record ListedOrganisation(
     OrganisationId Id,
     MemberProfile Profile,
-    bool Exists = false,
+    bool IsAlreadyRegistered = false,
     string? ErrorMessage = null
 )
 {
@@ -38,7 +38,7 @@ public sealed partial record ListedOrganisation(
                 .Distinct()
         )
         {
-            var isNew = line is { Exists: false, ErrorMessage: null };
+            var isNew = line is { IsAlreadyRegistered: false, ErrorMessage: null };
             yield return isNew && !added.Add(line.Id) ? line with { ErrorMessage = words.AddressIsTaken } : line;
         }
     }
@@ -62,7 +62,7 @@ public sealed partial record ListedOrganisation(
             { Value: not null } existing
         )
         {
-            return new(existing.Key, profile, Exists: true);
+            return new(existing.Key, profile, IsAlreadyRegistered: true);
         }
 
         if (!OrganisationId.TryFrom(string.Concat(SiteLinks.Slugify(name).Take(LongestId)).TrimEnd('-'), out var id))

@@ -48,7 +48,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         string? role,
         CancellationToken cancellation
     ) =>
-        AllPages.ReadAll<MembershipView>(
+        PaginatedLists.ReadAll<MembershipView>(
             (last, limit) =>
                 grains.NetworkQueries.Members(
                     network,
@@ -129,7 +129,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         var renamed = await grains
             .Network(network.Id)
             .Put(request.CreateCommand(expected: network.Version), profile, cancellation);
-        return await RespondAfterCommand(request, network, renamed.Refusal, NetworkMessages.Renamed, cancellation);
+        return await RedirectOrShowRefusal(request, network, renamed.Refusal, NetworkMessages.Renamed, cancellation);
     }
 
     private async Task<DeskResponse> SetRoleOfTickedMembers(
@@ -156,7 +156,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
             ? synced.Value.Where(it => it.Result == SyncResult.Refused).Select(it => it.Member).ToArray()
             : [];
         return refused.Length == 0
-            ? await RespondAfterCommand(request, network, synced.Refusal, NetworkMessages.MembersSaved, cancellation)
+            ? await RedirectOrShowRefusal(request, network, synced.Refusal, NetworkMessages.MembersSaved, cancellation)
             : await Show(
                 request.WithError(request.Context.Words.MembersNotChanged(request.Context.Site.JoinNames(refused))),
                 network,
@@ -176,10 +176,10 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         }
 
         var left = await grains.Membership(network.Id, member).Leave(request.CreateCommand(), cancellation);
-        return await RespondAfterCommand(request, network, left.Refusal, NetworkMessages.MemberRemoved, cancellation);
+        return await RedirectOrShowRefusal(request, network, left.Refusal, NetworkMessages.MemberRemoved, cancellation);
     }
 
-    private async Task<DeskResponse> RespondAfterCommand(
+    private async Task<DeskResponse> RedirectOrShowRefusal(
         DeskRequest request,
         NetworkView network,
         Refusal? refusal,

@@ -43,7 +43,7 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
         List<ListedOrganisation> results = [];
         foreach (var (number, line) in lines.Index())
         {
-            if (line.Exists || line.ErrorMessage is not null)
+            if (line.IsAlreadyRegistered || line.ErrorMessage is not null)
             {
                 results.Add(line);
                 continue;
@@ -56,7 +56,7 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
                 added.Succeeded
                     ? line with
                     {
-                        Exists = true,
+                        IsAlreadyRegistered = true,
                     }
                     : line with
                     {
@@ -66,7 +66,7 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
         }
 
         return await Show(
-            request.Context.WithError(results.All(it => it.Exists) ? null : words.SomeLinesRemain),
+            request.Context.WithError(results.All(it => it.IsAlreadyRegistered) ? null : words.SomeLinesRemain),
             [.. results]
         );
     }

@@ -23,7 +23,7 @@ internal static class SetupWords
             "Lederen legger inn åpningstider og kolleger selv.",
             "Leiaren legg inn opningstider og kollegaer sjølv.",
             "Leaders can then add their own opening hours and colleagues."];
-        public string CentresWithoutLeader(int count) => words[
+        public string CentresWithoutLeaderNotice(int count) => words[
             $"Sentre uten leder: {count}.", $"Senter utan leiar: {count}.", $"Centres without a leader: {count}."];
         public string ChooseCoordinator => words[
             "Velg hvem som koordinerer", "Vel kven som koordinerer", "Choose the coordinators"];
@@ -78,7 +78,7 @@ internal static class SetupWords
             "Member to remove"];
         public string RenameNetwork => words["Endre navnet", "Endre namnet", "Rename network"];
 
-        public string NameOfGap(MissingSetupStep gap) => gap switch
+        public string MissingStepLabel(MissingSetupStep gap) => gap switch
         {
             MissingSetupStep.Leader => words["leder", "leiar", "a leader"],
             MissingSetupStep.FirstSignIn => words["første innlogging", "første innlogging", "a first sign-in"],

@@ -7,7 +7,7 @@ internal static class MailedLinkWords
 {
     extension(DeskWords words)
     {
-        public string LinkGoesTo(string address) => words[
+        public string CanSendLinkToNotice(string address) => words[
             $"Vi kan sende en lenke til {address}.",
             $"Vi kan sende ei lenke til {address}.",
             $"We can send a link to {address}."];

@@ -52,7 +52,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     public ImmutableArray<DeskPage> Pages =>
         [
             new("signInPage", "GET", DeskLinks.SignIn, Role.None, ShowSignInPage),
-            new("signIn", "POST", DeskLinks.SignIn, Role.None, SignIn),
+            new("signIn", "POST", DeskLinks.SignIn, Role.None, SignInWithLinkCode),
             new("askForPasskey", "POST", SignInPaths.PasskeyChallenge, Role.None, BeginPasskeySignIn),
             new("signInWithPasskey", "POST", SignInPaths.Passkey, Role.None, SignInWithPasskey),
             new("choicePage", "GET", DeskLinks.Choice, Role.None, (it, _) => ShowOrganisationChoice(it)),
@@ -74,7 +74,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             SignInModel model = new(code, wanted)
             {
                 LinkTarget = link,
-                OtherPersonsSession = await OtherSessionFor(request, link, cancellation),
+                OtherPersonsSession = await FindOtherPersonsSession(request, link, cancellation),
                 IsInAppBrowser = DeviceNames.IsInAppBrowser(request.UserAgent),
             };
             return await renderer.RenderDeskPage<SignInPage>(request.Context, model);
@@ -111,12 +111,12 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             ? path
             : null;
 
-    private async Task<DeskResponse> SignIn(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> SignInWithLinkCode(DeskRequest request, CancellationToken cancellation)
     {
         var code = PastedLink.ExtractCode(request.ReadLine("kode", PastedLink.MaxLength));
         if (KeyId.In(code) is not { } id)
         {
-            return await ShowRefusal(request);
+            return await ShowFailedSignIn(request);
         }
 
         var link = await FindLinkTarget(code, cancellation);
@@ -126,7 +126,9 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         }
 
         // A pasted link, or a page from before the other person signed in, has shown no warning yet.
-        if (!request.HasField(SwitchesPerson) && await OtherSessionFor(request, link, cancellation) is { } other)
+        if (
+            !request.HasField(SwitchesPerson) && await FindOtherPersonsSession(request, link, cancellation) is { } other
+        )
         {
             SignInModel warning = new(code, request.ReadText("til")) { LinkTarget = link, OtherPersonsSession = other };
             return await renderer.RenderDeskPage<SignInPage>(request.Context, warning);
@@ -144,7 +146,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             ? DeskResponse.Redirect(
                 ReturnPathForOrganisation(request, link.Organisation) ?? HomePathOf(link.Organisation)
             )
-            : await ShowRefusal(request, EndedLinkMessage(request, link));
+            : await ShowFailedSignIn(request, EndedLinkMessage(request, link));
     }
 
     /// <summary>Asks somebody who is signed in to confirm who they are.</summary>
@@ -201,11 +203,11 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
                 );
             return session.Succeeded
                 ? await CompleteSignIn(request, session, cancellation)
-                : await ShowRefusal(request, request.Context.Words.PasskeyEnded);
+                : await ShowFailedSignIn(request, request.Context.Words.PasskeyEnded);
         }
 
         var removed = await passkeys.FindRemovedPasskeyId(request, cancellation);
-        return await ShowRefusal(
+        return await ShowFailedSignIn(
             request,
             removed is null ? request.Context.Words.PasskeyTookTooLong : request.Context.Words.PasskeyEnded,
             removed
@@ -252,7 +254,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     {
         if (!session.Succeeded)
         {
-            return await ShowRefusal(request);
+            return await ShowFailedSignIn(request);
         }
 
         var organisation = session.Value.Request.Organisation;
@@ -298,7 +300,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         return caller is not null && caller.Person == link.Person && !(link.IsMailed && caller.IsOldSession);
     }
 
-    private async Task<OtherSession?> OtherSessionFor(
+    private async Task<OtherSession?> FindOtherPersonsSession(
         DeskRequest request,
         SignInLinkTarget? link,
         CancellationToken cancellation
@@ -343,13 +345,13 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         link switch
         {
             { IsMailed: true } => request.Context.Words.MailedLinkEnded,
-            { Organisation: { } organisation } => request.Context.Words.EndedLinkTo(
+            { Organisation: { } organisation } => request.Context.Words.ExpiredLinkMessage(
                 request.Context.Site.NameOf(organisation)
             ),
             _ => request.Context.Words.LinkEnded,
         };
 
-    private async Task<DeskResponse> ShowRefusal(
+    private async Task<DeskResponse> ShowFailedSignIn(
         DeskRequest request,
         string? reason = null,
         string? removedPasskey = null
@@ -359,6 +361,6 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             request.Context.WithError(reason ?? request.Context.Words.LinkEnded),
             new SignInModel("", request.ReadText("til")) { RemovedPasskeyId = removedPasskey }
         );
-        return page with { StatusCode = 401, CountsAsGuess = true };
+        return page with { StatusCode = 401, CountsTowardsGuessLimit = true };
     }
 }

@@ -7,7 +7,7 @@ internal static class SignInWords
 {
     extension(DeskWords words)
     {
-        public string LeadersGiveLink(string names) => words[
+        public string AskLeadersForLinkHint(string names) => words[
             $"{names} kan gi deg en ny lenke.",
             $"{names} kan gi deg ei ny lenke.",
             $"{names} can give you a new link."];
@@ -46,7 +46,7 @@ internal static class SignInWords
             $"Fortsett som {name}",
             $"Hald fram som {name}",
             $"Continue as {name}"];
-        public string LinkSignsOut(string name) => words[
+        public string LinkSignsOutWarning(string name) => words[
             $"Lenken er til en annen person, og virker bare én gang. Bruker du den her, blir {name} logget ut.",
             $"Lenka er til ein annan person, og verkar berre éin gong. Bruker du henne her, blir {name} logga ut.",
             $"This link is for someone else and can only be used once. Using it here will sign {name} out."];
@@ -122,7 +122,7 @@ internal static class SignInWords
             $"Lenken er til {organisation}.", $"Lenka er til {organisation}.", $"This link is for {organisation}."];
 
         /// <summary>The error message for a link that no longer works.</summary>
-        public string EndedLinkTo(string organisation) => words[
+        public string ExpiredLinkMessage(string organisation) => words[
             $"Lenken virker ikke lenger. Den er til {organisation}. Be en leder der om en ny.",
             $"Lenka verkar ikkje lenger. Ho er til {organisation}. Be ein leiar der om ei ny.",
             $"This link for {organisation} no longer works. Ask a leader there for a new one."];

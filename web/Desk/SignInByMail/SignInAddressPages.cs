@@ -21,7 +21,7 @@ public sealed record ConfirmAddressModel(
     /// <summary>
     /// True if notifications go nowhere yet, or to the replaced address, which the person may no longer read.
     /// </summary>
-    public bool OffersNotifications =>
+    public bool OffersNotificationCheckbox =>
         NotificationAddress is null || NotificationAddress.Equals(ReplacedAddress, StringComparison.OrdinalIgnoreCase);
 }
 
@@ -36,12 +36,12 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
     [
         new("signInAddressPage", "GET", DeskLinks.Routes.SignInAddress, Role.Reader, Show) { NeedsRecentSignIn = true },
         new("proposeSignInAddress", "POST", DeskLinks.Routes.SignInAddress, Role.Reader, ProposeAddress)
-            { NeedsRecentSignIn = true, KeepsNoUnsavedText = true, HasPersonalData = true },
+            { NeedsRecentSignIn = true, SkipsKeepingUnsavedText = true, DropsFormFromHistory = true },
 
         // For everybody, because mail programs often open links in a browser of their own.
         new("confirmSignInAddressPage", "GET", DeskLinks.Routes.SignInAddress.Confirm, Role.None, ShowConfirmation),
-        new("confirmSignInAddress", "POST", DeskLinks.Routes.SignInAddress.Confirm, Role.Reader, ConfirmAddress) { KeepsNoUnsavedText = true },
-        new("revokeSignInAddress", "POST", DeskLinks.Routes.SignInAddress.Revoke, Role.Reader, RevokeAddress) { KeepsNoUnsavedText = true },
+        new("confirmSignInAddress", "POST", DeskLinks.Routes.SignInAddress.Confirm, Role.Reader, ConfirmAddress) { SkipsKeepingUnsavedText = true },
+        new("revokeSignInAddress", "POST", DeskLinks.Routes.SignInAddress.Revoke, Role.Reader, RevokeAddress) { SkipsKeepingUnsavedText = true },
     ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>

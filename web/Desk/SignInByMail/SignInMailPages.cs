@@ -19,11 +19,11 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("requestSignInLink", "POST", SignInMailPaths.RequestLink, Role.None, SendToTypedAddress) { KeepsNoUnsavedText = true, CountsAsSignUp = _ => true },
-        new("requestOwnSignInLink", "POST", DeskLinks.Routes.SignInAddress.SendLink, Role.Reader, SendToOwnAddress) { KeepsNoUnsavedText = true },
+        new("requestSignInLink", "POST", SignInMailPaths.RequestLink, Role.None, SendLinkToTypedAddress) { SkipsKeepingUnsavedText = true, CountsAsSignUp = _ => true },
+        new("requestOwnSignInLink", "POST", DeskLinks.Routes.SignInAddress.SendLink, Role.Reader, SendLinkToOwnAddress) { SkipsKeepingUnsavedText = true },
     ];
 
-    private async Task<DeskResponse> SendToTypedAddress(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> SendLinkToTypedAddress(DeskRequest request, CancellationToken cancellation)
     {
         if (!await grains.SignInMail.IsOffered(cancellation))
         {
@@ -51,12 +51,12 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
         return response;
     }
 
-    private async Task<DeskResponse> SendToOwnAddress(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> SendLinkToOwnAddress(DeskRequest request, CancellationToken cancellation)
     {
         var wanted = SignInPages.ReadReturnPath(request);
         var sent = await grains.SignInMail.Send(request.By, new SignInMailRequest(Address: null, wanted), cancellation);
         var at = sent.Succeeded ? request.Context : request.Context.WithError(sent.Refusal);
-        var lead = sent.Succeeded ? at.Words.LinkComesTo(sent.Value) : null;
+        var lead = sent.Succeeded ? at.Words.LinkIsOnItsWayNotice(sent.Value) : null;
         return await renderer.RenderDeskPage<LinkRequestedPage>(at, new LinkRequestedModel(lead, wanted));
     }
 

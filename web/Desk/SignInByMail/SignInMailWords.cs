@@ -113,11 +113,11 @@ internal static class SignInMailWords
             "Lenken virker ikke lenger. Bruk den nyeste e-posten, eller be om en ny lenke.",
             "Lenka verkar ikkje lenger. Bruk den nyaste e-posten, eller be om ei ny lenke.",
             "This link no longer works. Use the latest e-mail or request a new link."];
-        public string AnotherDeviceByMail(string page) => words[
+        public string OtherDeviceSignInHint(string page) => words[
             $"Vil du logge inn på en annen enhet? Åpne {page} der, og skriv innloggingsadressen din.",
             $"Vil du logge inn på ei anna eining? Opne {page} der, og skriv innloggingsadressa di.",
             $"To sign in on another device, open {page} on it and enter your sign-in address."];
-        public string LinkComesTo(string address) => words[
+        public string LinkIsOnItsWayNotice(string address) => words[
             $"Vi sender en lenke til {address}.",
             $"Vi sender ei lenke til {address}.",
             $"A link is on its way to {address}."];

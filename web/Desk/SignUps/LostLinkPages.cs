@@ -7,9 +7,14 @@ namespace NetworkBackend.Web.Desk.SignUps;
 
 /// <summary>The model of the page for a lost private link.</summary>
 /// <param name="CanSendMail">False if the installation sends no e-mail.</param>
-/// <param name="HasLinkEnded">True if the visitor came with a link that does not work.</param>
+/// <param name="CameWithInvalidLink">True if the visitor came with a link that does not work.</param>
 /// <param name="IsFormSubmitted">True after the form.</param>
-public sealed record LostLinkModel(ActivityView Activity, bool CanSendMail, bool HasLinkEnded, bool IsFormSubmitted);
+public sealed record LostLinkModel(
+    ActivityView Activity,
+    bool CanSendMail,
+    bool CameWithInvalidLink,
+    bool IsFormSubmitted
+);
 
 /// <summary>Sends a private link again. The answer is the same whether or not the address is signed up.</summary>
 internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -23,18 +28,18 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
     [
         new("lostLinkPage", "GET", SignUpPaths.LostLink(new ActivityId("{id}")), Role.None, Show),
         new("resendLink", "POST", SignUpPaths.LostLink(new ActivityId("{id}")), Role.None, ResendPrivateLink)
-            { CountsAsSignUp = _ => true, HasPersonalData = true },
+            { CountsAsSignUp = _ => true, DropsFormFromHistory = true },
     ];
 
     /// <summary>Where a link leads that does not work.</summary>
-    public static DeskResponse RedirectForEndedLink(DeskRequest request) =>
+    public static DeskResponse RedirectForInvalidLink(DeskRequest request) =>
         RedirectWithState(request, Ended) with
         {
-            CountsAsGuess = true,
+            CountsTowardsGuessLimit = true,
         };
 
     /// <summary>Where people arrive who have ended their own link.</summary>
-    public static DeskResponse RedirectAfterLeaving(DeskRequest request) => RedirectWithState(request, Left);
+    public static DeskResponse RedirectAfterRevokingOwnLink(DeskRequest request) => RedirectWithState(request, Left);
 
     private static DeskResponse RedirectWithState(DeskRequest request, string state) =>
         DeskResponse.Redirect(

@@ -62,12 +62,12 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     public ImmutableArray<DeskPage> Pages =>
     [
         new("signUpPage", "GET", SignUpPaths.SignUpForm(new ActivityId("{id}")), Role.None, Show),
-        new("signUp", "POST", SignUpPaths.SignUpForm(new ActivityId("{id}")), Role.None, SignUp) { CountsAsSignUp = _ => true, HasPersonalData = true },
+        new("signUp", "POST", SignUpPaths.SignUpForm(new ActivityId("{id}")), Role.None, SignUp) { CountsAsSignUp = _ => true, DropsFormFromHistory = true },
         new("ownSignUpPage", "GET", OwnSignUpLinks.Route, Role.None, ShowOwnRegistration),
         new("changeOwnSignUp", "POST", OwnSignUpLinks.Route, Role.None, ChangeOwnRegistration)
         {
             AllowedButtonValues = SignUpButtons.All,
-            HasPersonalData = true,
+            DropsFormFromHistory = true,
             CountsAsSignUp = form => form.ContainsKey("navn") || form["knapp"].Contains(SignUpButtons.ReplaceLink),
         },
         new("ownCertificate", "GET", OwnSignUpLinks.Route.Certificate, Role.None, DownloadCertificate),
@@ -140,7 +140,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var code = signedUp.Value.PrivateCode!;
         await grains.Mailer.LookNow(cancellation);
         return DeskResponse.Redirect(
-            request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(activity.Id, code)),
+            request.Context.UrlWithCurrentLanguage(SignUpPaths.OwnRegistration(activity.Id, code)),
             SignUpMessages.SignedUp
         );
     }
@@ -195,7 +195,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     {
         if (request.RouteId<ActivityId>() is not { } id)
         {
-            return LostLinkPages.RedirectForEndedLink(request);
+            return LostLinkPages.RedirectForInvalidLink(request);
         }
 
         var activity = grains.Activity(id);
@@ -207,8 +207,8 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         {
             var isRepeated = await activity.PrivateLinkMadeBy(command, cancellation) is not null;
             return isRepeated
-                ? LostLinkPages.RedirectAfterLeaving(request)
-                : LostLinkPages.RedirectForEndedLink(request);
+                ? LostLinkPages.RedirectAfterRevokingOwnLink(request)
+                : LostLinkPages.RedirectForInvalidLink(request);
         }
 
         var replaced = await activity.ReplacePrivateLink(command, mine.Id, cancellation);
@@ -218,7 +218,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         await grains.Mailer.LookNow(cancellation);
-        return LostLinkPages.RedirectAfterLeaving(request);
+        return LostLinkPages.RedirectAfterRevokingOwnLink(request);
     }
 
     /// <summary>
@@ -233,11 +233,11 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             && request.RouteId<ActivityId>() is { } id
             && await grains.Activity(id).PrivateLinkMadeBy(command, cancellation) is { } code
             ? DeskResponse.Redirect(
-                request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, code)),
+                request.Context.UrlWithCurrentLanguage(SignUpPaths.OwnRegistration(id, code)),
                 SignUpMessages.LinkReplaced
             )
             : await LostSignUps.ExplainIfRecentlyRestored(grains, renderer, request, cancellation)
-                ?? LostLinkPages.RedirectForEndedLink(request);
+                ?? LostLinkPages.RedirectForInvalidLink(request);
     }
 
     private async Task<DeskResponse> DownloadCertificate(DeskRequest request, CancellationToken cancellation)
@@ -263,7 +263,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         return certificate.Refusal.Kind == RefusalKind.Forbidden
             ? await ShowOwnRegistration(request.WithError(certificate.Refusal), cancellation)
             : DeskResponse.Redirect(
-                request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, request.RouteValues["kode"]))
+                request.Context.UrlWithCurrentLanguage(SignUpPaths.OwnRegistration(id, request.RouteValues["kode"]))
             );
     }
 
@@ -374,14 +374,14 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         if (newCode is null)
         {
             return DeskResponse.Redirect(
-                request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, request.RouteValues["kode"])),
+                request.Context.UrlWithCurrentLanguage(SignUpPaths.OwnRegistration(id, request.RouteValues["kode"])),
                 SignUpMessages.Updated
             );
         }
 
         await grains.Mailer.LookNow(cancellation);
         return DeskResponse.Redirect(
-            request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, newCode)),
+            request.Context.UrlWithCurrentLanguage(SignUpPaths.OwnRegistration(id, newCode)),
             SignUpMessages.LinkReplaced
         );
     }
@@ -393,7 +393,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             await FindActivity(request, cancellation) is { } activity
             && (await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation)).Value is { } minutes
             ? await renderer.RenderDeskPage<ReadMinutesPage>(request.Context, new MinutesModel(activity, minutes, code))
-            : LostLinkPages.RedirectForEndedLink(request);
+            : LostLinkPages.RedirectForInvalidLink(request);
     }
 
     /// <summary>Approves the minutes in the version that was read.</summary>
@@ -415,7 +415,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         return agreed is { Succeeded: false } refused
             ? await ShowMinutes(request.WithError(refused.Refusal), cancellation)
             : DeskResponse.Redirect(
-                request.Context.PublicUrlWithLanguage(request.Path),
+                request.Context.UrlWithCurrentLanguage(request.Path),
                 SignUpMessages.AgreedToMinutes
             );
     }

@@ -45,7 +45,7 @@ internal static class SignUpWords
             "Hvor mange kommer? Tell med deg selv",
             "Kor mange kjem? Tel med deg sjølv",
             "How many people are coming, including you?"];
-        public string CertificateRequirement(int needed, int there) => words[
+        public string DescribeCertificateRequirement(int needed, int there) => words[
             $"Du får bevis når du har vært med {needed} dager. Du har vært med {there}.",
             $"Du får bevis når du har vore med {needed} dagar. Du har vore med {there}.",
             $"You will get a certificate once you have attended {needed} days. So far you have attended {there}."];
@@ -68,7 +68,7 @@ internal static class SignUpWords
             "Da får noen andre plassen.",
             "Då får nokon andre plassen.",
             "Your place will go to someone else."];
-        public string PeopleCount(int number) =>
+        public string PeopleCountLabel(int number) =>
             number == 1 ? words["1 person", "1 person", "1 person"] : $"{number} {words["personer", "personar", "people"]}";
 
         public string HowDoYouCome => words[

@@ -22,11 +22,11 @@ public sealed record StaticPageForm(string Id, ImmutableArray<UpdateText> OtherT
 
 /// <summary>The model of the list of static pages.</summary>
 /// <param name="OwnPages">The centre's own pages.</param>
-/// <param name="NetworkWide">The pages of the whole network.</param>
+/// <param name="NetworkWidePages">The pages of the whole network.</param>
 /// <param name="MayEditNetworkPages">True if the caller can write these.</param>
 public sealed record SitePageLists(
     ImmutableArray<PageSummary> OwnPages,
-    ImmutableArray<PageSummary> NetworkWide,
+    ImmutableArray<PageSummary> NetworkWidePages,
     bool MayEditNetworkPages
 );
 
@@ -53,9 +53,9 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
     public ImmutableArray<DeskPage> Pages =>
     [
         new("sitePagesPage", "GET", DeskLinks.Routes.SitePages, Role.Reader, List),
-        new("sitePagePage", "GET", DeskLinks.Routes.SitePage(new("{side}")), Role.Reader, renderer.ShowHandler<SitePagePage, StaticPageForm>(LoadFormModel)),
+        new("sitePagePage", "GET", DeskLinks.Routes.SitePage(new("{side}")), Role.Reader, renderer.CreateShowPageHandler<SitePagePage, StaticPageForm>(LoadFormModel)),
         new("saveSitePage", "POST", DeskLinks.Routes.SitePage(new("{side}")), Role.Editor,
-            editor.SaveHandler<SitePagePage, StaticPageForm>(LoadFormModel, SavePage))
+            editor.CreateMergeAndSaveHandler<SitePagePage, StaticPageForm>(LoadFormModel, SavePage))
             { AcceptsFileUploads = true },
         new("removeSitePage", "POST", DeskLinks.Routes.SitePageRemoval(new("{side}")), Role.Editor, RemovePage) { AllowedButtonValues = [DeskButtons.Erase] },
     ];
@@ -141,7 +141,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         return saved.Select(it =>
             DeskResponse.Redirect(request.Context.Site.Links.PathOf(it.Id)) with
             {
-                HasSavedText = true,
+                ClearsUnsavedText = true,
             }
         );
     }
@@ -171,7 +171,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
     {
         if (!PageId.TryFrom(request.RouteValues["side"], out var id))
         {
-            return request.RedirectToSection();
+            return request.RedirectToSectionList();
         }
 
         var removed =

@@ -11,7 +11,11 @@ namespace NetworkBackend.Web.Desk.Sources;
 /// <summary>A source with its status.</summary>
 /// <param name="Health">The polling status.</param>
 /// <param name="LatestUpdates">The latest updates imported from it.</param>
-public sealed record ShownSource(SourceView Source, SourceHealth? Health, ImmutableArray<UpdateSummary> LatestUpdates);
+public sealed record SourceWithStatus(
+    SourceView Source,
+    SourceHealth? Health,
+    ImmutableArray<UpdateSummary> LatestUpdates
+);
 
 /// <summary>Manages a centre's external sources.</summary>
 internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -36,7 +40,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
                 "POST",
                 DeskLinks.Routes.Source(new("{id}")),
                 Role.Editor,
-                Resolving<SourceId>(RunButtonCommand)
+                WithRouteItemOrRedirect<SourceId>(RunButtonCommand)
             )
             {
                 AllowedButtonValues = SourceButtons.All,
@@ -50,7 +54,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         {
             return await renderer.RenderDeskPage<SourcesPage>(
                 request.Context.WithError(sources.Refusal),
-                ImmutableArray<ShownSource>.Empty
+                ImmutableArray<SourceWithStatus>.Empty
             );
         }
 
@@ -71,7 +75,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             cancellation
         );
         var shown = await Task.WhenAll(
-            sources.Value.Select(async source => new ShownSource(
+            sources.Value.Select(async source => new SourceWithStatus(
                 source,
                 (await grains.Source(source.Id).Health(request.By, cancellation)).Value,
                 [.. updates.Where(it => it.Update.Imported?.Source == source.Id).Take(UpdatesEach)]
@@ -92,7 +96,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         var registered = await grains
             .Source(request.DeriveId<SourceId>("src"))
             .Register(request.CreateCommand(), draft, cancellation);
-        return await RespondAfterCommand(request, registered.Refusal, SourceMessages.Added, cancellation);
+        return await RedirectOrShowRefusal(request, registered.Refusal, SourceMessages.Added, cancellation);
     }
 
     private async Task<DeskResponse> RunButtonCommand(DeskRequest request, SourceId id, CancellationToken cancellation)
@@ -120,13 +124,13 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             SourceButtons.Resume => SourceMessages.Resumed,
             _ => SourceMessages.Checked,
         };
-        return await RespondAfterCommand(request, refusal, done, cancellation);
+        return await RedirectOrShowRefusal(request, refusal, done, cancellation);
 
         async Task<Refusal?> Apply(SourceChange change) =>
             (await source.Change(request.CreateCommand(), change, cancellation)).Refusal;
     }
 
-    private async Task<DeskResponse> RespondAfterCommand(
+    private async Task<DeskResponse> RedirectOrShowRefusal(
         DeskRequest request,
         Refusal? refusal,
         DeskMessage done,

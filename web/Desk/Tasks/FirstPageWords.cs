@@ -8,7 +8,7 @@ internal static class FirstPageWords
 {
     extension(DeskWords words)
     {
-        public string TasksWaitingFor(int count, string organisation) => words[
+        public string WaitingTaskCountText(int count, string organisation) => words[
             $"{count} {(count == 1 ? "oppgave" : "oppgaver")} venter på {organisation}.",
             $"{count} {(count == 1 ? "oppgåve" : "oppgåver")} ventar på {organisation}.",
             $"{count} {(count == 1 ? "task is" : "tasks are")} waiting for {organisation}."];

@@ -42,7 +42,7 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     public string? SuccessMessageKey { get; init; }
 
     /// <summary>A link to what the organisation has just accepted; null for none.</summary>
-    public (string Address, string Label)? AcceptedLink { get; init; }
+    public (string Address, string Label)? LinkToAcceptedItem { get; init; }
 
     /// <summary>The caller's e-mail preferences.</summary>
     public MailChoice? MailPreferences { get; init; }
@@ -59,7 +59,7 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     public ImmutableArray<Mention> MentionsToAnswer { get; init; } = [];
 
     /// <summary>The number of tasks for which the page has no room.</summary>
-    public int HiddenTaskCount { get; init; }
+    public int TaskCountBeyondPage { get; init; }
 
     /// <summary>What others have lately written for the members of its networks. The site does not show it.</summary>
     public ImmutableArray<UpdateSummary> UpdatesForMembers { get; init; } = [];
@@ -89,7 +89,13 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     public ImmutableArray<DeskPage> Pages =>
         [
             new("tasksPage", "GET", DeskLinks.Routes.HomePath, Role.Reader, List),
-            new("answerActivity", "POST", ActivityLinks.Route.AnswerInvitation, Role.Editor, AnswerActivityInvitation)
+            new(
+                "answerActivity",
+                "POST",
+                ActivityLinks.Route.AnswerInvitationPath,
+                Role.Editor,
+                AnswerActivityInvitation
+            )
             {
                 ButtonName = "svar",
                 AllowedButtonValues = OrganiserButtons.All,
@@ -119,7 +125,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
         // Invitations have no deadline, so the query has them last.
         ImmutableArray<WaitingTask> shown = [.. TaskOrder.Sort(tasks.Value).Take(Most)];
-        var networks = await LoadNetworks(request, cancellation);
+        var networks = await LoadJoinedNetworks(request, cancellation);
         var unseen = await grains.Attention.See(
             request.By,
             request.Organisation,
@@ -134,8 +140,8 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
                 MailPreferences = mail,
                 NextSignIn = await NextSignInOptions.Load(request, grains, cancellation),
                 UnreadConsentAnswers = await LoadConsentAnswers(request, shown, cancellation),
-                OfferingsToConfirm = await LoadOfferings(request, shown, cancellation),
-                HiddenTaskCount = tasks.Value.Length - shown.Length,
+                OfferingsToConfirm = await LoadOfferingsToConfirm(request, shown, cancellation),
+                TaskCountBeyondPage = tasks.Value.Length - shown.Length,
                 Networks = networks,
                 UpdatesForMembers = networks.IsEmpty
                     ? []
@@ -144,7 +150,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
                     request.Context.IsCentre
                     || await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation) is not [],
                 SuccessMessageKey = request.Query[DeskResponse.DoneParameter],
-                AcceptedLink = await LinkToAccepted(request, cancellation),
+                LinkToAcceptedItem = await LinkToAccepted(request, cancellation),
                 SetupTasks = request.Context is { MayManageStaff: true, IsCentre: true }
                     ? await LoadSetupTasks(request.Context, cancellation)
                     : [],
@@ -176,11 +182,14 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
         var update = (await grains.Update(id).Get(request.By, cancellation)).Value;
         return update is { State: UpdateState.Published, Content.Audience: Audience.Public }
-            ? (at.Site.Links.PathOf(id, at.ChooseText(update.Content.Texts)?.Title), at.Words.SeeAcceptedUpdate)
+            ? (at.Site.Links.PathOf(id, at.ChooseTranslation(update.Content.Texts)?.Title), at.Words.SeeAcceptedUpdate)
             : (at.Links.Update(id), at.Words.SeeAcceptedUpdate);
     }
 
-    private async Task<ImmutableArray<NetworkView>> LoadNetworks(DeskRequest request, CancellationToken cancellation)
+    private async Task<ImmutableArray<NetworkView>> LoadJoinedNetworks(
+        DeskRequest request,
+        CancellationToken cancellation
+    )
     {
         var memberships = await grains.NetworkQueries.MembershipsOf(request.Organisation, cancellation);
         var joined = memberships.Where(it => it.State == MembershipState.Active).Select(it => it.Network);
@@ -229,7 +238,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         return reshaped.Select(one => one.Value).OfType<ActivityView>().ToImmutableDictionary(one => one.Id);
     }
 
-    private async Task<ImmutableDictionary<OfferingId, OfferingFacts>> LoadOfferings(
+    private async Task<ImmutableDictionary<OfferingId, OfferingFacts>> LoadOfferingsToConfirm(
         DeskRequest request,
         ImmutableArray<WaitingTask> tasks,
         CancellationToken cancellation
@@ -299,13 +308,17 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         {
             _ when !answer.Succeeded => await List(request.WithError(answer.Refusal), cancellation),
             OrganiserButtons.Accept => RedirectAfterAccepting(request.Context, id.Value),
-            OrganiserButtons.Decline => await RedirectAfterLeaving(request.Context, answer.Value, cancellation),
+            OrganiserButtons.Decline => await RedirectAfterDecliningActivity(
+                request.Context,
+                answer.Value,
+                cancellation
+            ),
             _ => DeskResponse.Redirect(request.Context.HomePath),
         };
     }
 
     /// <summary>Leads a host to the page where it can still lend its venue.</summary>
-    private async Task<DeskResponse> RedirectAfterLeaving(
+    private async Task<DeskResponse> RedirectAfterDecliningActivity(
         DeskContext at,
         ActivityView activity,
         CancellationToken cancellation

@@ -33,7 +33,7 @@ internal sealed partial record FormOrigin(
     string PagePath,
     string FormKey,
     ContinuedText? ContinuedUnsavedText,
-    ImmutableArray<InitialFieldState> InitialFields
+    ImmutableArray<InitialFieldState> InitialFieldDigests
 )
 {
     /// <summary>The name of the hidden field.</summary>
@@ -68,7 +68,7 @@ internal sealed partial record FormOrigin(
     /// <summary>The fields of the form as they were sent.</summary>
     public ImmutableArray<TypedField> ReadTypedFields(IFormCollection form) =>
         [
-            .. InitialFields.Select(it => new TypedField(
+            .. InitialFieldDigests.Select(it => new TypedField(
                 it.Name,
                 [.. ReadValues(form, it.Name)],
                 it.ValueDigest,
@@ -96,7 +96,7 @@ internal sealed partial record FormOrigin(
     /// </summary>
     public string PreviewTitleOf(ImmutableArray<TypedField> typed)
     {
-        var texts = InitialFields.Zip(typed).Where(it => it.First.IsTextField).Select(it => it.Second).ToArray();
+        var texts = InitialFieldDigests.Zip(typed).Where(it => it.First.IsTextField).Select(it => it.Second).ToArray();
         string[] named =
         [
             .. texts.Where((it, index) => index == 0 || IsChanged(it)).Select(it => string.Join(' ', it.Values).Trim()),
@@ -120,7 +120,7 @@ internal sealed partial record FormOrigin(
                 ContinuedUnsavedText is { } text
                     ? string.Create(CultureInfo.InvariantCulture, $"{text.Number}.{text.Version}")
                     : "",
-                .. InitialFields.Select(it => $"{it.Name}{it.DigestSeparator}{it.ValueDigest}"),
+                .. InitialFieldDigests.Select(it => $"{it.Name}{it.DigestSeparator}{it.ValueDigest}"),
             ]
         );
 

@@ -26,23 +26,23 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     private const long AsSent = 1;
 
     // csharpier-ignore
-    public ImmutableArray<DeskPage> Pages => [.. PagesForScope("", DeskLinks.Routes, Role.Reader), .. PagesForScope("Everywhere", DeskLinks.ForOperator, Role.Operator)];
+    public ImmutableArray<DeskPage> Pages => [.. DeclareDeskPages("", DeskLinks.Routes, Role.Reader), .. DeclareDeskPages("Everywhere", DeskLinks.ForOperator, Role.Operator)];
 
-    private DeskPage[] PagesForScope(string where, DeskLinks links, Role least) =>
+    private DeskPage[] DeclareDeskPages(string where, DeskLinks links, Role least) =>
         [
             new($"keepText{where}", "POST", links.AutosaveText, least, AutosaveOrPutAside)
             {
-                KeepsNoUnsavedText = true,
+                SkipsKeepingUnsavedText = true,
             },
-            new($"discardText{where}", "POST", links.DiscardText, least, DiscardOrRestore)
+            new($"discardText{where}", "POST", links.DiscardText, least, DiscardRestoreOrErase)
             {
-                KeepsNoUnsavedText = true,
+                SkipsKeepingUnsavedText = true,
                 AllowedButtonValues = UnsavedTextButtons.All,
             },
         ];
 
     /// <summary>The address of the page with a text in its form.</summary>
-    public static string FormUrlWithText(UnsavedText text) => $"{text.Page}?{TextParameter}={text.Of.Number}";
+    public static string UrlToContinueText(UnsavedText text) => $"{text.Page}?{TextParameter}={text.Of.Number}";
 
     /// <summary>
     /// The request with a form's unsaved text as its fields, for pages whose inputs depend on what was typed.
@@ -74,8 +74,8 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         PageForms forms = new()
         {
             RequestPath = request.Path,
-            PagePath = request.Path,
-            AllTexts = all,
+            ReopenPagePath = request.Path,
+            UnsavedTextSummaries = all,
             ReadUnsavedText = key => Read(shown.FirstOrDefault(it => it.Of.Form == key)),
         };
         request = request with { Context = request.Context with { UnsavedFormTexts = forms, Path = request.Path } };
@@ -97,13 +97,13 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         CancellationToken cancellation
     )
     {
-        await KeepText(request, cancellation);
+        await StoreUnsavedText(request, cancellation);
         return await OpenWithUnsavedText(
             request with
             {
                 Path = FormOrigin.FromRequest(request)?.PagePath ?? request.Path,
                 Query = new QueryCollection(
-                    new Dictionary<string, StringValues> { [TextParameter] = ReadFormNumber(request) }
+                    new Dictionary<string, StringValues> { [TextParameter] = ReadFormNonce(request) }
                 ),
                 Context = request.Context with { SubmittedFields = FormCollection.Empty },
             },
@@ -123,7 +123,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         PageForms forms = new()
         {
             RequestPath = request.Path,
-            PagePath = origin?.PagePath ?? (isPage ? request.Path : null),
+            ReopenPagePath = origin?.PagePath ?? (isPage ? request.Path : null),
             SubmittedOrigin = origin,
         };
         return (request with { Context = request.Context with { UnsavedFormTexts = forms } }).WithFields(
@@ -134,20 +134,20 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>Follows a submitted form: forgets what is saved now, and keeps the text in all other cases.</summary>
     public async Task KeepOrForgetText(DeskRequest request, DeskResponse response, CancellationToken cancellation)
     {
-        if (!CanKeepUnsavedTexts(request) || ReadFormNumber(request) is not { } number)
+        if (!CanKeepUnsavedTexts(request) || ReadFormNonce(request) is not { } number)
         {
             return;
         }
 
         var origin = request.Context.UnsavedFormTexts.SubmittedOrigin;
-        if (response.HasSavedText)
+        if (response.ClearsUnsavedText)
         {
             await ForgetSavedTexts(request, origin, number, cancellation);
         }
         else if (origin is not null && request.Context.UnsavedFormTexts.RenderedFormKeys.Contains(origin.FormKey))
         {
             // The page that follows has the text too, under a number of its own.
-            await KeepText(request, origin, request.Context.FormNonce, AsSent, cancellation);
+            await StoreUnsavedText(request, origin, request.Context.FormNonce, AsSent, cancellation);
             await grains.UnsavedTexts.End(
                 request.By,
                 request.Context.Organisation,
@@ -159,16 +159,16 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         }
         else
         {
-            await KeepText(request, cancellation);
+            await StoreUnsavedText(request, cancellation);
         }
     }
 
     /// <summary>Keeps the text of a submitted form that was not saved.</summary>
-    public Task KeepText(DeskRequest request, CancellationToken cancellation) =>
+    public Task StoreUnsavedText(DeskRequest request, CancellationToken cancellation) =>
         CanKeepUnsavedTexts(request)
         && FormOrigin.FromRequest(request) is { } origin
-        && ReadFormNumber(request) is { } number
-            ? KeepText(request, origin, number, long.MaxValue, cancellation)
+        && ReadFormNonce(request) is { } number
+            ? StoreUnsavedText(request, origin, number, long.MaxValue, cancellation)
             : Task.CompletedTask;
 
     private Task<DeskResponse> AutosaveOrPutAside(DeskRequest request, CancellationToken cancellation) =>
@@ -182,7 +182,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             return DeskResponse.Redirect(request.Context.HomePath);
         }
 
-        await KeepText(request, cancellation);
+        await StoreUnsavedText(request, cancellation);
 
         // Forms show only texts that are newer than the last one that was finished.
         TypedForm later = new(origin.FormKey, request.Context.FormNonce);
@@ -205,14 +205,14 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     {
         var isKept =
             FormOrigin.FromRequest(request) is { } origin
-            && ReadFormNumber(request) is { } number
+            && ReadFormNonce(request) is { } number
             && long.TryParse(request.Query["tur"], NumberStyles.None, CultureInfo.InvariantCulture, out var turn)
-            && await KeepText(request, origin, number, AsSent + turn, cancellation);
+            && await StoreUnsavedText(request, origin, number, AsSent + turn, cancellation);
         return new() { PageContent = isKept ? "ulagret" : "ferdig", MediaType = "text/plain; charset=utf-8" };
     }
 
     /// <summary>Moves a text to the bin, brings it back, or erases it.</summary>
-    private async Task<DeskResponse> DiscardOrRestore(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> DiscardRestoreOrErase(DeskRequest request, CancellationToken cancellation)
     {
         var texts = grains.UnsavedTexts;
         var by = request.By;
@@ -225,7 +225,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         {
             case UnsavedTextButtons.Restore:
                 return DeskResponse.Redirect(
-                    await texts.Restore(by, organisation, text, cancellation) is { } back ? FormUrlWithText(back) : page
+                    await texts.Restore(by, organisation, text, cancellation) is { } back
+                        ? UrlToContinueText(back)
+                        : page
                 );
             case UnsavedTextButtons.Erase:
                 await texts.End(by, organisation, text, continued: null, EndOfText.Discarded, cancellation);
@@ -286,7 +288,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         }
     }
 
-    private async Task<bool> KeepText(
+    private async Task<bool> StoreUnsavedText(
         DeskRequest request,
         FormOrigin origin,
         string number,
@@ -310,7 +312,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             []
         )
         {
-            Bases = SourceTexts.ReadDigests(request, origin),
+            Bases = OriginalTextDigests.ReadDigests(request, origin),
         };
         text = isChanged ? text with { Fields = [.. typed.Where(FormOrigin.IsToBeStored)] } : text;
         return await grains.UnsavedTexts.Keep(
@@ -326,6 +328,6 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     private static bool CanKeepUnsavedTexts(DeskRequest request) =>
         request.By.Role != Role.None && FormOrigin.IsOwnDeskPath(request.Path, request.Context);
 
-    private static string? ReadFormNumber(DeskRequest request) =>
+    private static string? ReadFormNonce(DeskRequest request) =>
         request.HasFormNonce && request.ReadLine("nr", 100) is { Length: > 0 } number ? number : null;
 }

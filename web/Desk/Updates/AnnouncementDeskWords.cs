@@ -29,7 +29,7 @@ internal static class AnnouncementDeskWords
             "Avsendaren har sletta nyheita.",
             "The publisher has erased the announcement."];
 
-        public string OnlyAnAnnouncement(Announced source) => source.Activity is not null
+        public string OnlyAnnouncementNotice(Announced source) => source.Activity is not null
             ? words[
                 "Dette er bare nyheten om en aktivitet. Endre eller avlys selve aktiviteten, så følger nyheten med.",
                 "Dette er berre nyheita om ein aktivitet. Endre eller avlys sjølve aktiviteten, så følgjer nyheita med.",
@@ -39,11 +39,11 @@ internal static class AnnouncementDeskWords
                 "Dette er berre nyheita om ein felles tekst. Skal noko i teksten slettast, må det gjerast der.",
                 "This is just the announcement of a joint text. To erase something from the text, go to the text itself."];
 
-        public string GoToAnnounced(Announced source) => source.Activity is not null
+        public string GoToSourceLabel(Announced source) => source.Activity is not null
             ? words["Gå til aktiviteten", "Gå til aktiviteten", "Go to the activity"]
             : words["Gå til teksten", "Gå til teksten", "Go to the text"];
 
-        public string ErasingAnnouncementMeans(Announced source) => source.Activity is not null
+        public string AnnouncementErasureExplanation(Announced source) => source.Activity is not null
             ? words[
                 "Dette avlyser ikke aktiviteten, og siden dens blir stående. Senere endringer kommer ikke i nyhetene.",
                 "Dette avlyser ikkje aktiviteten, og sida hans blir ståande. Seinare endringar kjem ikkje i nyheitene.",

@@ -10,7 +10,7 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <param name="AnnouncedSource">Its activity or joint text.</param>
 public sealed record AnnouncementModel(UpdateView Update, Announced AnnouncedSource)
 {
-    internal string SectionOfSource(DeskContext at) =>
+    internal string SourceListPath(DeskContext at) =>
         AnnouncedSource.Activity is null ? at.Links.Responses : at.Links.Activities;
 
     /// <summary>Its page at the desk, or on the site for an organisation that has no part in it.</summary>
@@ -48,7 +48,7 @@ internal static class AnnouncementPages
         return update.Succeeded ? new(update.Value, source) : null;
     }
 
-    public static DeskHandler GuardAgainstAnnouncement(DeskHandler answer) =>
+    public static DeskHandler RedirectAnnouncementToSource(DeskHandler answer) =>
         async (request, cancellation) =>
             await FindAnnouncement(request, cancellation) is { } announcement
                 ? DeskResponse.Redirect(announcement.AddressOfSource(request.Context))

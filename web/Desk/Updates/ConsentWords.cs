@@ -86,7 +86,7 @@ internal static class ConsentWords
 
         /// <summary>Says that nobody at a centre can answer at the desk.</summary>
         /// <param name="telephone">The centre's telephone number; null if it is unknown.</param>
-        public string NobodyAtTheDesk(string? telephone) => string.IsNullOrEmpty(telephone)
+        public string NobodyCanAnswerNotice(string? telephone) => string.IsNullOrEmpty(telephone)
             ? words[
                 "Ingen der bruker skrivebordet ennå: ring dem",
                 "Ingen der bruker skrivebordet enno: ring dei",
@@ -119,16 +119,16 @@ internal static class ConsentWords
         public IEnumerable<string> DescribeNonTextChanges(UpdateContent before, UpdateContent after) =>
         [
             .. words.DescribePictureChanges(before.Pictures, after.Pictures),
-            .. before.Byline == after.Byline ? [] : new[] { after.Byline is null ? words.RemovedItem(words.Byline) : $"{words.Byline}: {after.Byline}" },
+            .. before.Byline == after.Byline ? [] : new[] { after.Byline is null ? words.RemovedItemLabel(words.Byline) : $"{words.Byline}: {after.Byline}" },
             .. after.Files.ExceptBy(before.Files.Select(it => it.Id), it => it.Id).Select(file => before.Files.Any(it => it.Address == file.Address)
-                ? words.NewVersionOf(file.Name) : words[$"Ny fil: {file.Name}", $"Ny fil: {file.Name}", $"New file: {file.Name}"]),
+                ? words.NewVersionLabel(file.Name) : words[$"Ny fil: {file.Name}", $"Ny fil: {file.Name}", $"New file: {file.Name}"]),
             .. before.Files.ExceptBy(after.Files.Select(it => it.Address), it => it.Address)
-                .Select(it => words.RemovedItem(it.Name.Length > 0 ? it.Name : words["en fil", "ei fil", "a file"])),
+                .Select(it => words.RemovedItemLabel(it.Name.Length > 0 ? it.Name : words["en fil", "ei fil", "a file"])),
             .. after.Media.Except(before.Media).Select(link => words[
                 $"Ny eller endret lenke: {link.Url}",
                 $"Ny eller endra lenke: {link.Url}",
                 $"New or changed link: {link.Url}"]),
-            .. before.Media.Select(it => it.Url).Except(after.Media.Select(it => it.Url)).Select(words.RemovedItem),
+            .. before.Media.Select(it => it.Url).Except(after.Media.Select(it => it.Url)).Select(words.RemovedItemLabel),
         ];
 
         private IEnumerable<string> DescribePictureChanges(IReadOnlyList<UpdatePicture> before, IReadOnlyList<UpdatePicture> after)
@@ -145,7 +145,7 @@ internal static class ConsentWords
             var newIds = after.Select(it => it.Id).ToArray();
             foreach (var removed in before.ExceptBy(newIds, it => it.Id))
             {
-                yield return words.RemovedItem(removed.Caption is { } caption ? $"{words.Picture} {words.InQuotationMarks(caption)}" : words.Picture);
+                yield return words.RemovedItemLabel(removed.Caption is { } caption ? $"{words.Picture} {words.InQuotationMarks(caption)}" : words.Picture);
             }
 
             if (!oldIds.Intersect(newIds).SequenceEqual(newIds.Intersect(oldIds)))
@@ -154,7 +154,7 @@ internal static class ConsentWords
             }
         }
 
-        private string RemovedItem(string item) => words[$"Tatt bort: {item}", $"Teke bort: {item}", $"Removed: {item}"];
+        private string RemovedItemLabel(string item) => words[$"Tatt bort: {item}", $"Teke bort: {item}", $"Removed: {item}"];
 
         /// <summary>What the centre itself has answered.</summary>
         public string DescribeOwnConsent(ConsentState consent) => consent switch

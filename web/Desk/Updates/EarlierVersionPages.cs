@@ -20,8 +20,8 @@ public sealed record EarlierVersionsModel(
 );
 
 /// <summary>The model of an earlier version of an update.</summary>
-/// <param name="HasContentRemovedSince">True if it has anything that the update no longer has.</param>
-public sealed record EarlierVersionModel(UpdateView Update, UpdateRevision Version, bool HasContentRemovedSince);
+/// <param name="ContainsSinceRemovedContent">True if it has anything that the update no longer has.</param>
+public sealed record EarlierVersionModel(UpdateView Update, UpdateRevision Version, bool ContainsSinceRemovedContent);
 
 /// <summary>
 /// Shows the earlier versions of an organisation's published update, and takes one back or erases it.
@@ -38,22 +38,22 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
                 "GET",
                 UpdateLinks.Route.Versions,
                 Role.Editor,
-                GuardAgainstAnnouncement(Resolving(FindOwnPublishedUpdate, List))
+                RedirectAnnouncementToSource(WithRouteItemOrRedirect(FindOwnPublishedUpdate, List))
             ),
             new(
                 "eraseEarlierVersions",
                 "POST",
                 UpdateLinks.Route.Versions,
                 Role.Editor,
-                GuardAgainstAnnouncement(Resolving(FindOwnPublishedUpdate, EraseAllEarlierVersions))
+                RedirectAnnouncementToSource(WithRouteItemOrRedirect(FindOwnPublishedUpdate, EraseAllEarlierVersions))
             ),
             new(
                 "earlierVersionPage",
                 "GET",
                 UpdateLinks.Route.Version("{versjon}"),
                 Role.Editor,
-                GuardAgainstAnnouncement(
-                    renderer.ShowHandler<EarlierVersionPage, EarlierVersionModel>(FindEarlierVersion)
+                RedirectAnnouncementToSource(
+                    renderer.CreateShowPageHandler<EarlierVersionPage, EarlierVersionModel>(FindEarlierVersion)
                 )
             ),
             new(
@@ -61,7 +61,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
                 "POST",
                 UpdateLinks.Route.Version("{versjon}"),
                 Role.Editor,
-                GuardAgainstAnnouncement(Resolving(FindEarlierVersion, RestoreOrErase))
+                RedirectAnnouncementToSource(WithRouteItemOrRedirect(FindEarlierVersion, RestoreOrErase))
             )
             {
                 FindPublicTexts = LoadTextsToPublish,
@@ -133,7 +133,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             )
             {
                 Kind = UpdateChangeKind.NewContent,
-                Pictures = await LoadRemainingPictures(request, found.Version.Content, cancellation),
+                Pictures = await LoadUndeletedPictures(request, found.Version.Content, cancellation),
                 Byline = found.Version.Content.Byline ?? "",
             };
             var taken = await grains
@@ -172,16 +172,16 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         var isCorrected =
             earlier.Texts.Any(old => !current.Texts.Any(text => (text.Title, text.Body) == (old.Title, old.Body)))
             || (earlier.Byline is not null && earlier.Byline != current.Byline)
-            || (await LoadRemainingPictures(request, earlier, cancellation)).Any(old =>
-                !current.Pictures.Any(picture => ContainsEarlierPicture(picture, old))
+            || (await LoadUndeletedPictures(request, earlier, cancellation)).Any(old =>
+                !current.Pictures.Any(picture => KeepsEarlierPictureAndCaption(picture, old))
             );
         return new(update, version, isCorrected);
     }
 
-    private static bool ContainsEarlierPicture(UpdatePicture current, UpdatePicture earlier) =>
+    private static bool KeepsEarlierPictureAndCaption(UpdatePicture current, UpdatePicture earlier) =>
         current == earlier || earlier == new UpdatePicture(current.Id);
 
-    private static async Task<ImmutableArray<UpdatePicture>> LoadRemainingPictures(
+    private static async Task<ImmutableArray<UpdatePicture>> LoadUndeletedPictures(
         DeskRequest request,
         UpdateContent content,
         CancellationToken cancellation
@@ -225,7 +225,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
 
         var current = (await grains.Update(id).Get(request.By, cancellation)).Value;
         var earlier = (await grains.Update(id).Revision(request.By, number, cancellation)).Value;
-        var texts = TextsToPublish.Of([.. TextsOf(current?.Content)], TextsOf(earlier?.Content));
-        return texts with { AsksAboutNames = current?.Source is not null };
+        var texts = TextsToPublish.FromFormTexts([.. TextsOf(current?.Content)], TextsOf(earlier?.Content));
+        return texts with { AsksAboutPersonNames = current?.Source is not null };
     }
 }

@@ -13,7 +13,7 @@ internal static class EditorWords
         public string CaptionAndMore => words[
             "Bildetekst og flere valg", "Bildetekst og fleire val", "Caption and more options"];
         public string AnswerPanel => words["Svaret deres", "Svaret dykkar", "Your answer"];
-        public string NoAnswerYetFrom(int count) => words[
+        public string UnansweredCountLabel(int count) => words[
             $"Har ikke svart ({count})", $"Har ikkje svart ({count})", $"No answer yet ({count})"];
     }
 }

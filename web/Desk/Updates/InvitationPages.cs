@@ -37,7 +37,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
                 "POST",
                 UpdateLinks.Route.AnswerInvitation,
                 Role.Editor,
-                Resolving<UpdateId>(AnswerInvitation)
+                WithRouteItemOrRedirect<UpdateId>(AnswerInvitation)
             )
             {
                 ButtonName = "svar",
@@ -75,7 +75,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
                     ? DeskResponse.Redirect(address, UpdateMessages.CommentErased)
                     : TooLateResponse(address);
             case ConsentButtons.Acknowledge:
-                await DismissAnswers(request, update, cancellation);
+                await MarkShownAnswersAsRead(request, update, cancellation);
                 return DeskResponse.Redirect(request.Context.HomePath);
             case ConsentButtons.Withdraw
                 when await AnnouncementPages.FindAnnouncement(request, cancellation) is not null:
@@ -89,7 +89,11 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
     }
 
     /// <summary>The task stays if a further answer has come meanwhile, so that nobody dismisses a no unseen.</summary>
-    private static async Task DismissAnswers(DeskRequest request, IUpdateGrain update, CancellationToken cancellation)
+    private static async Task MarkShownAnswersAsRead(
+        DeskRequest request,
+        IUpdateGrain update,
+        CancellationToken cancellation
+    )
     {
         var latestShown = request.ReadNumber("siste-svar");
         var found = await update.Get(request.By, cancellation);
@@ -144,6 +148,6 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
     private static DeskResponse TooLateResponse(string address) =>
         DeskResponse.Redirect(address, SharedMessages.TooLateToAnswer) with
         {
-            HasSavedText = false,
+            ClearsUnsavedText = false,
         };
 }

@@ -20,16 +20,16 @@ public sealed record UpdateListModel(
 )
 {
     /// <summary>The owner of the sought update, if it is another centre's.</summary>
-    public OrganisationId? OtherOwner { get; init; }
+    public OrganisationId? OtherOwnerOfSoughtUpdate { get; init; }
 
     /// <summary>True if the list has the updates of one source.</summary>
     public bool IsFilteredBySource { get; init; }
 
     /// <summary>True if the list has both withdrawn updates and deleted drafts.</summary>
-    public bool IsOfRemoved { get; init; }
+    public bool ListsWithdrawnAndDeleted { get; init; }
 
     /// <summary>The listed updates with their pictures and co-publishers. Deleted drafts are missing.</summary>
-    public ImmutableDictionary<UpdateId, UpdateView> Views { get; init; } =
+    public ImmutableDictionary<UpdateId, UpdateView> UpdateViewsById { get; init; } =
         ImmutableDictionary<UpdateId, UpdateView>.Empty;
 
     /// <summary>The first picture of each update that has one.</summary>
@@ -66,7 +66,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
     public ImmutableArray<DeskPage> Pages =>
     [
         new("itemsPage", "GET", DeskLinks.Routes.Updates, Role.Reader, List),
-        new("searchItems", "POST", DeskLinks.Routes.Updates, Role.Reader, List) { KeepsNoUnsavedText = true, HasPersonalData = true },
+        new("searchItems", "POST", DeskLinks.Routes.Updates, Role.Reader, List) { SkipsKeepingUnsavedText = true, DropsFormFromHistory = true },
     ];
 
     /// <summary>The keys of the statuses in URLs.</summary>
@@ -88,7 +88,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
         ImmutableArray<PictureId> pictures = [.. views.Select(it => it.Content.Picture).OfType<PictureId>()];
         var model = list with
         {
-            Views = views.ToImmutableDictionary(it => it.Id),
+            UpdateViewsById = views.ToImmutableDictionary(it => it.Id),
             Thumbnails = await grains.PictureQueries.Find(pictures, cancellation),
         };
         return await renderer.RenderDeskPage<OwnUpdatesPage>(request.Context, model);
@@ -121,11 +121,15 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
 
         if (request.Query["vis"] == RemovedUrlKey)
         {
-            var removed = await LoadNewest(request, [UpdateStatus.Deleted, UpdateStatus.Withdrawn], cancellation);
-            return removed with { IsOfRemoved = true };
+            var removed = await LoadFirstPagePerStatus(
+                request,
+                [UpdateStatus.Deleted, UpdateStatus.Withdrawn],
+                cancellation
+            );
+            return removed with { ListsWithdrawnAndDeleted = true };
         }
 
-        return await LoadNewest(
+        return await LoadFirstPagePerStatus(
             request,
             [UpdateStatus.Planned, UpdateStatus.Draft, UpdateStatus.Published],
             cancellation
@@ -133,7 +137,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
     }
 
     /// <summary>The first page of each status.</summary>
-    private async Task<UpdateListModel> LoadNewest(
+    private async Task<UpdateListModel> LoadFirstPagePerStatus(
         DeskRequest request,
         UpdateStatus[] statuses,
         CancellationToken cancellation
@@ -208,7 +212,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
                 : null;
         return new(sought, null, [group], NextPageUrl(request, group, filter: ""))
         {
-            OtherOwner = other?.Owner == request.Organisation ? null : other?.Owner,
+            OtherOwnerOfSoughtUpdate = other?.Owner == request.Organisation ? null : other?.Owner,
         };
     }
 

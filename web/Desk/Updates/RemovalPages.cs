@@ -18,13 +18,13 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     public ImmutableArray<DeskPage> Pages =>
     [
         new("removalPage", "GET", UpdateLinks.Route.Remove, Role.Editor,
-            GuardAgainstAnnouncement(renderer.ShowHandler<WithdrawPage, UpdateView>(FindOwnUpdate))),
-        new("removeItem", "POST", UpdateLinks.Route.Remove, Role.Editor, Resolving(FindOwnUpdate, WithdrawDeleteOrErase)),
+            RedirectAnnouncementToSource(renderer.CreateShowPageHandler<WithdrawPage, UpdateView>(FindOwnUpdate))),
+        new("removeItem", "POST", UpdateLinks.Route.Remove, Role.Editor, WithRouteItemOrRedirect(FindOwnUpdate, WithdrawDeleteOrErase)),
         new("removedItemPage", "GET", UpdateLinks.Route.RemovedPage, Role.Reader, ShowRemoved),
-        new("correctWithdrawal", "POST", UpdateLinks.Route.WithdrawalReason, Role.Editor, Resolving(FindOwnUpdate, CorrectWithdrawalReason)),
-        new("restoreItem", "POST", UpdateLinks.Route.Restore, Role.Editor, Resolving(FindOwnUpdate, Restore)),
+        new("correctWithdrawal", "POST", UpdateLinks.Route.WithdrawalReason, Role.Editor, WithRouteItemOrRedirect(FindOwnUpdate, CorrectWithdrawalReason)),
+        new("restoreItem", "POST", UpdateLinks.Route.Restore, Role.Editor, WithRouteItemOrRedirect(FindOwnUpdate, Restore)),
         new("copyItem", "POST", UpdateLinks.Route.CopyToNewDraft, Role.Editor,
-            GuardAgainstAnnouncement(CopyToNewDraft)),
+            RedirectAnnouncementToSource(CopyToNewDraft)),
     ];
 
     /// <summary>
@@ -58,7 +58,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         // No message is needed, because that page says what has happened.
         return DeskResponse.Redirect(request.Context.Links.Update(update.Id).RemovedPage) with
         {
-            HasSavedText = true,
+            ClearsUnsavedText = true,
         };
     }
 

@@ -8,9 +8,9 @@ internal static class SharingWords
     extension(DeskWords words)
     {
         // Others may read a message on a locked phone, so these name no centre and no subject.
-        public string HereIsYourLink(string link) => words[
+        public string ShareLinkMessage(string link) => words[
             $"Hei! Her er lenken din: {link}", $"Hei! Her er lenka di: {link}", $"Hello! Here is your link: {link}"];
-        public string QuestionForYou(string link) => words[
+        public string ShareQuestionMessage(string link) => words[
             $"Hei! Vi har et spørsmål til dere: {link}",
             $"Hei! Vi har eit spørsmål til dykk: {link}",
             $"Hello! We have a question for you: {link}"];

@@ -29,7 +29,7 @@ internal sealed class UpdateAddresses(IGrainFactory grains)
     private static UpdateId? ExtractUpdateId(string address) =>
         address
             .Split(separators)
-            .Select(part => SiteLinks.ExtractId<UpdateId>(part, "upd"))
+            .Select(part => SiteLinks.ParseTrailingId<UpdateId>(part, "upd"))
             .FirstOrDefault(id => id is not null);
 
     /// <summary>The path on an earlier website, as <c>MovedTo</c> expects it.</summary>

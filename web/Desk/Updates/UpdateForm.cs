@@ -38,10 +38,11 @@ internal static class UpdateForm
                 ? new(DraftVersions.Name, $"{saved?.Id}", DraftVersions.Published)
                 : new(DraftVersions.Name, $"{saved?.Id}"),
             IsPublic = isOut || saved?.PublishAt is not null,
-            IsPublicAfter = it =>
-                !IsNonSavingButton(it) && (isOut || ReadPublication(it, saved) is { IsNow: true } or { At: not null }),
+            IsPublicAfterRequest = it =>
+                !IsNonSavingButton(it)
+                && (isOut || ReadPublicationSchedule(it, saved) is { IsNow: true } or { At: not null }),
             Files = content.Files,
-            AsksAboutNames = saved?.Source is not null,
+            AsksAboutPersonNames = saved?.Source is not null,
         };
         if (saved is not null && !typed.HasField(FormMerge.Base) && !typed.HasField(form.VersionFieldName))
         {
@@ -91,7 +92,7 @@ internal static class UpdateForm
                 }
             )
             .Add(isOut ? null : publishingTime with { FoldTitle = words.PublishLater })
-            .AddOriginalFields(saved, words)
+            .AddOriginalUrlAndDate(saved, words)
             .BeginFold(words.IsMaterial)
             .AddMaterialFields(content, typed);
 
@@ -104,8 +105,13 @@ internal static class UpdateForm
     {
         var language = text.Language;
         var suffix = isOnly && !words.IsEnglish ? "" : $" ({words.NameOfLanguage(text.Language)})";
-        var title = Field.For(UpdateTextFields.Title, words.Title + suffix, $"tittel-{language}", text.Title);
-        var body = Field.For(UpdateTextFields.Body, words.Text + suffix, $"tekst-{language}", text.Body);
+        var title = Field.ForDeclaredText(
+            UpdateTextFields.Title,
+            words.Title + suffix,
+            $"tittel-{language}",
+            text.Title
+        );
+        var body = Field.ForDeclaredText(UpdateTextFields.Body, words.Text + suffix, $"tekst-{language}", text.Body);
         return
         [
             title with
@@ -131,8 +137,8 @@ internal static class UpdateForm
     /// When the form publishes; null to leave that as it is. A plan stays when something is corrected, unless its time
     /// is removed.
     /// </summary>
-    public static Publication? ReadPublication(DeskRequest request, UpdateView? saved) =>
-        (request.PressedButton, request.ReadTime("nar")) switch
+    public static Publication? ReadPublicationSchedule(DeskRequest request, UpdateView? saved) =>
+        (request.PressedButton, request.ReadLocalDateTime("nar")) switch
         {
             (UpdateButtons.Publish, { } time) => new(time),
             (UpdateButtons.Publish or UpdateButtons.PublishNow, _) => Publication.Now,

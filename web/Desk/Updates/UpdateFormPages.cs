@@ -16,13 +16,13 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <summary>The model of an update's edit form.</summary>
 /// <param name="Id">The update's id.</param>
 /// <param name="StoredUpdate">The stored update; null for a new one.</param>
-/// <param name="UnattendedCentres">The centres for which nobody can answer at the desk.</param>
+/// <param name="CentresWithNobodyToAnswer">The centres for which nobody can answer at the desk.</param>
 /// <param name="PreviewContent">What was typed, to show it as it will look; else null.</param>
 public sealed record UpdateFormModel(
     UpdateId Id,
     UpdateView? StoredUpdate,
     Form<UpdateContent> Form,
-    ImmutableArray<OrganisationId> UnattendedCentres,
+    ImmutableArray<OrganisationId> CentresWithNobodyToAnswer,
     UpdateContent? PreviewContent = null
 ) : IFormModel<UpdateContent>
 {
@@ -44,7 +44,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     public ImmutableArray<DeskPage> Pages =>
         [
             new("newItem", "GET", DeskLinks.Routes.NewUpdate, Role.Editor, RedirectToNewDraft),
-            new("itemPage", "GET", UpdateLinks.Route, Role.Reader, Resolving<UpdateId>(Show)),
+            new("itemPage", "GET", UpdateLinks.Route, Role.Reader, WithRouteItemOrRedirect<UpdateId>(Show)),
             new("saveItem", "POST", UpdateLinks.Route, Role.Editor, Save)
             {
                 AllowedButtonValues =
@@ -123,7 +123,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     {
         if (await FindAnnouncement(request, cancellation) is not { } announcement)
         {
-            return await editor.SaveHandler<UpdateFormPage, UpdateFormModel>(LoadFormModel, SaveUpdate)(
+            return await editor.CreateMergeAndSaveHandler<UpdateFormPage, UpdateFormModel>(LoadFormModel, SaveUpdate)(
                 request,
                 cancellation
             );
@@ -191,7 +191,12 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
         var saved = (await grains.Update(id).Get(request.By, cancellation)).Value;
         var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
-        var networks = await NetworkChoice.LoadAmong(request, open, saved?.Content.Networks, cancellation);
+        var networks = await NetworkChoice.LoadFromAllowedNetworks(
+            request,
+            open,
+            saved?.Content.Networks,
+            cancellation
+        );
         var gallery = await GalleryForm.Load(
             request,
             $"{request.Path}#{id}",
@@ -244,7 +249,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             RequiresBody = publishes,
         };
         var invited = change.InviteMembers.AddRange(change.Invite ?? []);
-        if (content.Audience == Audience.Public && model.Networks.NetworkForJointItem(request, invited) is { } national)
+        if (
+            content.Audience == Audience.Public
+            && model.Networks.NationalNetworkIfRequested(request, invited) is { } national
+        )
         {
             content = content with { Networks = [.. content.Networks.Union([national])] };
         }
@@ -266,7 +274,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             RequiresBody = publishes,
         };
         var saved =
-            request.ReadText("nar").Length > 0 && request.ReadTime("nar") is null
+            request.ReadText("nar").Length > 0 && request.ReadLocalDateTime("nar") is null
                 ? DeskWords.InvalidInputRefusal(request.Context.Words.GiveTime)
                 : await (
                     model.StoredUpdate is null
@@ -327,7 +335,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                     ? UpdateChangeKind.Correction
                     : UpdateChangeKind.NewContent,
             IsKindUndecided = !request.HasField("endring"),
-            Then = UpdateForm.ReadPublication(request, saved),
+            Then = UpdateForm.ReadPublicationSchedule(request, saved),
             ErasesEarlier = request.ErasesEarlierVersions,
             InviteMembers = request.TickedMembers("spor"),
             Audience = typed.Audience == stored.Audience ? null : typed.Audience,

@@ -30,7 +30,7 @@ internal static class UpdateListWords
             "You have not written any updates yet."];
 
         /// <summary>The result for the address of another centre's update.</summary>
-        public string BelongsToCentre(string centre) => words[
+        public string OwnedByOtherCentreNotice(string centre) => words[
             $"Saken er til {centre}. Bare de kan endre den.",
             $"Saka er til {centre}. Berre dei kan endre ho.",
             $"This update belongs to {centre}, so only they can edit it."];

@@ -39,24 +39,24 @@ internal static class UpdateRowWords
                 yield break;
             }
 
-            if (NamesOf(at, update, ConsentState.Accepted) is { } accepted)
+            if (NamesWithConsentState(at, update, ConsentState.Accepted) is { } accepted)
             {
                 yield return words[$"Sammen med {accepted}", $"Saman med {accepted}", $"With {accepted}"];
             }
 
-            if (NamesOf(at, update, ConsentState.Invited) is { } invited)
+            if (NamesWithConsentState(at, update, ConsentState.Invited) is { } invited)
             {
                 yield return words[$"Venter på {invited}", $"Ventar på {invited}", $"Waiting for {invited}"];
             }
 
-            if (NamesOf(at, update, ConsentState.Declined) is { } declined)
+            if (NamesWithConsentState(at, update, ConsentState.Declined) is { } declined)
             {
                 yield return words[$"{declined} sa nei", $"{declined} sa nei", $"{declined} declined"];
             }
         }
     }
 
-    private static string? NamesOf(DeskContext at, UpdateView update, ConsentState answer)
+    private static string? NamesWithConsentState(DeskContext at, UpdateView update, ConsentState answer)
     {
         var names = update.Centres.Where(it => it.Consent == answer).Select(it => at.ShortNameOf(it.Id)).ToArray();
         return names.Length switch

@@ -3,16 +3,16 @@ using System.Text;
 namespace NetworkBackend.Web.Desk.Versions;
 
 /// <summary>A text with the changes of two people.</summary>
-/// <param name="WithBoth">
+/// <param name="TextWithBothVersions">
 /// The text. Where both changed the same paragraph, it has that of the caller, and then that of the other.
 /// </param>
-/// <param name="WithMine">The same with the caller's paragraphs alone.</param>
-/// <param name="WithTheirs">The same with the other's paragraphs alone.</param>
+/// <param name="TextPreferringMine">The same with the caller's paragraphs alone.</param>
+/// <param name="TextPreferringTheirs">The same with the other's paragraphs alone.</param>
 /// <param name="ConflictingParagraphs">Those paragraphs.</param>
 internal sealed record MergedText(
-    string WithBoth,
-    string WithMine,
-    string WithTheirs,
+    string TextWithBothVersions,
+    string TextPreferringMine,
+    string TextPreferringTheirs,
     ImmutableArray<(string Mine, string Theirs)> ConflictingParagraphs
 )
 {

@@ -14,14 +14,14 @@ public sealed record VersionWithAuthor(VersionInList Version, string? AuthorName
 /// <summary>The model of the list of versions.</summary>
 /// <param name="Title">The title of what was written.</param>
 /// <param name="TextPageUrl">Its page.</param>
-/// <param name="ListPaths">The path of the list.</param>
+/// <param name="VersionListLinks">The path of the list.</param>
 /// <param name="CurrentVersion">The number of the current version.</param>
 /// <param name="Versions">The versions, newest first.</param>
 /// <param name="NextPageBefore">The number before which the next page begins; null on the last.</param>
 public sealed record VersionListModel(
     string Title,
     string TextPageUrl,
-    HistoryLinks ListPaths,
+    HistoryLinks VersionListLinks,
     long CurrentVersion,
     ImmutableArray<VersionWithAuthor> Versions,
     long? NextPageBefore
@@ -29,13 +29,13 @@ public sealed record VersionListModel(
 
 /// <summary>The model of one version.</summary>
 /// <param name="Title">The title of what was written.</param>
-/// <param name="ListPaths">The path of the list.</param>
+/// <param name="VersionListLinks">The path of the list.</param>
 /// <param name="CurrentVersion">The number of the current version.</param>
 /// <param name="ChangesByField">Its fields, each with what changed since the version before.</param>
 /// <param name="MayRestore">True if it can become the current one again.</param>
 public sealed record VersionModel(
     string Title,
-    HistoryLinks ListPaths,
+    HistoryLinks VersionListLinks,
     long CurrentVersion,
     VersionWithAuthor Version,
     ImmutableArray<(string Label, ImmutableArray<DifferenceRun> Runs)> ChangesByField,
@@ -53,9 +53,9 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("versionsPage", "GET", HistoryLinks.Route, Role.Editor, Resolving(FindText, List)),
-        new("versionPage", "GET", HistoryLinks.Route.Version("{versjon}"), Role.Editor, Resolving(FindText, Show)),
-        new("takeBackVersion", "POST", HistoryLinks.Route.Version("{versjon}"), Role.Editor, Resolving(FindText, RestoreVersion))
+        new("versionsPage", "GET", HistoryLinks.Route, Role.Editor, WithRouteItemOrRedirect(FindText, List)),
+        new("versionPage", "GET", HistoryLinks.Route.Version("{versjon}"), Role.Editor, WithRouteItemOrRedirect(FindText, Show)),
+        new("takeBackVersion", "POST", HistoryLinks.Route.Version("{versjon}"), Role.Editor, WithRouteItemOrRedirect(FindText, RestoreVersion))
             { FindPublicTexts = LoadTextsToPublish },
     ];
 
@@ -91,7 +91,7 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
         var found = await WithAuthorNames(request, [.. await text.ListVersionsBefore(number + 1L, 2)], cancellation);
         if (found.IsEmpty || found[0].Version.Number != number)
         {
-            return request.RedirectToSection();
+            return request.RedirectToSectionList();
         }
 
         var fields = (await text.ReadVersion(number))?.Fields ?? [];
@@ -188,8 +188,8 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
             return null;
         }
 
-        var texts = TextsToPublish.Of([.. await ReadTexts(text.CurrentVersion)], await ReadTexts(number));
-        return texts with { AsksAboutNames = text.AsksAboutNames };
+        var texts = TextsToPublish.FromFormTexts([.. await ReadTexts(text.CurrentVersion)], await ReadTexts(number));
+        return texts with { AsksAboutPersonNames = text.AsksAboutNames };
 
         async Task<IEnumerable<string>> ReadTexts(long version) =>
             (await text.ReadVersion(version))?.Fields.Select(field => field.DisplayValue) ?? [];

@@ -52,7 +52,7 @@ internal sealed record VersionedText(string Title, string DeskPageUrl, long Curr
     /// <summary>True if everybody can read the current version, or will be able to without another step.</summary>
     public bool IsPublic { get; init; }
 
-    /// <inheritdoc cref="PersonalData.TextsToPublish.AsksAboutNames"/>
+    /// <inheritdoc cref="PersonalData.TextsToPublish.AsksAboutPersonNames"/>
     public bool AsksAboutNames { get; init; }
 
     /// <summary>Returns at most so many versions before a number, newest first.</summary>

@@ -14,7 +14,7 @@ internal static class ConsumerClaim
     private const string Authority = "iso6523-actorid-upis";
 
     /// <summary>The organisation number, nine digits; null if there is none.</summary>
-    public static string? OrganisationNumberIn(JsonWebToken token)
+    public static string? ReadOrganisationNumber(JsonWebToken token)
     {
         if (!token.TryGetPayloadValue<JsonElement>("consumer", out var consumer))
         {

@@ -14,7 +14,7 @@ internal sealed record TokenClaims(Issuer Issuer, string Subject, IReadOnlyList<
     /// A hash of issuer and subject. The subject can be a national identity number, whose hash is easily reversed, so
     /// this value is neither stored nor logged: <see cref="IPersonQueries.Linked"/> stores a keyed hash of it.
     /// </summary>
-    public string Identity => HashOf($"{Issuer.Address}\n{Subject}");
+    public string Identity => Sha256Hex($"{Issuer.Address}\n{Subject}");
 
     /// <summary>
     /// An id in place of an API key's, for limits, idempotency and the person's own registrations. A person who acts
@@ -25,12 +25,12 @@ internal sealed record TokenClaims(Issuer Issuer, string Subject, IReadOnlyList<
     /// <param name="linked">
     /// Of a person's identity, so that nothing stored depends on the subject; null for programs of an organisation.
     /// </param>
-    public KeyId DeriveKeyId(OrganisationId organisation, string? linked = null) =>
-        new($"key-{HashOf($"{linked ?? Identity}\n{organisation}")[..40]}");
+    public KeyId DerivePseudoKeyId(OrganisationId organisation, string? linked = null) =>
+        new($"key-{Sha256Hex($"{linked ?? Identity}\n{organisation}")[..40]}");
 
     /// <summary>Omits the subject.</summary>
     public override string ToString() => $"Presented {{ Issuer = {Issuer.Name} }}";
 
-    private static string HashOf(string text) =>
+    private static string Sha256Hex(string text) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }

@@ -128,7 +128,7 @@ internal sealed class TokenReader(
         }
 
         var isPerson = from.Issuer.About == IssuerKind.Persons;
-        var subject = isPerson ? token.Subject : ConsumerClaim.OrganisationNumberIn(token);
+        var subject = isPerson ? token.Subject : ConsumerClaim.ReadOrganisationNumber(token);
         if (subject is not { Length: > 0 and <= 255 })
         {
             return (

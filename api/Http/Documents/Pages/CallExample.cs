@@ -15,25 +15,29 @@ internal sealed class CallExample(FieldTable fields, Examples examples, Referenc
             return $"<h3>Example delivery</h3>\n{RenderCodeBlock("delivery", CurlCommand.FormatBody(ExampleBodyOf(operation.Bodies)!))}";
         }
 
-        var call = CallOf(operation);
+        var call = RecordedOrSyntheticCall(operation);
         var content = Entry.MediaTypesOf(operation.Described.GetProperty("responses").GetProperty($"{call.Status}"));
         var response = (call.Response ?? ExampleBodyOf(content), content) switch
         {
             ({ } body, _) => RenderCodeBlock("response", CurlCommand.FormatBody(body)),
             (_, []) => "<p>The response has no body.</p>\n",
             _ =>
-                $"<p>The response is a file: {DocsLayout.RenderInlineCode(string.Join(", ", content.Select(it => $"`{it.Name}`")))}.</p>\n",
+                $"<p>The response is a file: {DocsLayout.RenderTextWithCodeSpans(string.Join(", ", content.Select(it => $"`{it.Name}`")))}.</p>\n",
         };
         return $"<h3>Example request</h3>\n{RenderRequest(operation)}<h3>Response {call.Status}</h3>\n{response}";
     }
 
     public string RenderRequest(Entry operation)
     {
-        var command = CurlCommand.Build(operation, CallOf(operation), texts.FindMainJobStep(operation.Name));
+        var command = CurlCommand.Build(
+            operation,
+            RecordedOrSyntheticCall(operation),
+            texts.FindMainJobStep(operation.Name)
+        );
         return RenderCodeBlock("request", command);
     }
 
-    private RecordedCall CallOf(Entry operation) =>
+    private RecordedCall RecordedOrSyntheticCall(Entry operation) =>
         examples.RecordedCallFor(operation.Name) ?? BuildCallFromSchema(operation);
 
     /// <summary>A call for what cannot be recorded, such as a stream, which never ends.</summary>

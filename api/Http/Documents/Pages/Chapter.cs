@@ -53,7 +53,7 @@ internal sealed record Chapter(string Group, string Name, string Says, IReadOnly
     public string Address => $"/docs/{Name.ToLowerInvariant().Replace(' ', '-')}";
 
     /// <summary>The chapter with only those operations that have all the words, in any letter case.</summary>
-    public Chapter FilterByWords(IReadOnlyList<string> words)
+    public Chapter FilterOperationsByWords(IReadOnlyList<string> words)
     {
         var matching =
             from entry in Entries
@@ -63,10 +63,10 @@ internal sealed record Chapter(string Group, string Name, string Says, IReadOnly
         return this with { Entries = [.. matching] };
     }
 
-    public static IReadOnlyList<Chapter> ReadAll(JsonElement document)
+    public static IReadOnlyList<Chapter> ReadAllFromOpenApi(JsonElement document)
     {
-        var entries = EntriesIn(document.GetProperty("paths"), isWebhook: false)
-            .Concat(EntriesIn(document.GetProperty("webhooks"), isWebhook: true))
+        var entries = OperationsInPaths(document.GetProperty("paths"), isWebhook: false)
+            .Concat(OperationsInPaths(document.GetProperty("webhooks"), isWebhook: true))
             .ToLookup(it => it.Described.GetProperty("tags")[0].GetString()!, StringComparer.Ordinal);
         return
         [
@@ -79,7 +79,7 @@ internal sealed record Chapter(string Group, string Name, string Says, IReadOnly
         ];
     }
 
-    private static IEnumerable<Entry> EntriesIn(JsonElement paths, bool isWebhook) =>
+    private static IEnumerable<Entry> OperationsInPaths(JsonElement paths, bool isWebhook) =>
         from path in paths.EnumerateObject()
         from operation in path.Value.EnumerateObject()
         select new Entry(operation.Name.ToUpperInvariant(), path.Name, operation.Value, isWebhook);

@@ -39,12 +39,15 @@ internal static class CurlCommand
             yield return $"-H \"Authorization: Bearer {variable}\"";
         }
 
-        var canCreate = operation.Method == "PUT" && operation.Parameters.Any(it => IsNamed(it, "If-None-Match"));
+        var canCreate =
+            operation.Method == "PUT" && operation.Parameters.Any(it => HasParameterName(it, "If-None-Match"));
         if (canCreate && call.Status == StatusCodes.Status201Created)
         {
             yield return "-H 'If-None-Match: *'";
         }
-        else if (canCreate || operation.Parameters.Any(it => IsNamed(it, "If-Match") && FieldTable.IsRequired(it)))
+        else if (
+            canCreate || operation.Parameters.Any(it => HasParameterName(it, "If-Match") && FieldTable.IsRequired(it))
+        )
         {
             yield return step is null ? "-H \"If-Match: $etag\"" : "-H 'If-Match: *'";
         }
@@ -70,7 +73,8 @@ internal static class CurlCommand
         && requirements.GetArrayLength() > 0
         && requirements.EnumerateArray().All(it => it.GetPropertyCount() > 0);
 
-    private static bool IsNamed(JsonElement parameter, string name) => parameter.GetProperty("name").ValueEquals(name);
+    private static bool HasParameterName(JsonElement parameter, string name) =>
+        parameter.GetProperty("name").ValueEquals(name);
 
     private static string QuoteForShell(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 }

@@ -39,6 +39,6 @@ internal static class DocsEndpoints
         }
 
         SecurityHeaders.WriteForDocsPage(http);
-        await page.Serve(http, "public, no-cache");
+        await page.SendOrNotModified(http, "public, no-cache");
     }
 }

@@ -36,7 +36,10 @@ internal static class DocsFrontPage
             .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Distinct()
             .ToArray();
-        var found = chapters.Select(it => it.FilterByWords(words)).Where(it => it.Entries.Count > 0).ToArray();
+        var found = chapters
+            .Select(it => it.FilterOperationsByWords(words))
+            .Where(it => it.Entries.Count > 0)
+            .ToArray();
         return Introduction
             + RenderFilterForm($"{CountOperations(found)} of {CountOperations(chapters)}", filter)
             + "<p><a href=\"/docs#operations\">Clear the filter</a></p>\n"
@@ -71,7 +74,7 @@ internal static class DocsFrontPage
     }
 
     private static string RenderListItem(Chapter chapter, Entry entry) =>
-        $"<li><a href=\"{chapter.Address}#{entry.Name}\">{ReferencePage.RenderMethodAndPath(entry)}</a> <span>{DocsLayout.RenderInlineCode(entry.Summary)}</span></li>\n";
+        $"<li><a href=\"{chapter.Address}#{entry.Name}\">{ReferencePage.RenderMethodAndPath(entry)}</a> <span>{DocsLayout.RenderTextWithCodeSpans(entry.Summary)}</span></li>\n";
 
     private static void AppendOperations(StringBuilder page, Chapter chapter)
     {
@@ -81,7 +84,7 @@ internal static class DocsFrontPage
         );
         page.Append(
             CultureInfo.InvariantCulture,
-            $"<p>{DocsLayout.RenderInlineCode(chapter.Says)}</p>\n<ul class=\"operations\">\n"
+            $"<p>{DocsLayout.RenderTextWithCodeSpans(chapter.Says)}</p>\n<ul class=\"operations\">\n"
         );
         foreach (var entry in chapter.Entries)
         {

@@ -73,7 +73,7 @@ internal static class DocsLayout
         html.Length == 0 ? "" : $"<details><summary>{WebUtility.HtmlEncode(title)}</summary>\n{html}</details>\n";
 
     /// <summary>Text as HTML, with backticks as code.</summary>
-    public static string RenderInlineCode(string text) =>
+    public static string RenderTextWithCodeSpans(string text) =>
         string.Concat(
             WebUtility.HtmlEncode(text).Split('`').Select((part, i) => i % 2 == 0 ? part : $"<code>{part}</code>")
         );

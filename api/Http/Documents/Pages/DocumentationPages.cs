@@ -43,7 +43,7 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
     private async Task<Rendered> RenderAllPages()
     {
         var document = await description.GetParsedDocument(CancellationToken.None);
-        var chapters = Chapter.ReadAll(document);
+        var chapters = Chapter.ReadAllFromOpenApi(document);
         ReferenceObjects objects = new(document, chapters);
         FieldTable fields = new(document, objects);
         CallExample calls = new(fields, examples, texts);
@@ -65,7 +65,7 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
             pages[address] = RenderPage(
                 address,
                 title,
-                $"<div class=\"guide\">{links.LinkRequestsInHtml(html)}</div>",
+                $"<div class=\"guide\">{links.LinkRequestMentionsToReference(html)}</div>",
                 manualMenu
             );
         }

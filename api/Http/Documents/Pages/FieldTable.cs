@@ -47,9 +47,9 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
     /// <summary>
     /// The fields of an object, with links to the objects within it; empty if the schema is not an object.
     /// </summary>
-    public string RenderSchema(JsonElement schema)
+    public string RenderObjectFields(JsonElement schema)
     {
-        var plain = UnwrapSchema(schema);
+        var plain = ResolveNonNullSchema(schema);
         if (!plain.TryGetProperty("properties", out var properties))
         {
             return "";
@@ -78,10 +78,10 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
         JsonElement described
     )
     {
-        var text = DescriptionOf(described) ?? DescriptionOf(UnwrapSchema(schema)) ?? "";
+        var text = DescriptionOf(described) ?? DescriptionOf(ResolveNonNullSchema(schema)) ?? "";
         rows.Append(
             CultureInfo.InvariantCulture,
-            $"<tr><th scope=\"row\"><code>{WebUtility.HtmlEncode(name)}</code>{(isNeeded ? " <em>required</em>" : "")}</th><td>{(place is null ? "" : $"{place}, ")}{DescribeType(schema)}</td><td>{DocsLayout.RenderInlineCode(text)}{DescribeLimits(schema)}</td></tr>\n"
+            $"<tr><th scope=\"row\"><code>{WebUtility.HtmlEncode(name)}</code>{(isNeeded ? " <em>required</em>" : "")}</th><td>{(place is null ? "" : $"{place}, ")}{DescribeType(schema)}</td><td>{DocsLayout.RenderTextWithCodeSpans(text)}{DescribeLimits(schema)}</td></tr>\n"
         );
     }
 
@@ -95,7 +95,7 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
             return $"list of {DescribeType(items)}";
         }
 
-        var plain = UnwrapSchema(schema);
+        var plain = ResolveNonNullSchema(schema);
         var basicType = plain.TryGetProperty("type", out var types) ? JoinTypeNames(types) : "anything";
         var type = objects.RenderLinkToObject(schema) ?? basicType;
         var format =
@@ -112,7 +112,7 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
 
     private string DescribeLimits(JsonElement schema)
     {
-        var plain = UnwrapSchema(ItemSchemaOf(schema) ?? schema);
+        var plain = ResolveNonNullSchema(ItemSchemaOf(schema) ?? schema);
         var phrases = limits
             .Where(limit =>
                 plain.TryGetProperty(limit.Rule, out var value) && !(limit.Rule == "minLength" && value.GetInt32() == 0)
@@ -123,7 +123,7 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
                     : string.Format(CultureInfo.InvariantCulture, limit.Says, plain.GetProperty(limit.Rule))
             )
             .ToList();
-        if (UnwrapSchema(schema).TryGetProperty("maxItems", out var mostItems))
+        if (ResolveNonNullSchema(schema).TryGetProperty("maxItems", out var mostItems))
         {
             phrases.Add($"up to {mostItems} items");
         }
@@ -138,10 +138,10 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
     }
 
     private JsonElement? ItemSchemaOf(JsonElement schema) =>
-        UnwrapSchema(schema).TryGetProperty("items", out var items) ? items : null;
+        ResolveNonNullSchema(schema).TryGetProperty("items", out var items) ? items : null;
 
     /// <summary>The schema without null, and without references.</summary>
-    private JsonElement UnwrapSchema(JsonElement schema) =>
+    private JsonElement ResolveNonNullSchema(JsonElement schema) =>
         schema.TryGetProperty("oneOf", out var one)
             ? ResolveReference(one.EnumerateArray().Last())
             : ResolveReference(schema);

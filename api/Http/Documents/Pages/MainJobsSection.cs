@@ -21,8 +21,8 @@ internal sealed class MainJobsSection(IReadOnlyList<Chapter> chapters, CallExamp
 
     private string RenderJob(MainJob job)
     {
-        var ownPurposes = RenderPurposes(job.Steps.Where(it => !it.IsByInvitedCentre));
-        var otherPurposes = RenderPurposes(job.Steps.Where(it => it.IsByInvitedCentre));
+        var ownPurposes = RenderKeyPurposes(job.Steps.Where(it => !it.IsByInvitedCentre));
+        var otherPurposes = RenderKeyPurposes(job.Steps.Where(it => it.IsByInvitedCentre));
         var otherKey = otherPurposes is "" ? "" : $" The invited centre's key needs {otherPurposes}.";
         return $"""
             <h3>{WebUtility.HtmlEncode(job.Name)} (<a href="{job.WalkThrough}">walk-through</a>)</h3>
@@ -34,7 +34,7 @@ internal sealed class MainJobsSection(IReadOnlyList<Chapter> chapters, CallExamp
     }
 
     /// <summary>The first purpose that allows a step is the narrowest. A public read needs none.</summary>
-    private string RenderPurposes(IEnumerable<MainJobStep> steps)
+    private string RenderKeyPurposes(IEnumerable<MainJobStep> steps)
     {
         var labels =
             from step in steps
@@ -49,7 +49,7 @@ internal sealed class MainJobsSection(IReadOnlyList<Chapter> chapters, CallExamp
         var chapter = chapters.First(it => it.Entries.Any(entry => entry.Name == name));
         var operation = chapter.Entries.First(it => it.Name == name);
         return $"""
-            <li><p>{DocsLayout.RenderInlineCode(
+            <li><p>{DocsLayout.RenderTextWithCodeSpans(
                 step.Instruction
             )} <a href="{chapter.Address}#{name}">Fields and rules</a></p>
             {examples.RenderRequest(operation)}</li>

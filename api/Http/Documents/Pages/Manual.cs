@@ -39,7 +39,7 @@ internal static partial class Manual
     public static IEnumerable<ManualPage> PagesUnderHeading(string readers) =>
         from part in PagesByFileName["docs/README.md"].Html.Split("<h2")
         where part.Contains($">{readers}</h2>", StringComparison.Ordinal)
-        from Match item in ListedLinkPattern().Matches(part)
+        from Match item in ContentsListLinkPattern().Matches(part)
         join page in PagesByFileName.Values on item.Groups["address"].Value equals page.Address
         select page;
 
@@ -105,7 +105,7 @@ internal static partial class Manual
         $"/docs/manual/{file[Folder.Length..^".md".Length]}".Replace("/README", "", StringComparison.Ordinal);
 
     [GeneratedRegex("""<li><a href="(?<address>[^"]+)">""")]
-    private static partial Regex ListedLinkPattern();
+    private static partial Regex ContentsListLinkPattern();
 
     /// <summary>Neither a complete URL nor a path of the server, nor a place on the same page.</summary>
     [GeneratedRegex(@"^(?![/#]|[a-z]+:)")]

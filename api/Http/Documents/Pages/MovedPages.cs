@@ -120,7 +120,7 @@ internal static partial class MovedPages
     /// <summary>Today's address of a page that has moved; null for any other address.</summary>
     public static string? FindNewAddress(string address)
     {
-        var decision = DecisionAddressPattern().Match(address);
+        var decision = DecisionRecordPathPattern().Match(address);
         if (!decision.Success)
         {
             return moved.GetValueOrDefault(address);
@@ -131,5 +131,5 @@ internal static partial class MovedPages
     }
 
     [GeneratedRegex("^/docs/manual/adr/0{0,3}(?<number>[0-9]{1,4})(-[a-z-]+)?$")]
-    private static partial Regex DecisionAddressPattern();
+    private static partial Regex DecisionRecordPathPattern();
 }

@@ -9,15 +9,16 @@ internal sealed partial class OperationLinks(IReadOnlyList<Chapter> chapters)
     [
         .. from chapter in chapters
         from entry in chapter.Entries
-        select (entry.Method, PlaceholderPattern().Replace(entry.Path, "{}"), $"{chapter.Address}#{entry.Name}"),
+        select (entry.Method, PathPlaceholderPattern().Replace(entry.Path, "{}"), $"{chapter.Address}#{entry.Name}"),
     ];
 
-    public string LinkRequestsInHtml(string html) => RequestPattern().Replace(html, LinkRequestToOperation);
+    public string LinkRequestMentionsToReference(string html) =>
+        MethodAndPathPattern().Replace(html, LinkRequestToOperation);
 
     /// <summary>A shortened path that fits several operations stays text.</summary>
     private string LinkRequestToOperation(Match request)
     {
-        var path = PlaceholderPattern().Replace(request.Groups["path"].Value, "{}");
+        var path = PathPlaceholderPattern().Replace(request.Groups["path"].Value, "{}");
         var candidates = operations
             .Where(it =>
                 it.Method == request.Groups["method"].Value && it.Path.EndsWith(path, StringComparison.Ordinal)
@@ -27,8 +28,8 @@ internal sealed partial class OperationLinks(IReadOnlyList<Chapter> chapters)
     }
 
     [GeneratedRegex(@"<code>(?<method>GET|PUT|POST|PATCH|DELETE) …?(?<path>/[^?<\s]+)[^<\s]*</code>(?!</a>)")]
-    private static partial Regex RequestPattern();
+    private static partial Regex MethodAndPathPattern();
 
     [GeneratedRegex(@"\{\w+\}")]
-    private static partial Regex PlaceholderPattern();
+    private static partial Regex PathPlaceholderPattern();
 }

@@ -18,7 +18,7 @@ internal sealed class ReferenceObjects
             from entry in chapter.Entries
             from name in ObjectNamesUsedBy(entry)
             group chapter by name;
-        homes = uses.ToDictionary(it => it.Key, MostFrequent);
+        homes = uses.ToDictionary(it => it.Key, MostFrequentChapter);
     }
 
     public static string AnchorOf(string name) => $"object-{name}";
@@ -36,7 +36,7 @@ internal sealed class ReferenceObjects
             ? $"<a href=\"{home.Address}#{AnchorOf(name)}\">{name}</a>"
             : null;
 
-    private static Chapter MostFrequent(IEnumerable<Chapter> chapters) =>
+    private static Chapter MostFrequentChapter(IEnumerable<Chapter> chapters) =>
         chapters.CountBy(it => it).MaxBy(it => it.Value).Key;
 
     private static string? ReferencedObjectName(JsonElement schema)

@@ -29,13 +29,13 @@ internal sealed class ReferencePage(
         StringBuilder page = new();
         page.Append(
             CultureInfo.InvariantCulture,
-            $"<h1>{WebUtility.HtmlEncode(chapter.Name)}</h1>\n<p class=\"lead\">{DocsLayout.RenderInlineCode(chapter.Says)}</p>\n<ul class=\"operations\">\n"
+            $"<h1>{WebUtility.HtmlEncode(chapter.Name)}</h1>\n<p class=\"lead\">{DocsLayout.RenderTextWithCodeSpans(chapter.Says)}</p>\n<ul class=\"operations\">\n"
         );
         foreach (var entry in chapter.Entries)
         {
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"<li><a href=\"#{entry.Name}\">{RenderMethodAndPath(entry)}</a> <span>{DocsLayout.RenderInlineCode(entry.Summary)}</span></li>\n"
+                $"<li><a href=\"#{entry.Name}\">{RenderMethodAndPath(entry)}</a> <span>{DocsLayout.RenderTextWithCodeSpans(entry.Summary)}</span></li>\n"
             );
         }
 
@@ -63,7 +63,7 @@ internal sealed class ReferencePage(
         );
         page.Append(
             CultureInfo.InvariantCulture,
-            $"<div>\n<p><b>{DocsLayout.RenderInlineCode(operation.Summary)}</b> {DocsLayout.RenderInlineCode(description[0])}</p>\n"
+            $"<div>\n<p><b>{DocsLayout.RenderTextWithCodeSpans(operation.Summary)}</b> {DocsLayout.RenderTextWithCodeSpans(description[0])}</p>\n"
         );
         if (operation.Described.TryGetProperty("deprecated", out var deprecated) && deprecated.GetBoolean())
         {
@@ -80,7 +80,7 @@ internal sealed class ReferencePage(
         }
 
         WriteSuccessResponses(page, operation);
-        WriteProblems(page, operation);
+        WriteErrorCodes(page, operation);
         page.Append("</div>\n</section>\n");
     }
 
@@ -93,7 +93,7 @@ internal sealed class ReferencePage(
 
         if (Entry.SchemaOfFirstMediaType(operation.Bodies) is { } body)
         {
-            page.Append(members.RenderSchema(body));
+            page.Append(members.RenderObjectFields(body));
         }
 
         var isCommon = operation.Parameters.ToLookup(SharedHeadersAndErrorsPage.IsOptionalHeader);
@@ -104,7 +104,9 @@ internal sealed class ReferencePage(
 
         if (isCommon.Contains(true))
         {
-            page.Append("<p>Headers: ").AppendJoin(", ", isCommon[true].Select(common.LinkToHeader)).Append(".</p>\n");
+            page.Append("<p>Headers: ")
+                .AppendJoin(", ", isCommon[true].Select(common.RenderLinkToHeader))
+                .Append(".</p>\n");
         }
     }
 
@@ -123,7 +125,7 @@ internal sealed class ReferencePage(
             from status in operation.Described.GetProperty("responses").EnumerateObject()
             let response = members.ResolveReference(status.Value)
             where !IsProblemResponse(status.Name, response)
-            select $"<p><b>{status.Name}</b> {DocsLayout.RenderInlineCode(FieldTable.DescriptionOf(response)!)}</p>\n";
+            select $"<p><b>{status.Name}</b> {DocsLayout.RenderTextWithCodeSpans(FieldTable.DescriptionOf(response)!)}</p>\n";
         page.Append(
             DocsLayout.RenderCollapsible(
                 "Statuses",
@@ -133,21 +135,23 @@ internal sealed class ReferencePage(
     }
 
     /// <summary>The operation's own codes by status, and links to the groups of codes that it shares.</summary>
-    private void WriteProblems(StringBuilder page, Entry operation)
+    private void WriteErrorCodes(StringBuilder page, Entry operation)
     {
-        var problems = ProblemsOf(operation).ToArray();
+        var problems = ErrorStatusesAndCodesOf(operation).ToArray();
         var codes = problems.Select(it => it.Code).ToHashSet();
         var shared = OperationErrors.SharedCodeGroups.Where(it => codes.IsSupersetOf(it.Codes)).ToArray();
         var own = problems.ExceptBy(shared.SelectMany(it => it.Codes), it => it.Code);
         StringBuilder errors = new();
-        foreach (var status in own.GroupBy(it => it.Status, it => SharedHeadersAndErrorsPage.LinkToProblem(it.Code)))
+        foreach (
+            var status in own.GroupBy(it => it.Status, it => SharedHeadersAndErrorsPage.RenderLinkToProblem(it.Code))
+        )
         {
             errors.Append(CultureInfo.InvariantCulture, $"<p><b>{status.Key}</b> {string.Join(", ", status)}</p>\n");
         }
 
         if (shared.Length > 0)
         {
-            var links = shared.Select(it => SharedHeadersAndErrorsPage.LinkToErrors(it.Requests));
+            var links = shared.Select(it => SharedHeadersAndErrorsPage.RenderLinkToErrorGroup(it.Requests));
             errors.Append("<p>Common errors: ").AppendJoin(", ", links).Append(".</p>\n");
         }
 
@@ -168,15 +172,15 @@ internal sealed class ReferencePage(
                 CultureInfo.InvariantCulture,
                 $"""
                 <div class="object"><h3 id="{ReferenceObjects.AnchorOf(name)}">{name}</h3>
-                <p>{DocsLayout.RenderInlineCode(FieldTable.DescriptionOf(schema) ?? "")}</p>
-                {members.RenderSchema(schema)}</div>
+                <p>{DocsLayout.RenderTextWithCodeSpans(FieldTable.DescriptionOf(schema) ?? "")}</p>
+                {members.RenderObjectFields(schema)}</div>
 
                 """
             );
         }
     }
 
-    private IEnumerable<(string Status, string Code)> ProblemsOf(Entry operation) =>
+    private IEnumerable<(string Status, string Code)> ErrorStatusesAndCodesOf(Entry operation) =>
         from status in operation.Described.GetProperty("responses").EnumerateObject()
         let response = members.ResolveReference(status.Value)
         where IsProblemResponse(status.Name, response)
@@ -191,6 +195,8 @@ internal sealed class ReferencePage(
     private static string RenderMediaTypes(IReadOnlyList<JsonProperty> content)
     {
         var types = string.Join(", ", content.Select(it => $"`{it.Name}`"));
-        return content is [] or [{ Name: "application/json" }] ? "" : $"<p>{DocsLayout.RenderInlineCode(types)}</p>\n";
+        return content is [] or [{ Name: "application/json" }]
+            ? ""
+            : $"<p>{DocsLayout.RenderTextWithCodeSpans(types)}</p>\n";
     }
 }

@@ -22,11 +22,13 @@ internal sealed class SharedHeadersAndErrorsPage(IReadOnlyList<Chapter> chapters
     public static bool IsOptionalHeader(JsonElement parameter) =>
         parameter.GetProperty("in").ValueEquals("header") && !FieldTable.IsRequired(parameter);
 
-    public static string LinkToErrors(string requests) => $"<a href=\"{Address}#{AnchorOf(requests)}\">{requests}</a>";
+    public static string RenderLinkToErrorGroup(string requests) =>
+        $"<a href=\"{Address}#{AnchorOf(requests)}\">{requests}</a>";
 
-    public static string LinkToProblem(string code) => $"<a href=\"/problems/{code}\">{code}</a>";
+    public static string RenderLinkToProblem(string code) => $"<a href=\"/problems/{code}\">{code}</a>";
 
-    public string LinkToHeader(JsonElement header) => $"<a href=\"{Address}#{AnchorOf(header)}\">{NameOf(header)}</a>";
+    public string RenderLinkToHeader(JsonElement header) =>
+        $"<a href=\"{Address}#{AnchorOf(header)}\">{NameOf(header)}</a>";
 
     public string Render()
     {
@@ -53,7 +55,7 @@ internal sealed class SharedHeadersAndErrorsPage(IReadOnlyList<Chapter> chapters
     private static string RenderErrorExplanation(string code)
     {
         var error = Explanations.All.Errors[code];
-        return $"<dt>{error.Status} {LinkToProblem(code)}</dt><dd>{DocsLayout.RenderInlineCode(error.Text)}</dd>";
+        return $"<dt>{error.Status} {RenderLinkToProblem(code)}</dt><dd>{DocsLayout.RenderTextWithCodeSpans(error.Text)}</dd>";
     }
 
     private static string NameOf(JsonElement header) => header.GetProperty("name").GetString()!;

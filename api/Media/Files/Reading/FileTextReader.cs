@@ -24,7 +24,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     private readonly SemaphoreSlim turn = new(1, 1);
 
     /// <inheritdoc cref="FileTextReading"/>
-    public async Task<FileText> Read(
+    public async Task<FileText> ExtractTextOneAtATime(
         string mediaType,
         long length,
         Func<Stream, CancellationToken, Task> send,
@@ -75,7 +75,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     )
     {
         using var process = Process.Start(CreateStartInfo(mediaType, length))!;
-        PreferForOutOfMemoryKill(process);
+        MarkAsFirstOomVictim(process);
         var watched = KillOnTimeout(process, over.Token);
         try
         {
@@ -98,7 +98,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     }
 
     /// <summary>If the machine runs out of memory, Linux ends this process first, and not the server.</summary>
-    private static void PreferForOutOfMemoryKill(Process process)
+    private static void MarkAsFirstOomVictim(Process process)
     {
         try
         {
@@ -185,7 +185,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
             var argument in (string[])
                 [
                     .. Path.GetFileNameWithoutExtension(own) == "dotnet" ? [library] : Array.Empty<string>(),
-                    FileTextProgram.Name,
+                    FileTextChildProcess.Name,
                     mediaType,
                     length.ToString(CultureInfo.InvariantCulture),
                 ]

@@ -29,9 +29,9 @@ internal static class AtomFeed
             WriteAuthor(new(author, Url: null), xml);
         }
 
-        WriteOwnLinks(output, xml);
+        WriteSelfAndAlternateLinks(output, xml);
         WritePagingLinks(output, xml);
-        xml.AddIfAny("generator", output.IsNews ? "Network backend" : null);
+        xml.AddElementIfNotBlank("generator", output.IsNews ? "Network backend" : null);
         foreach (var gone in output.Gone)
         {
             Write(gone, request, xml);
@@ -45,7 +45,7 @@ internal static class AtomFeed
         return xml.EndElement().FinishAndGetBytes();
     }
 
-    private static void WriteOwnLinks(FeedOutput output, FeedXmlWriter xml)
+    private static void WriteSelfAndAlternateLinks(FeedOutput output, FeedXmlWriter xml)
     {
         var self = output.Archive is { } archive ? ArchiveUrlOf(archive, output.Request) : output.Request.Url;
         if (output.IsNews)
@@ -108,7 +108,7 @@ internal static class AtomFeed
         );
         if (gone.Owner is { } owner)
         {
-            WriteSource(owner, gone.When, request, xml);
+            WriteSourceIfOtherFeed(owner, gone.When, request, xml);
         }
 
         xml.EndElement();
@@ -125,7 +125,7 @@ internal static class AtomFeed
             WriteEntryLinks(entry, xml);
             WriteAuthorsAndCategories(entry, xml);
             WriteContent(entry, xml);
-            WriteSource(news.Centres[0], entry.Updated, request, xml);
+            WriteSourceIfOtherFeed(news.Centres[0], entry.Updated, request, xml);
         }
         else
         {
@@ -212,16 +212,16 @@ internal static class AtomFeed
     }
 
     private static void WriteAuthor(FeedAuthor author, FeedXmlWriter xml) =>
-        xml.StartElement("author").Add("name", author.Name).AddIfAny("uri", author.Url).EndElement();
+        xml.StartElement("author").Add("name", author.Name).AddElementIfNotBlank("uri", author.Url).EndElement();
 
     private static void WriteDate(string name, DateTimeOffset? time, FeedXmlWriter xml) =>
-        xml.AddIfAny(name, time is { } at ? FeedXmlWriter.FormatRfc3339(at) : null);
+        xml.AddElementIfNotBlank(name, time is { } at ? FeedXmlWriter.FormatRfc3339(at) : null);
 
     /// <summary>
     /// Names the feed from which an entry or tombstone originates, if it is another one (RFC 4287, section 4.2.11; RFC
     /// 6721, section 3).
     /// </summary>
-    private static void WriteSource(
+    private static void WriteSourceIfOtherFeed(
         SyndicatedParty owner,
         DateTimeOffset updated,
         FeedRequest request,

@@ -12,7 +12,7 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 /// </summary>
 internal static class EntryHtml
 {
-    public static string RenderAfterText(SyndicatedEntry entry, string language, string site)
+    public static string RenderBylinePicturesAndFiles(SyndicatedEntry entry, string language, string site)
     {
         var words = SiteWords.ForLanguage(language);
         var byline = entry.Byline is { } writer ? $"<p>{EscapeHtml(words.BylineOf(writer))}</p>" : "";

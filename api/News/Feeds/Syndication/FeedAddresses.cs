@@ -17,7 +17,7 @@ internal sealed record FeedAddresses(string Site)
     private const string Authority = "tag:recoveryknutepunkt.no,2018";
 
     /// <summary>Creates paths without scheme and host.</summary>
-    public static FeedAddresses Relative { get; } = new("");
+    public static FeedAddresses WithRelativeUrls { get; } = new("");
 
     /// <summary>The language prefix of links to the site's pages.</summary>
     public string Prefix { get; init; } = "";

@@ -20,13 +20,15 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
 
         // A subscription outlasts the last centre of its region.
         var at = await contexts.LoadSiteContext(request.Selection, request.Site, cancellation);
-        if (!request.IsForSubscribers && SelectionContexts.CheckFeedSelection(request.Selection, at) is { } problem)
+        if (
+            !request.IsForSubscribers && SelectionContexts.CheckFeedPeriodAndNames(request.Selection, at) is { } problem
+        )
         {
             return problem;
         }
 
         return RenderResponse(
-            FeedNotices.AddClosedCentresAndPlaceholder(await QueryList(request, at, cancellation), at)
+            FeedNoticeEntries.AddClosedCentresAndPlaceholder(await ReadListAsFeedOutput(request, at, cancellation), at)
         );
     }
 
@@ -45,7 +47,7 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
 
         if (ArchiveName.ParseNumber(name) is { } number)
         {
-            var path = await news.PathOfArchive(request, number, cancellation);
+            var path = await news.PathOfArchiveOrFeed(request, number, cancellation);
             return path is null ? SyndicationEndpoints.NoSuchArchive : new RedirectResult(path);
         }
 
@@ -73,13 +75,21 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
     public async Task<bool> CanRead(FeedRequest request, Caller caller, CancellationToken cancellation) =>
         request.List.Feed is not { } feed || await grains.FeedQueries.MayRead(caller, feed, cancellation);
 
-    private Task<FeedOutput> QueryList(FeedRequest request, SiteContext at, CancellationToken cancellation) =>
+    private Task<FeedOutput> ReadListAsFeedOutput(
+        FeedRequest request,
+        SiteContext at,
+        CancellationToken cancellation
+    ) =>
         request.List switch
         {
             { Feed: not null } => news.ReadFeedPage(request, at, cancellation),
-            var list when list == PublicList.Agenda => lists.AgendaFeed(request, at, cancellation),
-            var list when list == PublicList.Responses => lists.ResponsesFeed(request, at, cancellation),
-            var list when list == PublicList.Consultations => lists.ConsultationsFeed(request, at, cancellation),
+            var list when list == PublicList.Agenda => lists.ReadAgendaFeed(request, at, cancellation),
+            var list when list == PublicList.Responses => lists.ReadSubmittedResponsesFeed(request, at, cancellation),
+            var list when list == PublicList.Consultations => lists.ReadOpenConsultationsFeed(
+                request,
+                at,
+                cancellation
+            ),
             var list => throw new InvalidOperationException($"no query for the list {list.Name}"),
         };
 
@@ -87,13 +97,13 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
     {
         var request = output.Request;
         var response = PreparedResponse.Of(request.Format.Write(output), request.Format.MediaType, output.LastModified);
-        return response with { Links = WebSubLinksOf(request), Feed = request.List.Feed?.Value };
+        return response with { Links = WebSubLinkHeaderOf(request), Feed = request.List.Feed?.Value };
     }
 
     /// <summary>
     /// The feed's own URL and its hub (WebSub, section 4), on the first page of a format that has subscriptions.
     /// </summary>
-    private static string? WebSubLinksOf(FeedRequest request)
+    private static string? WebSubLinkHeaderOf(FeedRequest request)
     {
         if (request.Format == FeedFormat.Html || request.IsLater)
         {

@@ -21,7 +21,9 @@ internal static class FeedHtmlPages
         StringBuilder main = new($"<h1>{HtmlEncode(output.Title)}</h1>\n");
         foreach (var entry in output.Entries)
         {
-            main.Append(entry.Listed is { } item ? RenderCard(item, words) : RenderArticle(entry, output.Words));
+            main.Append(
+                entry.Listed is { } item ? RenderListItemCard(item, words) : RenderNewsArticle(entry, output.Words)
+            );
         }
 
         main.Append(
@@ -118,19 +120,19 @@ internal static class FeedHtmlPages
         var query = new SiteLinks(SiteWords.ForLanguage(words.Language).Prefix).LanguageQueryString;
         var items = string.Concat(
             feeds.Select(it =>
-                $"<li><a href=\"{HtmlEncode(addresses.UrlOf(it.Feed, FeedFormat.Html))}{query}\">{HtmlEncode(NameOf(it, words))}</a></li>\n"
+                $"<li><a href=\"{HtmlEncode(addresses.UrlOf(it.Feed, FeedFormat.Html))}{query}\">{HtmlEncode(DisplayNameOf(it, words))}</a></li>\n"
             )
         );
         return items.Length == 0 ? "" : $"<h3>{title}</h3>\n<ul>\n{items}</ul>\n";
     }
 
     /// <summary>The name of a feed as the site says it. In feed readers it has its own, shorter title.</summary>
-    private static string NameOf(NamedFeed feed, FeedWords words) =>
+    private static string DisplayNameOf(NamedFeed feed, FeedWords words) =>
         feed.Feed == NetworkBackend.Feeds.FeedId.Joint
             ? SiteWords.ForLanguage(words.Language).JointNews
             : NorwegianDates.Capitalise(words.TitleOf(feed));
 
-    private static string NameOf(FeedFormat format)
+    private static string DisplayNameOf(FeedFormat format)
     {
         if (format == FeedFormat.Rss)
         {
@@ -145,7 +147,7 @@ internal static class FeedHtmlPages
             .AppendJoin(
                 " · ",
                 FeedFormat.Subscribable.Select(it =>
-                    $"<a type=\"{it.Type}\" href=\"{HtmlEncode(self(it))}\">{NameOf(it)}</a>"
+                    $"<a type=\"{it.Type}\" href=\"{HtmlEncode(self(it))}\">{DisplayNameOf(it)}</a>"
                 )
             )
             .Append("</p>\n");
@@ -153,14 +155,14 @@ internal static class FeedHtmlPages
     private static string RenderAutodiscoveryLinks(string title, Func<FeedFormat, string> self) =>
         string.Concat(
             FeedFormat.Subscribable.Select(it =>
-                $"<link rel=\"alternate\" type=\"{it.Type}\" title=\"{HtmlEncode(title)} ({NameOf(it)})\" href=\"{HtmlEncode(self(it))}\">\n"
+                $"<link rel=\"alternate\" type=\"{it.Type}\" title=\"{HtmlEncode(title)} ({DisplayNameOf(it)})\" href=\"{HtmlEncode(self(it))}\">\n"
             )
         );
 
     private static string RenderNextLink(string address, string text) =>
         $"<p><a rel=\"next\" href=\"{HtmlEncode(address)}\">{text}</a></p>\n";
 
-    private static string RenderCard(ListedItem item, SiteWords words)
+    private static string RenderListItemCard(ListedItem item, SiteWords words)
     {
         var date = item.Published is { } published ? $" {RenderTime(published, words.Language)}" : "";
         return $"""
@@ -172,7 +174,7 @@ internal static class FeedHtmlPages
             """;
     }
 
-    private static string RenderArticle(FeedOutputEntry entry, FeedWords words) =>
+    private static string RenderNewsArticle(FeedOutputEntry entry, FeedWords words) =>
         $"""
             <article>
             <h2 lang="{entry.Language}"><a href="{HtmlEncode(entry.Url)}">{HtmlEncode(entry.Title)}</a></h2>
@@ -219,7 +221,7 @@ internal static class FeedHtmlPages
         return $"<time datetime=\"{FeedXmlWriter.FormatRfc3339(at)}\">{TimeZoneInfo.ConvertTime(at, oslo).ToString(format, CultureInfo.InvariantCulture)}</time>";
     }
 
-    private static string IndexPathIn(SiteWords words) => $"/feeds.html?lang={words.Language}";
+    private static string FeedDirectoryPathInLanguage(SiteWords words) => $"/feeds.html?lang={words.Language}";
 
     /// <summary>A complete page, with the site's menu and the help numbers.</summary>
     /// <param name="language">The language of the content.</param>
@@ -233,9 +235,9 @@ internal static class FeedHtmlPages
             $"<!doctype html>\n<html lang=\"{words.Language}\">\n<head>\n<meta charset=\"utf-8\">\n"
                 + $"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>{HtmlEncode(title)}</title>\n"
                 + $"<link rel=\"icon\" type=\"image/svg+xml\" href=\"/site/icon.svg\">\n<link rel=\"stylesheet\" href=\"{SiteFiles.StyleSheetUrl}\">\n{head}</head>\n<body>\n"
-                + PageFrame.HeaderHtml(words, words.SiteName, "", IndexPathIn)
+                + PageFrame.HeaderHtml(words, words.SiteName, "", FeedDirectoryPathInLanguage)
                 + $"<main id=\"innhold\" lang=\"{language}\"><div class=\"plain wrap text\">\n{main}</div></main>\n"
-                + PageFrame.FooterHtml(words, IndexPathIn)
+                + PageFrame.FooterHtml(words, FeedDirectoryPathInLanguage)
                 + "</body>\n</html>\n"
         );
     }

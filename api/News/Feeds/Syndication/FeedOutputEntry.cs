@@ -73,7 +73,7 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
         {
             Html =
                 RenderedHtmlCache.GetOrRender(text.Body)
-                + EntryHtml.RenderAfterText(entry, text.Language, request.Site),
+                + EntryHtml.RenderBylinePicturesAndFiles(entry, text.Language, request.Site),
             Language = text.Language,
             Published = entry.Published,
             Appeared = appeared,

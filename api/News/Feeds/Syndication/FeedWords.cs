@@ -60,7 +60,7 @@ internal sealed record FeedWords(
     };
 
     /// <summary>The names of what is selected, the centres first.</summary>
-    public ImmutableArray<string> SelectedNames(FeedId feed, Selection selection, SiteContext site)
+    public ImmutableArray<string> NamesOfSelectedFilters(FeedId feed, Selection selection, SiteContext site)
     {
         var centres = selection.Centres.Select(site.NameOf).ToArray();
         string[] joinedCentres = centres is [_, .., var last] ? [$"{string.Join(", ", centres[..^1])} {And} {last}"] : centres;

@@ -75,7 +75,7 @@ internal sealed class FeedXmlWriter : IDisposable
         return EndElement();
     }
 
-    public FeedXmlWriter AddIfAny(string name, string? text) =>
+    public FeedXmlWriter AddElementIfNotBlank(string name, string? text) =>
         string.IsNullOrWhiteSpace(text) ? this : Add(name, text);
 
     /// <summary>Writes a picture as Media RSS, which readers of both RSS and Atom support.</summary>
@@ -88,15 +88,15 @@ internal sealed class FeedXmlWriter : IDisposable
             ("type", "image/jpeg"),
             ("medium", "image")
         );
-        AddIfAny("media:credit", figure.Credit);
-        return AddIfAny("media:description", figure.Picture.Caption.Alt).EndElement();
+        AddElementIfNotBlank("media:credit", figure.Credit);
+        return AddElementIfNotBlank("media:description", figure.Picture.Caption.Alt).EndElement();
     }
 
     /// <summary>Writes the length of a podcast, as all apps for podcasts read it.</summary>
     public FeedXmlWriter AddPodcastDuration(int? seconds)
     {
         spaces.TryAdd("itunes", "http://www.itunes.com/dtds/podcast-1.0.dtd");
-        return AddIfAny("itunes:duration", seconds?.ToString(CultureInfo.InvariantCulture));
+        return AddElementIfNotBlank("itunes:duration", seconds?.ToString(CultureInfo.InvariantCulture));
     }
 
     public FeedXmlWriter EndElement()

@@ -56,13 +56,13 @@ internal static class JsonFeed
             Tags: entry is { News: null, Categories: [] } ? null : entry.Categories,
             Language: entry.Language,
             Attachments: entry.Enclosures.IsEmpty ? null : [.. entry.Enclosures.Select(AttachmentOf)],
-            Network: entry.News is { } news ? ExtensionOf(news) : null
+            Network: entry.News is { } news ? NetworkExtensionOf(news) : null
         );
 
     private static Attachment AttachmentOf(Enclosure file) =>
         new(file.Url, file.MediaType, file.Title, file.Length, file.Seconds);
 
-    private static ItemExtension ExtensionOf(SyndicatedEntry news) =>
+    private static ItemExtension NetworkExtensionOf(SyndicatedEntry news) =>
         new(
             news.Update,
             news.Revision,

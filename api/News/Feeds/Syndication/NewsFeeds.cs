@@ -12,9 +12,9 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
         var feed = request.List.Feed!.Value;
         FeedFilter filter = new(request.Selection, request.Page);
         var modified = await GetLastModified(feed, cancellation);
-        var page = await grains.SyndicationQueries.Read(filter.ToQuery(feed), ExtrasOf(request), cancellation);
-        var output = OutputOf(request, page);
-        var selected = request.Selection.IsAll ? [] : output.Words.SelectedNames(feed, request.Selection, at);
+        var page = await grains.SyndicationQueries.Read(filter.ToQuery(feed), FeedExtrasToLoad(request), cancellation);
+        var output = ToFeedOutput(request, page);
+        var selected = request.Selection.IsAll ? [] : output.Words.NamesOfSelectedFilters(feed, request.Selection, at);
         return output with
         {
             Title = output.Words.TitleOf(page.Feed, selected),
@@ -35,23 +35,23 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
 
         var name = await grains.SyndicationQueries.NameOf(feed, cancellation);
         SyndicatedPage page = new(name, archive.Entries, archive.Gone, Next: null, archive.Changed, archive.Previous);
-        return OutputOf(request, page) with { Archive = archive.Link, LastModified = modified };
+        return ToFeedOutput(request, page) with { Archive = archive.Link, LastModified = modified };
     }
 
     /// <summary>
     /// The path of the archive with a number. While that is not complete, its entries are in the feed itself.
     /// </summary>
-    public async Task<string?> PathOfArchive(FeedRequest request, long number, CancellationToken cancellation)
+    public async Task<string?> PathOfArchiveOrFeed(FeedRequest request, long number, CancellationToken cancellation)
     {
         var feed = request.List.Feed!.Value;
         if (await grains.SyndicationQueries.Archive(feed, number, cancellation) is { } archive)
         {
-            return FeedAddresses.Relative.UrlOf(feed, archive.Link, request.Page.Query);
+            return FeedAddresses.WithRelativeUrls.UrlOf(feed, archive.Link, request.Page.Query);
         }
 
         var current = await grains.SyndicationQueries.Document(feed, newest: 1, cancellation);
         var isNext = number == 1 + (current.Previous?.Number ?? 0);
-        return isNext ? FeedAddresses.Relative.UrlOf(feed, FeedFormat.Atom, request.Page.Query) : null;
+        return isNext ? FeedAddresses.WithRelativeUrls.UrlOf(feed, FeedFormat.Atom, request.Page.Query) : null;
     }
 
     /// <summary>Read before the content, so that a document never claims to be newer than it is.</summary>
@@ -61,10 +61,10 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
         return ModificationDate.Of(await grains.SyndicationQueries.LastModified(feed, cancellation), now);
     }
 
-    private static FeedExtras ExtrasOf(FeedRequest request) =>
+    private static FeedExtras FeedExtrasToLoad(FeedRequest request) =>
         request.Format.Extras | (request.IsForSubscribers ? FeedExtras.ChangedInSelection : FeedExtras.None);
 
-    private static FeedOutput OutputOf(FeedRequest request, SyndicatedPage page)
+    private static FeedOutput ToFeedOutput(FeedRequest request, SyndicatedPage page)
     {
         var words = FeedWords.ForLanguage(request.Selection.Language);
         var entries = page.Entries.Select(it => FeedOutputEntry.Of(it, request));

@@ -62,14 +62,17 @@ internal static class RssFeed
             xml.Add("description", description);
             WriteEnclosureAuthorsAndCategories(entry, xml);
             WriteGuidAndDate(entry, xml);
-            xml.AddIfAny("atom:updated", entry.Modified is { } modified ? FeedXmlWriter.FormatRfc3339(modified) : null);
-            WriteSource(news, request, xml);
+            xml.AddElementIfNotBlank(
+                "atom:updated",
+                entry.Modified is { } modified ? FeedXmlWriter.FormatRfc3339(modified) : null
+            );
+            WriteViaAndSource(news, request, xml);
             WriteLink("related", entry.Related, type: null, xml);
             xml.Add("dc:language", entry.Language).Add("content:encoded", entry.Html);
         }
         else
         {
-            xml.AddIfAny("description", description);
+            xml.AddElementIfNotBlank("description", description);
             WriteGuidAndDate(entry, xml);
             WriteEnclosureAuthorsAndCategories(entry, xml);
         }
@@ -115,7 +118,7 @@ internal static class RssFeed
         }
     }
 
-    private static void WriteSource(SyndicatedEntry news, FeedRequest request, FeedXmlWriter xml)
+    private static void WriteViaAndSource(SyndicatedEntry news, FeedRequest request, FeedXmlWriter xml)
     {
         WriteLink("via", news.Via, null, xml);
         var owner = news.Centres[0];
@@ -127,7 +130,7 @@ internal static class RssFeed
     }
 
     private static void WriteDate(string name, DateTimeOffset? time, FeedXmlWriter xml) =>
-        xml.AddIfAny(name, time is { } at ? FeedXmlWriter.FormatRfc822(at) : null);
+        xml.AddElementIfNotBlank(name, time is { } at ? FeedXmlWriter.FormatRfc822(at) : null);
 
     private static void WriteLink(string relation, string? address, string? type, FeedXmlWriter xml)
     {

@@ -63,32 +63,32 @@ internal sealed class SyndicationEndpoints : IEndpoints
         var feeds = routes.Files.MapGroup("/feeds").InChapter(Chapter);
 
         // These come first, because "/{feed}.{format}" fits them too.
-        feeds.MapMethods("/activities.rss", Endpoints.ReadMethods, GetAgendaAsRss)
+        feeds.MapMethods("/activities.rss", EndpointMetadataExtensions.GetAndHeadMethods, GetAgendaAsRss)
             .WithOperation(FeedOperations.GetActivityFeed).ProducesFile(FeedFormat.Rss.MediaType)
             .WithOrder(-1);
-        feeds.MapMethods("/activities.{format}", Endpoints.ReadMethods, GetAgendaFeed)
+        feeds.MapMethods("/activities.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetAgendaFeed)
             .WithOperation(SelectionOperations.GetAgendaFeed).ProducesFile(mediaTypes).WithOrder(-1);
-        feeds.MapMethods("/consultations.{format}", Endpoints.ReadMethods, GetConsultationsFeed)
+        feeds.MapMethods("/consultations.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetConsultationsFeed)
             .WithOperation(SelectionOperations.GetConsultationFeed).ProducesFile(mediaTypes)
             .WithOrder(-1);
-        feeds.MapMethods("/responses.{format}", Endpoints.ReadMethods, GetSubmittedResponsesFeed)
+        feeds.MapMethods("/responses.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetSubmittedResponsesFeed)
             .WithOperation(SelectionOperations.GetResponseFeed).ProducesFile(mediaTypes).WithOrder(-1);
-        feeds.MapMethods("/{feed}.{format}", Endpoints.ReadMethods, GetGeneralFeed).WithOperation(FeedOperations.GetFeedFile).ProducesFile(mediaTypes);
-        feeds.MapMethods("/{kind}/{key}.{format}", Endpoints.ReadMethods, GetFeedByKindAndKey)
+        feeds.MapMethods("/{feed}.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetAllOrJointFeed).WithOperation(FeedOperations.GetFeedFile).ProducesFile(mediaTypes);
+        feeds.MapMethods("/{kind}/{key}.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetFeedByKindAndKey)
             .WithOperation(FeedOperations.GetFeedFileOf).ProducesFile(mediaTypes);
-        feeds.MapMethods("/networks/{id}/members.{format}", Endpoints.ReadMethods, GetMembersOnlyFeed)
+        feeds.MapMethods("/networks/{id}/members.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetMembersOnlyFeed)
             .WithOperation(FeedOperations.GetFeedFileOfMembers).ProducesFile(mediaTypes);
-        feeds.MapMethods("/{feed}/archives/{archive}.atom", Endpoints.ReadMethods, GetGeneralFeedArchive).WithOperation(FeedOperations.GetFeedArchive)
+        feeds.MapMethods("/{feed}/archives/{archive}.atom", EndpointMetadataExtensions.GetAndHeadMethods, GetAllOrJointFeedArchive).WithOperation(FeedOperations.GetFeedArchive)
             .ProducesFile(FeedFormat.Atom.MediaType);
-        feeds.MapMethods("/{kind}/{key}/archives/{archive}.atom", Endpoints.ReadMethods, GetArchiveByKindAndKey).WithOperation(FeedOperations.GetFeedArchiveOf)
+        feeds.MapMethods("/{kind}/{key}/archives/{archive}.atom", EndpointMetadataExtensions.GetAndHeadMethods, GetArchiveByKindAndKey).WithOperation(FeedOperations.GetFeedArchiveOf)
             .ProducesFile(FeedFormat.Atom.MediaType);
-        feeds.MapMethods("/networks/{id}/members/archives/{archive}.atom", Endpoints.ReadMethods, GetMembersOnlyArchive).WithOperation(FeedOperations.GetFeedArchiveOfMembers)
+        feeds.MapMethods("/networks/{id}/members/archives/{archive}.atom", EndpointMetadataExtensions.GetAndHeadMethods, GetMembersOnlyArchive).WithOperation(FeedOperations.GetFeedArchiveOfMembers)
             .ProducesFile(FeedFormat.Atom.MediaType);
-        routes.Files.MapMethods("/feeds.opml", Endpoints.ReadMethods, GetOpml).WithOperation(FeedOperations.GetFeedDirectory)
+        routes.Files.MapMethods("/feeds.opml", EndpointMetadataExtensions.GetAndHeadMethods, GetOpml).WithOperation(FeedOperations.GetFeedDirectory)
             .ProducesFile(OpmlList.MediaType).InChapter(Chapter).WithResponseCache();
-        routes.Files.MapMethods("/feeds.html", Endpoints.ReadMethods, GetFeedsPage).WithOperation(FeedOperations.GetFeedsPage)
+        routes.Files.MapMethods("/feeds.html", EndpointMetadataExtensions.GetAndHeadMethods, GetFeedDirectoryHtml).WithOperation(FeedOperations.GetFeedsPage)
             .ProducesFile(FeedFormat.Html.MediaType).InChapter(Chapter).WithResponseCache();
-        routes.Files.MapMethods("/updates/{id}.html", Endpoints.ReadMethods, GetUpdatePage).WithOperation(FeedOperations.GetUpdatePage)
+        routes.Files.MapMethods("/updates/{id}.html", EndpointMetadataExtensions.GetAndHeadMethods, GetUpdatePage).WithOperation(FeedOperations.GetUpdatePage)
             .ProducesFile(FeedFormat.Html.MediaType).InChapter(Chapter);
     }
 
@@ -116,7 +116,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
         HttpContext http
     ) => GetFeedDocument(PublicList.Responses, format, filter.Selection, filter.Page, files, http);
 
-    private static Task<IResult> GetGeneralFeed(
+    private static Task<IResult> GetAllOrJointFeed(
         string feed,
         string format,
         FeedFilter filter,
@@ -141,7 +141,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
         HttpContext http
     ) => GetFeedDocument(FeedId.OfMembers(id).Value, format, filter, files, http);
 
-    private static Task<IResult> GetGeneralFeedArchive(
+    private static Task<IResult> GetAllOrJointFeedArchive(
         string feed,
         string archive,
         FeedFilter filter,
@@ -228,16 +228,16 @@ internal sealed class SyndicationEndpoints : IEndpoints
         IGrainFactory grains,
         TimeProvider clock,
         HttpContext http
-    ) => GetFeedDirectory(OpmlList.Write, OpmlList.MediaType, filter, grains, clock.GetUtcNow(), http);
+    ) => RenderFeedDirectory(OpmlList.Write, OpmlList.MediaType, filter, grains, clock.GetUtcNow(), http);
 
-    private static Task<IResult> GetFeedsPage(
+    private static Task<IResult> GetFeedDirectoryHtml(
         WallFilter filter,
         IGrainFactory grains,
         TimeProvider clock,
         HttpContext http
-    ) => GetFeedDirectory(FeedHtmlPages.Render, FeedFormat.Html.MediaType, filter, grains, clock.GetUtcNow(), http);
+    ) => RenderFeedDirectory(FeedHtmlPages.Render, FeedFormat.Html.MediaType, filter, grains, clock.GetUtcNow(), http);
 
-    private static async Task<IResult> GetFeedDirectory(
+    private static async Task<IResult> RenderFeedDirectory(
         Func<IReadOnlyList<NamedFeed>, FeedAddresses, FeedWords, byte[]> write,
         string mediaType,
         WallFilter filter,
@@ -262,7 +262,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
     {
         if (await grains.SyndicationQueries.Entry(id, http.RequestAborted) is not null)
         {
-            return pages.PageResultAt(new SiteLinks("").PathOf(id, null));
+            return pages.ResultServingPageAtPath(new SiteLinks("").PathOf(id, null));
         }
 
         var update = await grains.Update(id).Get(Caller.Public, http.RequestAborted);
@@ -273,7 +273,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
 
         if (update.Value.MergedInto is { } twin)
         {
-            return new RedirectResult(FeedAddresses.Relative.UrlOf(twin, filter.Language));
+            return new RedirectResult(FeedAddresses.WithRelativeUrls.UrlOf(twin, filter.Language));
         }
 
         return update.Value.Content.Texts.IsEmpty ? noTextLeft : behind;

@@ -41,7 +41,7 @@ internal static class ContactRemovals
     {
         if (
             ErasureStatement(removal, context.Now) is not { } statement
-            || activity.Seats.FindRegistration(new RegistrationId(removal.Subject)) is not { } seat
+            || activity.Seats.FindRegistration(new RegistrationId(removal.AffectedIdsOrDates)) is not { } seat
         )
         {
             return Decision.AlreadySo;
@@ -49,7 +49,7 @@ internal static class ContactRemovals
 
         var told = seat.IsNeitherCancelledNorAttended ? activity.OwnerAndAcceptedCentres : [];
         var tasks = told.Select(it =>
-            RemovalRows.AddStaffTask(it, RestoreTaskTypes.Contacts, context.Stream, removal.Subject)
+            RemovalRows.StaffTaskStatement(it, RestoreTaskTypes.Contacts, context.Stream, removal.AffectedIdsOrDates)
         );
         Decision<ActivityEvent> replaced = new PrivateLinkReplaced(seat.Id);
         return replaced with { ExtraStatements = [statement with { IsErasure = true }, .. tasks] };
@@ -58,9 +58,9 @@ internal static class ContactRemovals
     /// <summary>A link with a new salt begins to work when it is next given to somebody.</summary>
     private static Statement? ErasureStatement(Removal removal, DateTimeOffset now)
     {
-        var id = removal.Subject;
+        var id = removal.AffectedIdsOrDates;
         var salt = $"restored {now:O}";
-        return removal.Kind switch
+        return removal.ActionCode switch
         {
             EmailCorrected => Statement.Of(
                 $"UPDATE registrant SET email = NULL, email_digest = NULL WHERE registration = {id}"

@@ -37,17 +37,17 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
     public bool CanReadParticipants => CanReadParticipantsOf(by, activity.OwnerAndAcceptedCentres);
 
     /// <summary>True for a partner that co-organises, such as a municipality. It knows only whom it sent.</summary>
-    public bool ListsOnlyOwnEntries => !IsOrganiser && activity.IsCoOrganiser(by) && NamesRefusal is null;
+    public bool ListsOnlyOwnEntries => !IsOrganiser && activity.IsCoOrganiser(by) && SeeNamesRefusal is null;
 
     /// <summary>The caller's centre, if people can have registered before it became an organiser.</summary>
     public OrganisationId? CallerCentreIfJoinedLater =>
         by.IsOperator || by.Organisation == activity.Owner ? null : by.Organisation;
 
     /// <summary>Whatever shows who comes needs a recent sign-in, because telephones get lost.</summary>
-    public Refusal? NamesRefusal =>
+    public Refusal? SeeNamesRefusal =>
         activity.CheckVisible(by) ?? (by.IsOldSession ? ActivityRefusals.SignInAgain : null);
 
-    public Refusal? ListRefusal => NamesRefusal ?? CheckIsOrganiser(ActivityRefusals.ListOfOthers);
+    public Refusal? ListParticipantsRefusal => SeeNamesRefusal ?? CheckIsOrganiser(ActivityRefusals.ListOfOthers);
 
     public Refusal? WaitlistHistoryRefusal =>
         activity.CheckVisible(by) ?? CheckIsOrganiser(ActivityRefusals.ListOfOthers);
@@ -59,7 +59,8 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
         activity.CheckVisible(by) ?? (by.Person is null ? ActivityRefusals.NeedsAPerson : null);
 
     /// <summary>For registering people by name. Partners that co-organise register their own.</summary>
-    public Refusal? EnteringRefusal => NamesRefusal ?? (activity.IsCoOrganiser(by) ? null : OrganiserActionRefusal);
+    public Refusal? RegisterByNameRefusal =>
+        SeeNamesRefusal ?? (activity.IsCoOrganiser(by) ? null : OrganiserActionRefusal);
 
     /// <summary>True for editors of the organisers, unless their key's scopes hide participants.</summary>
     public static bool CanReadParticipantsOf(Caller by, IEnumerable<OrganisationId> organisers) =>

@@ -23,10 +23,10 @@ internal sealed record StoredLink(PersonId? LinkPersonId, string Salt);
 /// <summary>The private links of a registration.</summary>
 /// <param name="OwnLink">The participant's own link.</param>
 /// <param name="SeatLink">The seat link.</param>
-/// <param name="MailedKind">
+/// <param name="LinkKindSentByMail">
 /// The one that e-mails have: the seat link if the address was changed by somebody who may not read the details.
 /// </param>
-internal sealed record StoredLinks(StoredLink OwnLink, StoredLink SeatLink, PrivateLinkKind MailedKind)
+internal sealed record StoredLinks(StoredLink OwnLink, StoredLink SeatLink, PrivateLinkKind LinkKindSentByMail)
 {
     public static StoredLinks None { get; } =
         new(new StoredLink(null, ""), new StoredLink(null, ""), PrivateLinkKind.Own);
@@ -114,7 +114,7 @@ internal sealed class PrivateLinkCodes(Func<string, string> digest)
         Statement.Of(
             $"""
             UPDATE registrant SET link = {to.OwnLink.LinkPersonId?.Value}, link_salt = {to.OwnLink.Salt}, seat_link = {to.SeatLink.LinkPersonId?.Value}, seat_salt = {to.SeatLink.Salt},
-              mails_seat_link = {to.MailedKind == PrivateLinkKind.Seat}
+              mails_seat_link = {to.LinkKindSentByMail == PrivateLinkKind.Seat}
             WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.OwnLink.Salt} AND seat_salt = {who.Links.SeatLink.Salt}
             """,
             ActivityRefusals.ComingMeanwhile.Code

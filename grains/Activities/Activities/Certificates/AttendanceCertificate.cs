@@ -25,7 +25,7 @@ internal sealed record AttendanceCertificate(
 
     private CertificateWording CertificatePhrases => new(Language ?? Facts.Profile.Language);
 
-    private Wording DateWording => new(Language ?? Facts.Profile.Language);
+    private DocumentPhrases DateWording => new(Language ?? Facts.Profile.Language);
 
     public DocumentModel Document =>
         DocumentModel.Of(
@@ -50,13 +50,16 @@ internal sealed record AttendanceCertificate(
                 ),
                 (
                     OrganiserNames.Length == 1 ? CertificatePhrases.OrganiserLabel : CertificatePhrases.OrganisersLabel,
-                    DateWording.JoinNames([.. OrganiserNames.Select(PlainText.CleanName)])
+                    DateWording.JoinNames([.. OrganiserNames.Select(PlainText.ToCleanSingleLine)])
                 ),
             ],
             [
                 new Paragraph([
                     new TextInline(
-                        CertificatePhrases.AttendanceSentence(NameWithGuests, PlainText.CleanName(Facts.Profile.Title))
+                        CertificatePhrases.AttendanceSentence(
+                            NameWithGuests,
+                            PlainText.ToCleanSingleLine(Facts.Profile.Title)
+                        )
                     ),
                 ]),
             ]
@@ -64,8 +67,8 @@ internal sealed record AttendanceCertificate(
 
     private string NameWithGuests =>
         Registration.Party == 1
-            ? PlainText.CleanName(ParticipantName)
-            : $"{PlainText.CleanName(ParticipantName)} {CertificatePhrases.AndGuests(Registration.Party - 1)}";
+            ? PlainText.ToCleanSingleLine(ParticipantName)
+            : $"{PlainText.ToCleanSingleLine(ParticipantName)} {CertificatePhrases.AndGuests(Registration.Party - 1)}";
 
     private string DatesText
     {

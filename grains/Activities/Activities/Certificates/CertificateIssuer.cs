@@ -49,7 +49,7 @@ internal sealed class CertificateIssuer(
         }
 
         var registration = state.Seats.FindRegistration(id)!;
-        var isRenamed = who.LastSent is { } sent && sent.Name != registrants.NameDigest(name);
+        var isRenamed = who.LastSentDigests is { } sent && sent.Name != registrants.NameDigest(name);
         if (companion is not null && registration.Party > 1)
         {
             registration = registration with { Party = 1 };

@@ -5,7 +5,7 @@ namespace NetworkBackend.Activities.Certificates;
 /// <summary>The phrases of a certificate.</summary>
 internal sealed class CertificateWording(string language)
 {
-    private readonly Phrases _say = new(language);
+    private readonly PhraseSelector _say = new(language);
 
     public string Title => _say["Deltakerbevis", "Deltakarbevis", "Certificate of attendance"];
     public string ParticipantLabel => _say["Deltaker", "Deltakar", "Participant"];

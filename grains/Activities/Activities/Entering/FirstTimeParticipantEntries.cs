@@ -44,8 +44,8 @@ internal sealed class FirstTimeParticipantEntries(
                 cancellation
             );
             Registrant[] visible = [.. same.Where(it => visibleIds.Contains(it.Registration))];
-            var known = FindSentUnderOtherId(command.By, sent, visible)
-                ?? await FindKnownToOrganiser(command, person, sent, visible, cancellation);
+            var known = AnswerIfSentUnderOtherId(command.By, sent, visible)
+                ?? await ReuseRegistrationKnownToOrganiser(command, person, sent, visible, cancellation);
             if (known is not null)
             {
                 return known;
@@ -66,9 +66,9 @@ internal sealed class FirstTimeParticipantEntries(
     }
 
     /// <summary>The answer if the caller's organisation has sent the person under another id; else null.</summary>
-    private Outcome<RegistrationView>? FindSentUnderOtherId(Caller by, NewRegistration sent, Registrant[] same)
+    private Outcome<RegistrationView>? AnswerIfSentUnderOtherId(Caller by, NewRegistration sent, Registrant[] same)
     {
-        var durable = activity.DurableVersionedState;
+        var durable = activity.CommittedStateWithVersion;
         var seats = durable.State.Seats;
         Registrant[] own = [.. same.Where(it => registrants.IsSentByCaller(by, it))];
         if (sent.Details!.ExternalId is null)
@@ -76,17 +76,21 @@ internal sealed class FirstTimeParticipantEntries(
             var active = own.FirstOrDefault(it => IsNotCancelled(seats, it));
             return active is null
                 ? null
-                : durable.AlreadyRegistered(seats.FindRegistration(active.Registration)!, active);
+                : durable.AlreadyRegisteredOutcome(seats.FindRegistration(active.Registration)!, active);
         }
 
         var found = FindRegistrationToKeep(seats, own, sent);
         return found is null
             ? null
-            : durable.RefusedEntry(ActivityRefusals.OtherId, seats.FindRegistration(found.Registration)!, found);
+            : durable.RefusalWithExistingRegistration(
+                ActivityRefusals.OtherId,
+                seats.FindRegistration(found.Registration)!,
+                found
+            );
     }
 
     /// <summary>The same person's registration that an organiser sees; null if there is none.</summary>
-    private async Task<Outcome<RegistrationView>?> FindKnownToOrganiser(
+    private async Task<Outcome<RegistrationView>?> ReuseRegistrationKnownToOrganiser(
         Command command,
         PersonId person,
         NewRegistration sent,
@@ -120,7 +124,10 @@ internal sealed class FirstTimeParticipantEntries(
         var found = FindRegistrationToKeep(seats, seen, sent);
         return found is null
             ? null
-            : activity.DurableVersionedState.AlreadyRegistered(seats.FindRegistration(found.Registration)!, found);
+            : activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(
+                seats.FindRegistration(found.Registration)!,
+                found
+            );
     }
 
     /// <summary>The registration that stays instead of a new one. A list brings back nobody who cancelled.</summary>
@@ -146,7 +153,7 @@ internal sealed class FirstTimeParticipantEntries(
         if (sent.IdsMoved)
         {
             // The id can be somebody else's.
-            return activity.DurableVersionedState.AlreadyRegistered(registration, who);
+            return activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(registration, who);
         }
 
         var stored = who.Details!;
@@ -159,18 +166,18 @@ internal sealed class FirstTimeParticipantEntries(
             ExternalId = added.ExternalId,
         };
         var corrected = who with { Details = details, Organisation = who.Organisation ?? sent.Organisation };
-        var remember = Registrants.UpdateLastSent(
+        var remember = Registrants.UpdateLastSentStatement(
             who.Registration,
             corrected.Organisation,
             registrants.DigestSentFields(sent)
         );
-        var identify = registrants.AssignExternalId(
+        var identify = registrants.AssignExternalIdStatements(
             who,
             person,
             added.ExternalId!,
             isMerged: registration.EnteredWith is null
         );
-        var outcome = await links.StoreCorrection(
+        var outcome = await links.StoreCorrectionAndRenewLinks(
             command,
             new RegistrantCorrection(who, corrected, [remember, .. identify]),
             cancellation

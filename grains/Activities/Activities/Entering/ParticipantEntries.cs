@@ -19,7 +19,7 @@ internal sealed class ParticipantEntries(
     )
     {
         var access = activity.ParticipantAccessFor(command.By);
-        if (access.EnteringRefusal is { } refusal)
+        if (access.RegisterByNameRefusal is { } refusal)
         {
             return refusal;
         }
@@ -40,10 +40,10 @@ internal sealed class ParticipantEntries(
         var person = registrants.EnteredByName(command, details.ExternalId);
         var outcome = await registrar.RunOneAtATime(person, async () =>
             await resent.ReplayEarlierResult(command, cancellation)
-            ?? await resent.MatchByExternalId(command, person, sent, cancellation)
+            ?? await resent.FindAndCorrectByExternalId(command, person, sent, cancellation)
             ?? await first.RegisterOrKeepExistingSeat(command, person, withoutEmpty, cancellation)
         );
-        return await views.ViewOfEntry(command.By, sent, outcome, cancellation);
+        return await views.ViewOfEnteredRegistration(command.By, sent, outcome, cancellation);
     }
 
     /// <inheritdoc cref="IActivityGrain.Admit"/>
@@ -75,18 +75,18 @@ internal sealed class ParticipantEntries(
             AppendExtras.None,
             CancellationToken.None
         );
-        return attended.Succeeded ? attended.Select(it => it.View(id)) : entered;
+        return attended.Succeeded ? attended.Select(it => it.ToView(id)) : entered;
     }
 
     /// <inheritdoc cref="IActivityGrain.BeginList"/>
     public async Task<Outcome<bool>> BeginParticipantList(Command command, CancellationToken cancellation)
     {
-        if (activity.ParticipantAccessFor(command.By).EnteringRefusal is { } refusal)
+        if (activity.ParticipantAccessFor(command.By).RegisterByNameRefusal is { } refusal)
         {
             return refusal;
         }
 
-        var extras = AppendExtras.None with { NeedsNoHistory = true };
+        var extras = AppendExtras.None with { RepeatMayReturnCurrentState = true };
         var outcome = await activity.RecordDecision(
             registrants.WithDigestedFingerprint(command),
             _ => Decision.AlreadySo,

@@ -42,12 +42,12 @@ internal sealed class ResentParticipantEntries(
         }
 
         var code = registrants.LinkCodes.InitialCode(made.Id, PrivateLinkKind.Seat);
-        var view = activity.DurableVersionedState.View(made, who) with { PrivateCode = code };
+        var view = activity.CommittedStateWithVersion.ToView(made, who) with { PrivateCode = code };
         return new(view, Refusal: null, Position: 0, Replayed: true);
     }
 
     /// <summary>The registration with the same external id, corrected if necessary; null if there is none.</summary>
-    public async Task<Outcome<RegistrationView>?> MatchByExternalId(
+    public async Task<Outcome<RegistrationView>?> FindAndCorrectByExternalId(
         Command command,
         PersonId person,
         NewRegistration sent,
@@ -86,7 +86,7 @@ internal sealed class ResentParticipantEntries(
         var registration = active ?? earlier.FirstOrDefault();
         if (registration is null)
         {
-            return await MatchErasedParticipant(command.By, person, sent, seats, cancellation);
+            return await AnswerIfParticipantWasErased(command.By, person, sent, seats, cancellation);
         }
 
         var who = known[registration.Id];
@@ -96,11 +96,11 @@ internal sealed class ResentParticipantEntries(
         }
 
         return active is null
-            ? activity.DurableVersionedState.AlreadyRegistered(registration, who)
+            ? activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(registration, who)
             : await ApplyResentChanges(command, active, who, sent, cancellation);
     }
 
-    private async Task<Outcome<RegistrationView>?> MatchErasedParticipant(
+    private async Task<Outcome<RegistrationView>?> AnswerIfParticipantWasErased(
         Caller by,
         PersonId person,
         NewRegistration sent,
@@ -118,8 +118,12 @@ internal sealed class ResentParticipantEntries(
         }
 
         return last.NameDigest is null || last.NameDigest == registrants.NameDigest(sent.Details!.Name!)
-            ? activity.DurableVersionedState.AlreadyRegistered(erased, who: null)
-            : activity.DurableVersionedState.RefusedEntry(ActivityRefusals.OtherName, erased, who: null);
+            ? activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(erased, who: null)
+            : activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
+                ActivityRefusals.OtherName,
+                erased,
+                who: null
+            );
     }
 
     /// <summary>A corrected spelling needs the same e-mail address or telephone number as before.</summary>
@@ -128,12 +132,16 @@ internal sealed class ResentParticipantEntries(
         || (HasSameContact(who, sent) && ContactComparison.AreSpellingVariants(who.Details!.Name!, sent.Details.Name!));
 
     private bool HasSameContact(Registrant who, NewRegistration sent) =>
-        who.LastSent is { } before && registrants.DigestSentFields(sent).HasSameEmailOrPhone(before);
+        who.LastSentDigests is { } before && registrants.DigestSentFields(sent).HasSameEmailOrPhone(before);
 
     /// <summary>Refuses another name. A new surname alone is no sign that the ids of other rows have moved.</summary>
     private Outcome<RegistrationView> RefuseOtherName(Registration registration, Registrant who, NewRegistration sent)
     {
-        var refused = activity.DurableVersionedState.RefusedEntry(ActivityRefusals.OtherName, registration, who);
+        var refused = activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
+            ActivityRefusals.OtherName,
+            registration,
+            who
+        );
         var isRenamed =
             HasSameContact(who, sent) && ContactComparison.HasSameFirstName(who.Details!.Name!, sent.Details!.Name!);
         return refused with { Value = refused.Value! with { HasOtherId = !isRenamed } };
@@ -148,22 +156,26 @@ internal sealed class ResentParticipantEntries(
         CancellationToken cancellation
     )
     {
-        var before = who.LastSent;
+        var before = who.LastSentDigests;
         var after = registrants.DigestSentFields(sent).FillOmittedFrom(before, sent);
         if (before == after)
         {
-            return activity.DurableVersionedState.AlreadyRegistered(registration, who);
+            return activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(registration, who);
         }
 
         if (sent.IdsMoved)
         {
-            return activity.DurableVersionedState.RefusedEntry(ActivityRefusals.IdsMoved, registration, who);
+            return activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
+                ActivityRefusals.IdsMoved,
+                registration,
+                who
+            );
         }
 
         // The seats first: if they are refused, the same row is corrected next time.
         if (await CorrectModeAndPartySize(command, registration, before, after, sent, cancellation) is { } refusal)
         {
-            return activity.DurableVersionedState.RefusedEntry(
+            return activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
                 refusal,
                 activity.State.Seats.FindRegistration(registration.Id)!,
                 who
@@ -179,8 +191,8 @@ internal sealed class ResentParticipantEntries(
             ),
             Organisation = newOrganisation ?? who.Organisation,
         };
-        var remember = Registrants.UpdateLastSent(registration.Id, corrected.Organisation, after);
-        var outcome = await links.StoreCorrection(
+        var remember = Registrants.UpdateLastSentStatement(registration.Id, corrected.Organisation, after);
+        var outcome = await links.StoreCorrectionAndRenewLinks(
             command,
             new RegistrantCorrection(who, corrected, [remember]),
             cancellation

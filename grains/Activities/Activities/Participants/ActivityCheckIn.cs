@@ -43,7 +43,7 @@ internal sealed class ActivityCheckIn(
     public async Task<DoorLink?> FindCurrentLink(Caller by, CancellationToken cancellation)
     {
         if (
-            activity.ParticipantAccessFor(by) is not { IsOrganiser: true, NamesRefusal: null }
+            activity.ParticipantAccessFor(by) is not { IsOrganiser: true, SeeNamesRefusal: null }
             || activity.State.Door is not { } door
         )
         {
@@ -53,9 +53,9 @@ internal sealed class ActivityCheckIn(
         return await IsLinkValid(door, cancellation) ? ToDoorLink(door) : null;
     }
 
-    public async Task<Outcome<DoorView>> OpenCheckInList(string code, CancellationToken cancellation)
+    public async Task<Outcome<DoorView>> GetCheckInViewByCode(string code, CancellationToken cancellation)
     {
-        if (await FindKeyByCode(code, cancellation) is not { } door)
+        if (await FindValidLinkByCode(code, cancellation) is not { } door)
         {
             return ActivityRefusals.NoDoorLink;
         }
@@ -73,7 +73,7 @@ internal sealed class ActivityCheckIn(
         CancellationToken cancellation
     )
     {
-        if (await FindKeyByCode(code, cancellation) is not { } door)
+        if (await FindValidLinkByCode(code, cancellation) is not { } door)
         {
             return ActivityRefusals.NoDoorLink;
         }
@@ -92,7 +92,7 @@ internal sealed class ActivityCheckIn(
         new(registrants.DoorLinkCode(activity.Id, door), activity.State.DoorLinkExpiresAt);
 
     /// <summary>The link with this code; null if it does not work.</summary>
-    private async Task<DoorLinkKey?> FindKeyByCode(string code, CancellationToken cancellation)
+    private async Task<DoorLinkKey?> FindValidLinkByCode(string code, CancellationToken cancellation)
     {
         if (activity.State.Door is not { } door)
         {

@@ -25,7 +25,7 @@ internal sealed class ActivityRecorder(
 
     public string StreamName => journal.Stream;
 
-    public Versioned<Activity> DurableVersionedState => journal.LastCommit;
+    public Versioned<Activity> CommittedStateWithVersion => journal.LastCommit;
 
     public Activity State => journal.LastCommit.State;
 

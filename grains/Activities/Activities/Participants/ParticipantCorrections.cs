@@ -32,7 +32,10 @@ internal sealed class ParticipantCorrections(
 
         if (isOwn)
         {
-            sent = RegistrantDetailsEdits.KeepUnseenFields(sent, registrants.VisibleThroughOwnLink(who).Details!);
+            sent = RegistrantDetailsEdits.IgnoreBlanksForUnseenFields(
+                sent,
+                registrants.WithoutOrganiserListDetails(who).Details!
+            );
         }
 
         var corrected = who with { Details = RegistrantDetailsEdits.MergeSentIntoStored(who.Details!, sent) };
@@ -41,7 +44,7 @@ internal sealed class ParticipantCorrections(
             return invalid;
         }
 
-        var outcome = await links.StoreCorrection(
+        var outcome = await links.StoreCorrectionAndRenewLinks(
             command,
             new RegistrantCorrection(who, corrected, ExtraStatements: [], party),
             cancellation
@@ -66,7 +69,7 @@ internal sealed class ParticipantCorrections(
         // can tell that all are one person's.
         var isWholePerson = !isOwn && activity.ParticipantAccessFor(command.By).CanReadParticipants;
         var repeats = activity.State.Seats.RepeatedSignUpsOf(id).Where(it => isWholePerson || !it.IsConcealed);
-        var forget = Registrants.Erase([id, .. repeats.Select(it => it.Id)]);
+        var forget = Registrants.EraseStatements([id, .. repeats.Select(it => it.Id)]);
         var recorded = isOwn ? registrants.AnonymiseCommand(command) : command;
         var cancelled = await activity.RecordDecision(
             recorded,
@@ -84,6 +87,6 @@ internal sealed class ParticipantCorrections(
             return cancelled.Refusal;
         }
 
-        return activity.DurableVersionedState.View(id);
+        return activity.CommittedStateWithVersion.ToView(id);
     }
 }

@@ -12,7 +12,7 @@ internal sealed class ParticipantFollowUps(ActivityRecorder activity, Participan
 
         var stored = await rows.Of(activity.Id, hasMail, cancellation);
         var hidden = await lookup.RegistrationsBeforeJoining(by, cancellation);
-        return activity.State.OpenFollowUps(stored.Where(it => !hidden.Contains(it.Id)), activity.Now);
+        return activity.State.FilterOpenFollowUps(stored.Where(it => !hidden.Contains(it.Id)), activity.Now);
     }
 
     public async Task<Refusal?> MarkAsDone(

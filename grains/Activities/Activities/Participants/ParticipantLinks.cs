@@ -4,13 +4,13 @@ using NetworkBackend.Shared.Removals;
 namespace NetworkBackend.Activities.Participants;
 
 /// <summary>Corrected details of a participant.</summary>
-/// <param name="Stored">The registrant as stored.</param>
-/// <param name="Corrected">The registrant with the corrected details.</param>
+/// <param name="StoredRegistrant">The registrant as stored.</param>
+/// <param name="CorrectedRegistrant">The registrant with the corrected details.</param>
 /// <param name="ExtraStatements">Further statements for the same transaction.</param>
 /// <param name="NewPartySize">The number of people, for the same transaction; null to keep it.</param>
 internal sealed record RegistrantCorrection(
-    Registrant Stored,
-    Registrant Corrected,
+    Registrant StoredRegistrant,
+    Registrant CorrectedRegistrant,
     ImmutableArray<Statement> ExtraStatements,
     int? NewPartySize = null
 );
@@ -40,7 +40,7 @@ internal sealed class ParticipantLinks(
         AppendExtras extras = new([], [.. LinkCodes.StatementsToActivateCode(who, PrivateLinkKind.Seat)]);
         var shown = await activity.RecordDecision(
             command,
-            it => it.ShowPrivateLink(command.By, id),
+            it => it.RecordSeatLinkShown(command.By, id),
             extras,
             cancellation
         );
@@ -68,9 +68,9 @@ internal sealed class ParticipantLinks(
         }
 
         var mail =
-            links[links.MailedKind] == who.Links[links.MailedKind]
+            links[links.LinkKindSentByMail] == who.Links[links.LinkKindSentByMail]
                 ? []
-                : QueueMail(id, who.Details, ParticipantMail.NewLink);
+                : QueueMailStatements(id, who.Details, ParticipantMail.NewLink);
         ImmutableArray<Statement> statements =
         [
             PrivateLinkCodes.ReplaceLinksStatement(who, links),
@@ -89,11 +89,11 @@ internal sealed class ParticipantLinks(
             isOwn && !isSeatOnly ? PrivateLinkKind.Own : PrivateLinkKind.Seat,
             command
         );
-        return replaced.Select(it => it.View(id) with { PrivateCode = code });
+        return replaced.Select(it => it.ToView(id) with { PrivateCode = code });
     }
 
     /// <inheritdoc cref="IActivityGrain.PrivateLinkMadeBy"/>
-    public async Task<string?> FindCodeMadeBy(Command command, CancellationToken cancellation)
+    public async Task<string?> FindLinkCodeCreatedByCommand(Command command, CancellationToken cancellation)
     {
         if (
             command.By.Key is not null
@@ -130,12 +130,16 @@ internal sealed class ParticipantLinks(
         ];
         if (signUps.Length > 0)
         {
-            await store.TryWrite(ParticipantMail.QueueLinkResend(signUps, activity.Now), activity.Now, cancellation);
+            await store.TryWrite(
+                ParticipantMail.QueueLinkResendStatements(signUps, activity.Now),
+                activity.Now,
+                cancellation
+            );
         }
     }
 
     /// <summary>Stores a correction. Another address or number ends the links, which a stranger may have.</summary>
-    public async Task<Outcome<RegistrationView>> StoreCorrection(
+    public async Task<Outcome<RegistrationView>> StoreCorrectionAndRenewLinks(
         Command command,
         RegistrantCorrection correction,
         CancellationToken cancellation
@@ -147,7 +151,7 @@ internal sealed class ParticipantLinks(
         var after = corrected.Details!;
         var isOwn = who.LinkKindHeldBy(command.By) is not null;
         var code = LinkCodes.CodeCreatedByCommand(id, isOwn ? PrivateLinkKind.Own : PrivateLinkKind.Seat, command);
-        ImmutableArray<Statement> statements = [Registrants.ReplaceDetails(who, after), .. further];
+        ImmutableArray<Statement> statements = [Registrants.ReplaceDetailsStatement(who, after), .. further];
         if (ContactComparison.HasOtherEmail(before, after) || ContactComparison.HasOtherPhone(before, after))
         {
             var removals = ContactRemovals.ForCorrection(id, before, after).Select(RemovalLogStatement);
@@ -159,13 +163,13 @@ internal sealed class ParticipantLinks(
                 statements,
                 cancellation
             );
-            return replaced.Select(it => it.View(id, corrected) with { PrivateCode = code });
+            return replaced.Select(it => it.ToView(id, corrected) with { PrivateCode = code });
         }
 
         if (party is not null && party != activity.State.Seats.FindRegistration(id)!.Party)
         {
             var resized = await RecordAnonymously(command, isOwn, Resize, statements, cancellation);
-            return resized.Select(it => it.View(id, corrected));
+            return resized.Select(it => it.ToView(id, corrected));
         }
 
         if (!await store.TryWrite(statements, activity.Now, cancellation))
@@ -174,7 +178,7 @@ internal sealed class ParticipantLinks(
         }
 
         var isRepeatedRequest = who.Links.SeatLink.Salt == LinkCodes.SaltOf(command);
-        return activity.DurableVersionedState.View(id, corrected) with
+        return activity.CommittedStateWithVersion.ToView(id, corrected) with
         {
             PrivateCode = isRepeatedRequest ? code : null,
         };
@@ -200,7 +204,7 @@ internal sealed class ParticipantLinks(
             return
             [
                 PrivateLinkCodes.ReplaceLinksStatement(who, links),
-                .. QueueMail(id, corrected, ParticipantMail.NewLink),
+                .. QueueMailStatements(id, corrected, ParticipantMail.NewLink),
             ];
         }
 
@@ -213,17 +217,17 @@ internal sealed class ParticipantLinks(
             && state.Schedule.NextDayStart(activity.Now) is not null;
         return
         [
-            PrivateLinkCodes.ReplaceLinksStatement(who, links with { MailedKind = mailed }),
-            ParticipantMail.DeleteQueuedMail(id),
-            .. QueueMail(id, corrected, isToCome ? ParticipantMail.SignedUp : ParticipantMail.NewLink),
+            PrivateLinkCodes.ReplaceLinksStatement(who, links with { LinkKindSentByMail = mailed }),
+            ParticipantMail.DeleteQueuedMailStatement(id),
+            .. QueueMailStatements(id, corrected, isToCome ? ParticipantMail.SignedUp : ParticipantMail.NewLink),
         ];
     }
 
-    private Statement[] QueueMail(RegistrationId id, RegistrantDetails? to, string type) =>
+    private Statement[] QueueMailStatements(RegistrationId id, RegistrantDetails? to, string type) =>
         to?.Email is null ? [] : [ParticipantMail.Add(id, type, activity.Now)];
 
     private Statement RemovalLogStatement(Removal removal) =>
-        RemovalRows.LogRemoval(activity.StreamName, removal, activity.Now);
+        RemovalRows.LogRemovalStatement(activity.StreamName, removal, activity.Now);
 
     private StoredLinks CreateReplacementLinks(Command command, Registrant who) =>
         who.Links with
@@ -242,7 +246,7 @@ internal sealed class ParticipantLinks(
     )
     {
         var step = registrants.WithDigestedFingerprint(command) with { Id = $"{command.Id}/link", Expected = null };
-        AppendExtras extras = new([], statements) { NeedsNoHistory = true };
+        AppendExtras extras = new([], statements) { RepeatMayReturnCurrentState = true };
         var outcome = await activity.RecordDecision(
             isOwn ? registrants.AnonymiseCommand(step) : step,
             decide,

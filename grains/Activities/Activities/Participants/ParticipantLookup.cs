@@ -19,7 +19,7 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
         CancellationToken cancellation
     )
     {
-        if (activity.ParticipantAccessFor(by).NamesRefusal is { } hidden)
+        if (activity.ParticipantAccessFor(by).SeeNamesRefusal is { } hidden)
         {
             return (null, hidden);
         }
@@ -42,7 +42,7 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
         CancellationToken cancellation
     )
     {
-        if (activity.ParticipantAccessFor(by).NamesRefusal is { } hidden)
+        if (activity.ParticipantAccessFor(by).SeeNamesRefusal is { } hidden)
         {
             return (null, false, hidden);
         }

@@ -10,7 +10,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
     public async Task<Outcome<RegistrationView>> Get(Caller by, RegistrationId id, CancellationToken cancellation)
     {
         var (who, refusal) = await lookup.FindForSeatAccess(by, id, cancellation);
-        var durable = activity.DurableVersionedState;
+        var durable = activity.CommittedStateWithVersion;
         if (refusal is not null || durable.State.Seats.FindRegistration(id) is not { } registration)
         {
             return refusal ?? ActivityRefusals.NoRegistration;
@@ -18,7 +18,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
 
         if (who is null)
         {
-            return durable.View(registration);
+            return durable.ToView(registration);
         }
 
         var relation = await lookup.LoadCallerRelation(by, id, who, cancellation);
@@ -46,9 +46,9 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         CancellationToken cancellation
     )
     {
-        var durable = activity.DurableVersionedState;
+        var durable = activity.CommittedStateWithVersion;
         var access = activity.ParticipantAccessFor(by);
-        if (access.ListRefusal is { } refusal)
+        if (access.ListParticipantsRefusal is { } refusal)
         {
             return refusal;
         }
@@ -92,7 +92,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             return await List(by, state, after, limit, cancellation);
         }
 
-        var durable = activity.DurableVersionedState;
+        var durable = activity.CommittedStateWithVersion;
         var last = ArrivalOrderOf(after);
         var entered = await registrants.EnteredByName(activity.Id, cancellation);
         var sent = entered.Where(it => registrants.IsSentByCaller(by, it)).ToDictionary(it => it.Registration);
@@ -114,14 +114,14 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         }
 
         var own = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
-        var durable = activity.DurableVersionedState;
+        var durable = activity.CommittedStateWithVersion;
         var found = own.Select(durable.State.Seats.FindRegistration)
             .OfType<Registration>()
             .OrderByDescending(it => it.Order);
         if (by.Key is not null)
         {
             // Programs with a key get the names as organisers only.
-            return found.Select(it => durable.View(it)).ToImmutableArray();
+            return found.Select(it => durable.ToView(it)).ToImmutableArray();
         }
 
         var stored = await registrants.Find(own, cancellation);
@@ -134,14 +134,14 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             var hasAddress = stored.GetValueOrDefault(registration.Id)?.Details?.Email is not null;
             if (who?.LinkKindHeldBy(by) != PrivateLinkKind.Own)
             {
-                var mailsSeatLink = hasAddress && who?.Links.MailedKind == PrivateLinkKind.Seat;
-                return durable.View(registration) with { IsSeatOnly = true, MailsNewLink = mailsSeatLink };
+                var mailsSeatLink = hasAddress && who?.Links.LinkKindSentByMail == PrivateLinkKind.Seat;
+                return durable.ToView(registration) with { IsSeatOnly = true, MailsNewLink = mailsSeatLink };
             }
 
             // An address from an organiser's list stays hidden: it would reveal to a stranger that the person comes.
-            var visible = registrants.VisibleThroughOwnLink(who);
+            var visible = registrants.WithoutOrganiserListDetails(who);
             var knowsAddress = hasAddress && visible.Details?.Email is not null;
-            return durable.View(registration, visible) with { MailsNewLink = knowsAddress };
+            return durable.ToView(registration, visible) with { MailsNewLink = knowsAddress };
         }
     }
 
@@ -169,7 +169,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             return refusal;
         }
 
-        var origins = await registrants.LoadOrigins(activity.Id, cancellation);
+        var origins = await registrants.LoadRegistrantOrganisations(activity.Id, cancellation);
         var seats = activity.State.Seats;
         return origins
             .Select(it => (it.Organisation, Who: seats.FindRegistration(it.Registration)!))
@@ -189,7 +189,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
     }
 
     /// <summary>The result of entering somebody. Organisers see the first registration, which has the seat.</summary>
-    public async Task<Outcome<RegistrationView>> ViewOfEntry(
+    public async Task<Outcome<RegistrationView>> ViewOfEnteredRegistration(
         Caller by,
         NewRegistration sent,
         Outcome<RegistrationView> outcome,
@@ -219,7 +219,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             return outcome;
         }
 
-        var view = activity.DurableVersionedState.View(first, await registrants.Find(first.Id, cancellation));
+        var view = activity.CommittedStateWithVersion.ToView(first, await registrants.Find(first.Id, cancellation));
         var repeats = await LoadRepeatedSignUps(by, [first.Id], cancellation);
         return outcome with { Value = WithRepeatedSignUps(view, repeats) with { WasThere = true } };
     }
@@ -255,13 +255,13 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
     ) =>
         visible switch
         {
-            ParticipantDetailVisibility.All => durable.View(registration, who),
-            ParticipantDetailVisibility.AsSent => durable.View(registration) with { Details = DetailsAsSent(who) },
-            ParticipantDetailVisibility.Name when who?.Details?.Name is { } name => durable.View(registration) with
+            ParticipantDetailVisibility.All => durable.ToView(registration, who),
+            ParticipantDetailVisibility.AsSent => durable.ToView(registration) with { Details = DetailsAsSent(who) },
+            ParticipantDetailVisibility.Name when who?.Details?.Name is { } name => durable.ToView(registration) with
             {
                 Details = RegistrantDetailsEdits.Empty with { Name = name },
             },
-            _ => durable.View(registration),
+            _ => durable.ToView(registration),
         };
 
     private RegistrantDetails? DetailsAsSent(Registrant? who)
@@ -279,7 +279,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             Person: null,
             details
         );
-        return who.LastSent?.UnchangedDetails(details, registrants.DigestSentFields(current))
+        return who.LastSentDigests?.DetailsStillAsSent(details, registrants.DigestSentFields(current))
             ?? RegistrantDetailsEdits.Empty with
             {
                 ExternalId = details.ExternalId,

@@ -49,7 +49,7 @@ internal static class RegistrantDetailsEdits
         MergeSentIntoStored(Empty with { ExternalId = sent.ExternalId }, sent);
 
     /// <summary>A field that was shown empty and comes back empty has not been cleared.</summary>
-    public static RegistrantDetails KeepUnseenFields(RegistrantDetails sent, RegistrantDetails shown)
+    public static RegistrantDetails IgnoreBlanksForUnseenFields(RegistrantDetails sent, RegistrantDetails shown)
     {
         return sent with
         {

@@ -136,7 +136,7 @@ internal sealed class Registrar(
         CancellationToken cancellation
     )
     {
-        AppendExtras forgetNotes = new([], [Registrants.EraseNotes([id])]);
+        AppendExtras forgetNotes = new([], [Registrants.EraseNotesStatement([id])]);
         return AuthoriseAndRecordSeatChange(
             command,
             id,
@@ -201,17 +201,17 @@ internal sealed class Registrar(
             var outcome = await activity.RecordDecision(
                 AnonymiseCommand(command, participant),
                 it => it.Register(command.By, id, requested, earlier, activity.Now, first),
-                new AppendExtras([], [Registrants.Insert(activity.Id, who, all.Length), .. mail])
+                new AppendExtras([], [Registrants.InsertStatement(activity.Id, who, all.Length), .. mail])
                 {
-                    NeedsNoHistory = true,
+                    RepeatMayReturnCurrentState = true,
                 },
                 cancellation
             );
 
             // Another activation may have registered the same person after the look-up.
-            return outcome.OutdatedIfRefusedWith(ActivityRefusals.ComingMeanwhile);
+            return outcome.ToAttemptOutdatedOnConflict(ActivityRefusals.ComingMeanwhile);
         });
-        return registered.Select(it => it.View(id, who.IsEnteredByName ? who : null) with { PrivateCode = code });
+        return registered.Select(it => it.ToView(id, who.IsEnteredByName ? who : null) with { PrivateCode = code });
     }
 
     /// <summary>
@@ -262,7 +262,7 @@ internal sealed class Registrar(
             Details = details,
             IsEnteredByName = details is not null,
             MadeWithKey = participant.IsRegisteredByOther ? null : by.Key,
-            LastSent = remembersSent ? registrants.DigestSentFields(registration) : null,
+            LastSentDigests = remembersSent ? registrants.DigestSentFields(registration) : null,
             Links = registrants.LinkCodes.CreateFirstLinks(id),
             SignUpLanguage = registration.Language,
         };
@@ -288,6 +288,6 @@ internal sealed class Registrar(
 
         // If this call is lost, the mailer's next round sends the e-mail.
         grains.Mailer.LookNow(CancellationToken.None).Ignore();
-        return outcome.Select(it => it.View(id));
+        return outcome.Select(it => it.ToView(id));
     }
 }

@@ -7,28 +7,32 @@ internal static class RegistrationViews
 {
     extension(Versioned<Activity> activity)
     {
-        public RegistrationView View(Registration registration, Registrant? who = null) =>
+        public RegistrationView ToView(Registration registration, Registrant? who = null) =>
             ActivityViews.Of(activity, registration, who) with
             {
                 DetailsUntil = activity.State.ErasureTimeOf(registration),
                 IsAddedLate = registration.IsAddedLate,
             };
 
-        public RegistrationView View(RegistrationId id, Registrant? who = null) =>
-            activity.View(activity.State.Seats.FindRegistration(id)!, who);
+        public RegistrationView ToView(RegistrationId id, Registrant? who = null) =>
+            activity.ToView(activity.State.Seats.FindRegistration(id)!, who);
 
         /// <summary>The answer to entering somebody who is registered already.</summary>
-        public Outcome<RegistrationView> AlreadyRegistered(Registration registration, Registrant? who) =>
-            activity.View(registration, who) with
+        public Outcome<RegistrationView> AlreadyRegisteredOutcome(Registration registration, Registrant? who) =>
+            activity.ToView(registration, who) with
             {
                 WasThere = true,
             };
 
         /// <summary>A refused entry, with the registration that stands in its way.</summary>
-        public Outcome<RegistrationView> RefusedEntry(Refusal refusal, Registration registration, Registrant? who)
+        public Outcome<RegistrationView> RefusalWithExistingRegistration(
+            Refusal refusal,
+            Registration registration,
+            Registrant? who
+        )
         {
             Refusal[] aboutIds = [ActivityRefusals.OtherName, ActivityRefusals.OtherId, ActivityRefusals.IdsMoved];
-            var view = activity.View(registration, who) with { HasOtherId = aboutIds.Contains(refusal) };
+            var view = activity.ToView(registration, who) with { HasOtherId = aboutIds.Contains(refusal) };
             return new(view, refusal, Position: 0, Replayed: false);
         }
     }

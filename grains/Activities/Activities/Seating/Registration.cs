@@ -64,14 +64,14 @@ internal sealed record Registration(
     /// <summary>
     /// How long the registrant's details are kept after a cancellation, for people who change their mind or call.
     /// </summary>
-    public static TimeSpan KeptAfterLeaving { get; } = TimeSpan.FromDays(7);
+    public static TimeSpan DetailsRetentionAfterCancelling { get; } = TimeSpan.FromDays(7);
 
     /// <summary>
     /// When the details of somebody who signed off are erased; null if nobody signed off, or after the erasure. Those
     /// who signed off before release 0.4.0 are erased with everybody else, as they were informed.
     /// </summary>
     [JsonIgnore]
-    public DateTimeOffset? ErasedAt => Cause == SeatCause.Erased ? null : Left + KeptAfterLeaving;
+    public DateTimeOffset? ErasureDueAt => Cause == SeatCause.Erased ? null : Left + DetailsRetentionAfterCancelling;
 
     /// <summary>True if its seats are not available to others.</summary>
     [JsonIgnore]

@@ -89,7 +89,7 @@ internal sealed record SeatAllocator(int MaxSkips, DateTimeOffset? OfferExpiresA
         long before = long.MaxValue
     )
     {
-        while (given.ResultingSeats.Of(mode)?.NextToSeat(MaxSkips) is { } order && order < before)
+        while (given.ResultingSeats.Of(mode)?.NextArrivalNumberToSeat(MaxSkips) is { } order && order < before)
         {
             var state = OfferExpiresAt is null ? RegistrationState.Registered : RegistrationState.Offered;
             given = given.WithChangedRegistration(

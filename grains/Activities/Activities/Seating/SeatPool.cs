@@ -14,7 +14,7 @@ internal sealed record SeatPool
     private SeatPool(PoolPlan plan)
     {
         Plan = plan;
-        ReservedByShare = plan.Shares.ToImmutableSortedDictionary(
+        ReservedSeatsByShare = plan.Shares.ToImmutableSortedDictionary(
             it => it.Centre.Value,
             it => it.Seats,
             StringComparer.Ordinal
@@ -36,14 +36,18 @@ internal sealed record SeatPool
     public int Waiting { get; private init; }
 
     /// <summary>The number of seats that are reserved for centres and not taken yet.</summary>
-    public int Reserved => ReservedByShare.Sum(it => Math.Max(0, it.Value - HeldByShare.GetValueOrDefault(it.Key)));
+    public int Reserved =>
+        ReservedSeatsByShare.Sum(it => Math.Max(0, it.Value - HeldSeatsByShare.GetValueOrDefault(it.Key)));
 
-    private ImmutableSortedDictionary<string, int> ReservedByShare { get; }
-    private ImmutableSortedDictionary<string, int> HeldByShare { get; init; } =
+    private ImmutableSortedDictionary<string, int> ReservedSeatsByShare { get; }
+    private ImmutableSortedDictionary<string, int> HeldSeatsByShare { get; init; } =
         ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
-    private ImmutableSortedDictionary<WaitlistQueueKey, ImmutableSortedSet<long>> WaitingOrdersByQueue { get; init; } =
+    private ImmutableSortedDictionary<
+        WaitlistQueueKey,
+        ImmutableSortedSet<long>
+    > WaitingArrivalNumbersByQueue { get; init; } =
         ImmutableSortedDictionary<WaitlistQueueKey, ImmutableSortedSet<long>>.Empty;
-    private ImmutableSortedSet<long> WaitingOrders { get; init; } = [];
+    private ImmutableSortedSet<long> WaitingArrivalNumbers { get; init; } = [];
 
     /// <summary>
     /// By share: the registrations that were seated before an earlier one whose party did not fit. Kept only while the
@@ -64,7 +68,7 @@ internal sealed record SeatPool
             filled with
             {
                 SkipsByShare = passes
-                    .GroupBy(it => filled.ReservedByShare.ContainsKey(it.Share) ? it.Share : Everybody)
+                    .GroupBy(it => filled.ReservedSeatsByShare.ContainsKey(it.Share) ? it.Share : Everybody)
                     .ToImmutableSortedDictionary(
                         it => it.Key,
                         it => it.SelectMany(share => share.Orders).ToImmutableSortedSet(),
@@ -83,7 +87,11 @@ internal sealed record SeatPool
     /// would have.
     /// </summary>
     public int WaitlistPosition(long order) =>
-        (WaitingOrders.IndexOf(order) is >= 0 and var index ? index : WaitingOrders.Count(it => it < order)) + 1;
+        (
+            WaitingArrivalNumbers.IndexOf(order) is >= 0 and var index
+                ? index
+                : WaitingArrivalNumbers.Count(it => it < order)
+        ) + 1;
 
     /// <summary>The number of seats available to a registration. Less than zero if the pool is overbooked.</summary>
     public int FreeSeatsFor(Registration who) => FreeSeatsInShare(ShareKeyOf(who));
@@ -95,7 +103,7 @@ internal sealed record SeatPool
     public bool HoldsCommonSeats(Registration who)
     {
         var share = ShareKeyOf(who);
-        return HeldByShare.GetValueOrDefault(share) > ReservedByShare.GetValueOrDefault(share);
+        return HeldSeatsByShare.GetValueOrDefault(share) > ReservedSeatsByShare.GetValueOrDefault(share);
     }
 
     /// <summary>Adds a registration that waits or holds seats. Others do not change the pool.</summary>
@@ -115,10 +123,10 @@ internal sealed record SeatPool
         return this with
         {
             Waiting = Waiting + who.Party,
-            WaitingOrders = WaitingOrders.Add(who.Order),
-            WaitingOrdersByQueue = WaitingOrdersByQueue.SetItem(
+            WaitingArrivalNumbers = WaitingArrivalNumbers.Add(who.Order),
+            WaitingArrivalNumbersByQueue = WaitingArrivalNumbersByQueue.SetItem(
                 queue,
-                (WaitingOrdersByQueue.GetValueOrDefault(queue) ?? []).Add(who.Order)
+                (WaitingArrivalNumbersByQueue.GetValueOrDefault(queue) ?? []).Add(who.Order)
             ),
         };
     }
@@ -137,14 +145,16 @@ internal sealed record SeatPool
         }
 
         var queue = WaitlistQueueOf(who);
-        var rest = WaitingOrdersByQueue[queue].Remove(who.Order);
-        var queues = rest.IsEmpty ? WaitingOrdersByQueue.Remove(queue) : WaitingOrdersByQueue.SetItem(queue, rest);
+        var rest = WaitingArrivalNumbersByQueue[queue].Remove(who.Order);
+        var queues = rest.IsEmpty
+            ? WaitingArrivalNumbersByQueue.Remove(queue)
+            : WaitingArrivalNumbersByQueue.SetItem(queue, rest);
         return (
             this with
             {
                 Waiting = Waiting - who.Party,
-                WaitingOrders = WaitingOrders.Remove(who.Order),
-                WaitingOrdersByQueue = queues,
+                WaitingArrivalNumbers = WaitingArrivalNumbers.Remove(who.Order),
+                WaitingArrivalNumbersByQueue = queues,
             }
         ).DropObsoleteSkips();
     }
@@ -158,7 +168,7 @@ internal sealed record SeatPool
         {
             SkipsByShare = before
                 .SharesReducedBy(who)
-                .Where(share => FirstWaiting(share) < who.Order)
+                .Where(share => FirstWaitingArrivalNumber(share) < who.Order)
                 .Aggregate(SkipsByShare, (passes, share) =>
                     passes.SetItem(share, (passes.GetValueOrDefault(share) ?? []).Add(who.Order))
                 ),
@@ -168,10 +178,10 @@ internal sealed record SeatPool
     /// The first registration on the waiting list that fits and may skip the larger parties before it; null if there is
     /// none.
     /// </summary>
-    public long? NextToSeat(int mostPasses)
+    public long? NextArrivalNumberToSeat(int mostPasses)
     {
         foreach (
-            var order in WaitingOrdersByQueue
+            var order in WaitingArrivalNumbersByQueue
                 .Where(it => it.Key.PartySize <= FreeSeatsInShare(it.Key.ShareKey))
                 .OrderBy(it => it.Value[0])
                 .Select(it => (it.Key, First: it.Value[0]))
@@ -195,7 +205,9 @@ internal sealed record SeatPool
 
     private bool MaySkipEarlierWaiters(string share, int party, long order, int mostPasses) =>
         SharesReducedByParty(share, party)
-            .All(it => FirstWaiting(it) is not { } first || first >= order || TimesSkipped(it, first) < mostPasses);
+            .All(it =>
+                FirstWaitingArrivalNumber(it) is not { } first || first >= order || TimesSkipped(it, first) < mostPasses
+            );
 
     private int TimesSkipped(string share, long first) =>
         SkipsByShare.GetValueOrDefault(share)?.Count(it => it > first) ?? 0;
@@ -204,8 +216,8 @@ internal sealed record SeatPool
     /// The first registration of a share on the waiting list that could ever fit. Those that never can do not block
     /// others.
     /// </summary>
-    private long? FirstWaiting(string share) =>
-        WaitingOrdersByQueue
+    private long? FirstWaitingArrivalNumber(string share) =>
+        WaitingArrivalNumbersByQueue
             .Where(it => it.Key.ShareKey == share && it.Key.PartySize <= MaxSeatsForShare(share))
             .Select(it => (long?)it.Value[0])
             .Min();
@@ -218,10 +230,10 @@ internal sealed record SeatPool
     /// </summary>
     private IEnumerable<string> SharesReducedByParty(string share, int party)
     {
-        var held = HeldByShare.GetValueOrDefault(share);
-        var kept = ReservedByShare.GetValueOrDefault(share);
+        var held = HeldSeatsByShare.GetValueOrDefault(share);
+        var kept = ReservedSeatsByShare.GetValueOrDefault(share);
         return Math.Max(0, held + party - kept) > Math.Max(0, held - kept)
-            ? ReservedByShare.Keys.Prepend(Everybody)
+            ? ReservedSeatsByShare.Keys.Prepend(Everybody)
             : [share];
     }
 
@@ -232,22 +244,25 @@ internal sealed record SeatPool
             return int.MaxValue;
         }
 
-        var beyond = HeldByShare.Sum(it => Math.Max(0, it.Value - ReservedByShare.GetValueOrDefault(it.Key)));
+        var beyond = HeldSeatsByShare.Sum(it => Math.Max(0, it.Value - ReservedSeatsByShare.GetValueOrDefault(it.Key)));
         return capacity
-            - ReservedByShare.Values.Sum()
+            - ReservedSeatsByShare.Values.Sum()
             - beyond
-            + Math.Max(0, ReservedByShare.GetValueOrDefault(share) - HeldByShare.GetValueOrDefault(share));
+            + Math.Max(0, ReservedSeatsByShare.GetValueOrDefault(share) - HeldSeatsByShare.GetValueOrDefault(share));
     }
 
     private int MaxSeatsForShare(string share) =>
         Plan.Capacity is { } capacity
-            ? capacity - ReservedByShare.Values.Sum() + ReservedByShare.GetValueOrDefault(share)
+            ? capacity - ReservedSeatsByShare.Values.Sum() + ReservedSeatsByShare.GetValueOrDefault(share)
             : int.MaxValue;
 
     private SeatPool AddHeldSeats(Registration who, int seats) =>
         this with
         {
-            HeldByShare = HeldByShare.SetItem(ShareKeyOf(who), HeldByShare.GetValueOrDefault(ShareKeyOf(who)) + seats),
+            HeldSeatsByShare = HeldSeatsByShare.SetItem(
+                ShareKeyOf(who),
+                HeldSeatsByShare.GetValueOrDefault(ShareKeyOf(who)) + seats
+            ),
             Taken = who.State == RegistrationState.Offered ? Taken : Taken + seats,
             Offered = who.State == RegistrationState.Offered ? Offered + seats : Offered,
             Attended = who.State == RegistrationState.Attended ? Attended + seats : Attended,
@@ -264,7 +279,7 @@ internal sealed record SeatPool
         }
 
         var remaining = SkipsByShare
-            .Select(it => (it.Key, Orders: After(FirstWaiting(it.Key), it.Value)))
+            .Select(it => (it.Key, Orders: After(FirstWaitingArrivalNumber(it.Key), it.Value)))
             .Where(it => !it.Orders.IsEmpty)
             .ToImmutableSortedDictionary(it => it.Key, it => it.Orders, StringComparer.Ordinal);
         return this with { SkipsByShare = remaining };
@@ -277,7 +292,7 @@ internal sealed record SeatPool
 
     /// <summary>A share that does not exist, or no longer does, counts as none.</summary>
     private string ShareKeyOf(Registration who) =>
-        who.ShareOf is { } centre && ReservedByShare.ContainsKey(centre.Value) ? centre.Value : Everybody;
+        who.ShareOf is { } centre && ReservedSeatsByShare.ContainsKey(centre.Value) ? centre.Value : Everybody;
 
     private readonly record struct WaitlistQueueKey(string ShareKey, int PartySize) : IComparable<WaitlistQueueKey>
     {

@@ -21,26 +21,26 @@ internal sealed record Seats
     /// <summary>The position of the next registration.</summary>
     public long NextOrder { get; private init; } = 1;
 
-    private ImmutableDictionary<RegistrationId, long> OrderById { get; init; } =
+    private ImmutableDictionary<RegistrationId, long> ArrivalNumberById { get; init; } =
         ImmutableDictionary<RegistrationId, long>.Empty;
 
     /// <summary>The offers and choices that expire.</summary>
-    private ImmutableSortedSet<(DateTimeOffset At, long Order)> Expiries { get; init; } = [];
+    private ImmutableSortedSet<(DateTimeOffset At, long Order)> OfferAndChoiceExpiries { get; init; } = [];
 
     /// <summary>The cancelled registrations whose registrants are not erased yet.</summary>
     private ImmutableSortedSet<(DateTimeOffset At, long Order)> PendingErasures { get; init; } = [];
 
     /// <summary>The registrations of people who signed up again.</summary>
-    private ImmutableSortedSet<long> RepeatedSignUpOrders { get; init; } = [];
+    private ImmutableSortedSet<long> RepeatedSignUpArrivalNumbers { get; init; } = [];
 
     /// <summary>When the next offer or choice expires; null if there is none.</summary>
-    public DateTimeOffset? NextEnd => Expiries.IsEmpty ? null : Expiries.Min.At;
+    public DateTimeOffset? NextEnd => OfferAndChoiceExpiries.IsEmpty ? null : OfferAndChoiceExpiries.Min.At;
 
     /// <summary>When the next registrant who signed off is erased; null if there is none.</summary>
     public DateTimeOffset? NextForgotten => PendingErasures.IsEmpty ? null : PendingErasures.Min.At;
 
     public Registration? FindRegistration(RegistrationId id) =>
-        OrderById.TryGetValue(id, out var order) ? All[order] : null;
+        ArrivalNumberById.TryGetValue(id, out var order) ? All[order] : null;
 
     /// <summary>
     /// The registrations after a position in the order of arrival. The cost of a page depends on its size, because few
@@ -65,11 +65,11 @@ internal sealed record Seats
 
     /// <summary>The later sign-ups that are the same person's or seem to be, with or without seats.</summary>
     public IEnumerable<Registration> LaterSignUps(RegistrationId first) =>
-        RepeatedSignUpOrders.Select(it => All[it]).Where(it => (it.RepeatOf ?? it.DuplicateOf) == first);
+        RepeatedSignUpArrivalNumbers.Select(it => All[it]).Where(it => (it.RepeatOf ?? it.DuplicateOf) == first);
 
     /// <summary>The later registrations of the same person.</summary>
     public IEnumerable<Registration> RepeatedSignUpsOf(RegistrationId first) =>
-        RepeatedSignUpOrders.Select(it => All[it]).Where(it => it.RepeatOf == first);
+        RepeatedSignUpArrivalNumbers.Select(it => All[it]).Where(it => it.RepeatOf == first);
 
     /// <summary>All registrations of the person who has this one, the first one first.</summary>
     public IEnumerable<Registration> RegistrationsOfSamePerson(RegistrationId id) =>
@@ -80,8 +80,8 @@ internal sealed record Seats
         FindRegistration(id) is { RepeatOf: { } first } ? FindRegistration(first) : FindRegistration(id);
 
     /// <summary>The registrations whose offer or choice expired by the given time, earliest first.</summary>
-    public IEnumerable<Registration> ExpiredBy(DateTimeOffset time) =>
-        Expiries.TakeWhile(it => it.At <= time).Select(it => All[it.Order]);
+    public IEnumerable<Registration> OffersAndChoicesExpiredBy(DateTimeOffset time) =>
+        OfferAndChoiceExpiries.TakeWhile(it => it.At <= time).Select(it => All[it.Order]);
 
     /// <summary>
     /// The cancelled registrations whose registrants are to be erased by the given time, earliest first.
@@ -108,7 +108,7 @@ internal sealed record Seats
             ? this
             : this with
             {
-                Expiries = ExpiriesWithout(before),
+                OfferAndChoiceExpiries = ExpiriesWithout(before),
                 PendingErasures = PendingErasuresWithout(before),
             };
         return (LeavesPoolsUnchanged(before, updated) ? without : without.UpdatePools(before, updated)) with
@@ -117,16 +117,20 @@ internal sealed record Seats
                 updated.Order,
                 updated
             ),
-            OrderById = OrderById.SetItem(updated.Id, updated.Order),
+            ArrivalNumberById = ArrivalNumberById.SetItem(updated.Id, updated.Order),
             NextOrder = Math.Max(NextOrder, updated.Order + 1),
-            RepeatedSignUpOrders =
+            RepeatedSignUpArrivalNumbers =
                 updated.RepeatOf is null && updated.DuplicateOf is null
-                    ? RepeatedSignUpOrders
-                    : (before is null ? RepeatedSignUpOrders : RepeatedSignUpOrders.Remove(before.Order)).Add(
-                        updated.Order
-                    ),
-            Expiries = ExpiryOf(updated) is { } at ? without.Expiries.Add((at, updated.Order)) : without.Expiries,
-            PendingErasures = updated.ErasedAt is { } last
+                    ? RepeatedSignUpArrivalNumbers
+                    : (
+                        before is null
+                            ? RepeatedSignUpArrivalNumbers
+                            : RepeatedSignUpArrivalNumbers.Remove(before.Order)
+                    ).Add(updated.Order),
+            OfferAndChoiceExpiries = ExpiryOf(updated) is { } at
+                ? without.OfferAndChoiceExpiries.Add((at, updated.Order))
+                : without.OfferAndChoiceExpiries,
+            PendingErasures = updated.ErasureDueAt is { } last
                 ? without.PendingErasures.Add((last, updated.Order))
                 : without.PendingErasures,
         };
@@ -139,19 +143,19 @@ internal sealed record Seats
         var seats = None with
         {
             All = all,
-            OrderById = all.Values.ToImmutableDictionary(it => it.Id, it => it.Order),
+            ArrivalNumberById = all.Values.ToImmutableDictionary(it => it.Id, it => it.Order),
             NextOrder = all.IsEmpty ? 1 : all.Keys.Last() + 1,
-            RepeatedSignUpOrders =
+            RepeatedSignUpArrivalNumbers =
             [
                 .. all.Values.Where(it => it.RepeatOf is not null || it.DuplicateOf is not null).Select(it => it.Order),
             ],
-            Expiries =
+            OfferAndChoiceExpiries =
             [
                 .. all.Values.Where(it => ExpiryOf(it) is not null).Select(it => (ExpiryOf(it)!.Value, it.Order)),
             ],
             PendingErasures =
             [
-                .. all.Values.Where(it => it.ErasedAt is not null).Select(it => (it.ErasedAt!.Value, it.Order)),
+                .. all.Values.Where(it => it.ErasureDueAt is not null).Select(it => (it.ErasureDueAt!.Value, it.Order)),
             ],
         };
         return seats with
@@ -197,10 +201,12 @@ internal sealed record Seats
         };
 
     private ImmutableSortedSet<(DateTimeOffset At, long Order)> ExpiriesWithout(Registration registration) =>
-        ExpiryOf(registration) is { } at ? Expiries.Remove((at, registration.Order)) : Expiries;
+        ExpiryOf(registration) is { } at
+            ? OfferAndChoiceExpiries.Remove((at, registration.Order))
+            : OfferAndChoiceExpiries;
 
     private ImmutableSortedSet<(DateTimeOffset At, long Order)> PendingErasuresWithout(Registration registration) =>
-        registration.ErasedAt is { } at ? PendingErasures.Remove((at, registration.Order)) : PendingErasures;
+        registration.ErasureDueAt is { } at ? PendingErasures.Remove((at, registration.Order)) : PendingErasures;
 
     private Seats InMode(AttendanceMode mode, Func<SeatPool, SeatPool> change)
     {

@@ -33,7 +33,7 @@ internal sealed record ActivityReport(
 {
     private ReportWording ReportPhrases => new(Activity.Profile.Language);
 
-    private Wording DateWording => new(Activity.Profile.Language);
+    private DocumentPhrases DateWording => new(Activity.Profile.Language);
 
     public DocumentModel Document =>
         DocumentModel.Of(
@@ -47,8 +47,8 @@ internal sealed record ActivityReport(
                 (
                     ReportPhrases.WhereLabel,
                     Activity.Format == ActivityFormat.Digital
-                        ? ReportPhrases.FormatName(Activity.Format)
-                        : $"{Activity.Profile.Place}{(Activity.Format == ActivityFormat.Hybrid ? $" ({ReportPhrases.FormatName(Activity.Format)})" : "")}"
+                        ? ReportPhrases.ActivityFormatName(Activity.Format)
+                        : $"{Activity.Profile.Place}{(Activity.Format == ActivityFormat.Hybrid ? $" ({ReportPhrases.ActivityFormatName(Activity.Format)})" : "")}"
                 ),
                 (ReportPhrases.OrganisersLabel, DateWording.JoinNames([.. Organisers.Select(OrganisationNameOf)])),
                 (
@@ -136,7 +136,7 @@ internal sealed record ActivityReport(
         [
             (ReportPhrases.AttendanceModeLabel, it => ReportPhrases.ModeName(it.Mode)),
             (ReportPhrases.SeatsLabel, it =>
-                it.Capacity is { } capacity ? FormatNumber(capacity) : ReportPhrases.AsManyAsCame
+                it.Capacity is { } capacity ? FormatNumber(capacity) : ReportPhrases.UnlimitedSeatsText
             ),
         ];
         if (hasRegistrations)
@@ -179,8 +179,8 @@ internal sealed record ActivityReport(
         ImmutableArray<Block> ListItem(PastShape shape)
         {
             var text =
-                $"{DateWording.FormatDate(Oslo.DayOf(shape.At))}: {ReportPhrases.ShapeName(shape.To)}. {shape.Reason}";
-            return [new Paragraph([new TextInline(PlainText.CleanName(text))])];
+                $"{DateWording.FormatDate(Oslo.DayOf(shape.At))}: {ReportPhrases.ShapeChangeLabel(shape.To)}. {shape.Reason}";
+            return [new Paragraph([new TextInline(PlainText.ToCleanSingleLine(text))])];
         }
     }
 
@@ -237,7 +237,7 @@ internal sealed record ActivityReport(
 
         var summary = Results.Answered is { } answered
             ? ReportPhrases.AnsweredCountSentence(answered)
-            : ReportPhrases.TooFewAnswers(Results.HiddenBelow);
+            : ReportPhrases.TooFewAnswersNotice(Results.HiddenBelow);
         yield return CreateHeading(2, "evaluation", ReportPhrases.EvaluationHeading);
         yield return new Paragraph([new TextInline(summary)]);
         if (!Results.Questions.IsEmpty)
@@ -264,7 +264,7 @@ internal sealed record ActivityReport(
         var question = result.Question;
         if (result.Answered is not { } answered)
         {
-            return [question.Text, ReportPhrases.TooFewAnswers(Results!.HiddenBelow), "", ""];
+            return [question.Text, ReportPhrases.TooFewAnswersNotice(Results!.HiddenBelow), "", ""];
         }
 
         var mean = result.Mean is { } value ? ReportPhrases.FormatMean(value) : "";
@@ -275,7 +275,7 @@ internal sealed record ActivityReport(
             question.Kind == QuestionKind.Choice ? question.Options[index] : FormatNumber(index + 1);
     }
 
-    private string OrganisationNameOf(OrganisationId id) => PlainText.CleanName(OrganisationNames[id]);
+    private string OrganisationNameOf(OrganisationId id) => PlainText.ToCleanSingleLine(OrganisationNames[id]);
 
     private string FormatDayAndTime(DateTimeOffset at) =>
         DateWording.FormatDateAndTime(Oslo.DayOf(at), Oslo.TimeOf(at));
@@ -285,7 +285,7 @@ internal sealed record ActivityReport(
     private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     private static Heading CreateHeading(int level, string anchor, string text) =>
-        new(level, anchor, [new TextInline(PlainText.CleanName(text))]);
+        new(level, anchor, [new TextInline(PlainText.ToCleanSingleLine(text))]);
 
     private static TableBlock CreateTable(string caption, string[] header, IEnumerable<string[]> rows) =>
         new(
@@ -293,7 +293,9 @@ internal sealed record ActivityReport(
             [
                 .. rows.Prepend(header)
                     .Select(row =>
-                        row.Select(cell => ImmutableArray.Create<Inline>(new TextInline(PlainText.CleanName(cell))))
+                        row.Select(cell =>
+                                ImmutableArray.Create<Inline>(new TextInline(PlainText.ToCleanSingleLine(cell)))
+                            )
                             .ToImmutableArray()
                     ),
             ]

@@ -31,11 +31,11 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
         ActivityReport report = new(
             activity,
             account.Value.Shapes,
-            [.. proceedings.Parts.Select(it => ToWrittenPart(it, texts.GetValueOrDefault(it.Stored)))],
+            [.. proceedings.Parts.Select(it => ToPartWithBody(it, texts.GetValueOrDefault(it.Stored)))],
             proceedings.Agreed,
             results.Value,
             organisers,
-            await grains.NamesOfAny(
+            await grains.NamesByOrganisationId(
                 [
                     .. organisers,
                     .. activity.Profile.Partners.Select(it => it.Id),
@@ -50,6 +50,6 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
         return await ActivityFiles.Render(report.Document, format, cancellation);
     }
 
-    private static PartWithBody ToWrittenPart(ProceedingsPart part, StoredText? text) =>
+    private static PartWithBody ToPartWithBody(ProceedingsPart part, StoredText? text) =>
         new(part.WithTitleIfMissing(text?.Title), text?.Body ?? "");
 }

@@ -7,7 +7,7 @@ namespace NetworkBackend.Proceedings.Reports;
 /// <summary>The phrases of a report.</summary>
 internal sealed class ReportWording(string language)
 {
-    private readonly Phrases _say = new(language);
+    private readonly PhraseSelector _say = new(language);
 
     public string KindLabel => _say["Hva slags", "Kva slag", "Kind"];
     public string WhenLabel => _say["Når", "When"];
@@ -22,7 +22,7 @@ internal sealed class ReportWording(string language)
     public string AttendanceHeading => _say["Deltakelse", "Deltaking", "Attendance"];
     public string AttendanceModeLabel => _say["Hvordan", "Korleis", "How"];
     public string SeatsLabel => _say["Plasser", "Plassar", "Seats"];
-    public string AsManyAsCame => _say["så mange som kom", "as many as came"];
+    public string UnlimitedSeatsText => _say["så mange som kom", "as many as came"];
     public string RegisteredLabel => _say["Påmeldt", "Påmelde", "Registered"];
     public string AttendedLabel => _say["Møtte", "Attended"];
     public string NotCountedText => _say["ikke talt", "ikkje talt", "not counted"];
@@ -53,7 +53,7 @@ internal sealed class ReportWording(string language)
         _say[$"{number} svarte.", $"{number} svara.", $"{number} answered."];
 
     /// <summary>The notice that fewer people answered than the given number.</summary>
-    public string TooFewAnswers(int number) =>
+    public string TooFewAnswersNotice(int number) =>
         _say[
             $"Vises ikke: færre enn {number} svarte.",
             $"Vert ikkje vist: færre enn {number} svara.",
@@ -75,7 +75,7 @@ internal sealed class ReportWording(string language)
             _ => _say["Debatt", "Debate"],
         };
 
-    public string FormatName(ActivityFormat format) =>
+    public string ActivityFormatName(ActivityFormat format) =>
         format switch
         {
             ActivityFormat.Physical => _say["Fysisk", "In person"],
@@ -84,7 +84,7 @@ internal sealed class ReportWording(string language)
         };
 
     public string ModeName(AttendanceMode mode) =>
-        FormatName(mode == AttendanceMode.Physical ? ActivityFormat.Physical : ActivityFormat.Digital);
+        ActivityFormatName(mode == AttendanceMode.Physical ? ActivityFormat.Physical : ActivityFormat.Digital);
 
     public string PartnerRoleName(PartnerRole role) =>
         role switch
@@ -105,12 +105,12 @@ internal sealed class ReportWording(string language)
             _ => _say["Kom ikke på plass", "Kom ikkje på plass", "Not granted"],
         };
 
-    public string ShapeName(ActivityShape shape) =>
+    public string ShapeChangeLabel(ActivityShape shape) =>
         shape switch
         {
-            ActivityShape.Physical => FormatName(ActivityFormat.Physical),
+            ActivityShape.Physical => ActivityFormatName(ActivityFormat.Physical),
             ActivityShape.Digital => _say["Gjort digitalt", "Made an online event"],
-            ActivityShape.Hybrid => FormatName(ActivityFormat.Hybrid),
+            ActivityShape.Hybrid => ActivityFormatName(ActivityFormat.Hybrid),
             ActivityShape.Postponed => _say["Utsatt", "Utsett", "Postponed"],
             _ => _say["Avlyst", "Cancelled"],
         };

@@ -8,10 +8,10 @@ internal static class ActivityHits
 {
     private const string Stream = "activity/a:";
 
-    public static async IAsyncEnumerable<TextHit> InActivities(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInActivities(TextSearch search)
     {
-        var all = await ListActivities(search);
-        var stored = await search.FindStoredTexts(Stream, all);
+        var all = await ListActivityIds(search);
+        var stored = await search.FindStoredTextsWithTerm(Stream, all);
         var inDescriptions = await search.QueryIdsWithTermInJson(
             $"""
             SELECT a.id AS id, a.facts AS json FROM activity_label l CROSS JOIN activity_row a
@@ -25,7 +25,7 @@ internal static class ActivityHits
                 continue;
             }
 
-            foreach (var hit in await InActivity(search, activity, [.. stored[id]]))
+            foreach (var hit in await FindInActivity(search, activity, [.. stored[id]]))
             {
                 yield return hit;
             }
@@ -33,7 +33,7 @@ internal static class ActivityHits
     }
 
     /// <summary>The ids of the activities that the organisation organises or is invited to, latest first.</summary>
-    public static Task<ImmutableArray<string>> ListActivities(TextSearch search) =>
+    public static Task<ImmutableArray<string>> ListActivityIds(TextSearch search) =>
         search.QueryIds(
             $"""
             SELECT activity AS id FROM activity_label WHERE kind = 'any.party' AND value = {search.Organisation.Value}
@@ -51,21 +51,25 @@ internal static class ActivityHits
             : null;
     }
 
-    private static async Task<List<TextHit>> InActivity(TextSearch search, ActivityView activity, StoredText[] stored)
+    private static async Task<List<TextHit>> FindInActivity(
+        TextSearch search,
+        ActivityView activity,
+        StoredText[] stored
+    )
     {
         var seen = await search.Grains.Activity(activity.Id).Get(Caller.Public, search.Cancellation);
         TextHit place = new(TextHitKind.Activity, activity.Id.Value, activity.Profile.Title, Excerpts: []);
         Passages descriptions = new(PassagesIn(activity))
         {
-            Earlier = Passages.InEventTexts(stored),
-            Public = seen.Succeeded ? PassagesIn(seen.Value) : [],
+            EarlierTexts = Passages.ExtractFromEventTexts(stored),
+            PublicTexts = seen.Succeeded ? PassagesIn(seen.Value) : [],
         };
         StoredText[] messages = [.. stored.Where(it => it.Title.Length == 0 && it.Body != activity.Reason)];
         return
         [
             .. search.HitsIn(place, descriptions),
-            .. await InMessages(search, activity, messages),
-            .. OrganisationHits.InRemovals(search, place.Item, place.Title, activity.Removals),
+            .. await FindInMessagesAndReasons(search, activity, messages),
+            .. OrganisationHits.FindInItemRemovalReasons(search, place.Item, place.Title, activity.Removals),
         ];
     }
 
@@ -73,7 +77,7 @@ internal static class ActivityHits
     /// Any organiser can erase messages and earlier reasons, but no page shows them, except reasons in the report. So
     /// a hit has only the words that are public, or that the organisation wrote.
     /// </summary>
-    private static async Task<IEnumerable<TextHit>> InMessages(
+    private static async Task<IEnumerable<TextHit>> FindInMessagesAndReasons(
         TextSearch search,
         ActivityView activity,
         StoredText[] messages
@@ -101,7 +105,7 @@ internal static class ActivityHits
         }
 
         TextHit place = new(TextHitKind.ActivityMessage, activity.Id.Value, activity.Profile.Title, Excerpts: []);
-        Passages passages = new(readable.Intersect(messages.Select(it => it.Body))) { Public = publicReasons };
+        Passages passages = new(readable.Intersect(messages.Select(it => it.Body))) { PublicTexts = publicReasons };
         return search.HitsIn(place, passages).DefaultIfEmpty(place);
     }
 

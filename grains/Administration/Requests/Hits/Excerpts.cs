@@ -12,17 +12,17 @@ internal static class Excerpts
     /// <summary>Matches are joined into one excerpt up to this length.</summary>
     private const int Longest = 400;
 
-    public static IEnumerable<MarkedText> Around(TextSearchTerm term, string passage)
+    public static IEnumerable<MarkedText> CutAroundMatches(TextSearchTerm term, string passage)
     {
         // The plain text lacks the addresses of links, which can have the name too.
-        var plain = WrittenText.ToPlainText(passage);
-        var text = InOneLine(term.IsIn(plain) ? plain : passage);
+        var plain = StoredTextFactory.ToPlainText(passage);
+        var text = JoinLinesWithDots(term.OccursIn(plain) ? plain : passage);
         List<TextMark> together = [];
         foreach (var mark in term.MatchesIn(text))
         {
-            if (together.Count > 0 && !BelongsWith(together, mark))
+            if (together.Count > 0 && !IsNearEnoughToJoin(together, mark))
             {
-                yield return Cut(text, together);
+                yield return CutExcerpt(text, together);
                 together = [];
             }
 
@@ -31,15 +31,15 @@ internal static class Excerpts
 
         if (together.Count > 0)
         {
-            yield return Cut(text, together);
+            yield return CutExcerpt(text, together);
         }
     }
 
-    private static bool BelongsWith(List<TextMark> together, TextMark next) =>
+    private static bool IsNearEnoughToJoin(List<TextMark> together, TextMark next) =>
         next.Start - EndOf(together[^1]) <= 2 * Margin && next.Start - together[0].Start <= Longest;
 
     /// <summary>Cuts at spaces. Without one in the margin, it cuts at the match, which splits no character.</summary>
-    private static MarkedText Cut(string text, List<TextMark> marks)
+    private static MarkedText CutExcerpt(string text, List<TextMark> marks)
     {
         var from = StartOfExcerpt(text, marks[0].Start);
         var to = EndOfExcerpt(text, EndOf(marks[^1]));
@@ -74,7 +74,7 @@ internal static class Excerpts
     private static int EndOf(TextMark mark) => mark.Start + mark.Length;
 
     /// <summary>A dot keeps a title or a bullet from running into the next line.</summary>
-    private static string InOneLine(string text)
+    private static string JoinLinesWithDots(string text)
     {
         var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         return string.Join(" · ", lines);

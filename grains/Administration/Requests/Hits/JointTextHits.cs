@@ -7,7 +7,7 @@ internal static class JointTextHits
 {
     private const int SearchedAtOnce = 8;
 
-    public static async IAsyncEnumerable<TextHit> InJointTexts(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInJointTexts(TextSearch search)
     {
         var own = await search.QueryIds(
             $"""
@@ -17,7 +17,7 @@ internal static class JointTextHits
         );
         foreach (var some in own.Chunk(SearchedAtOnce))
         {
-            var hits = await Task.WhenAll(some.Select(id => InJointText(search, new ConsultationId(id))));
+            var hits = await Task.WhenAll(some.Select(id => FindInJointText(search, new ConsultationId(id))));
             foreach (var hit in hits.SelectMany(it => it))
             {
                 yield return hit;
@@ -25,11 +25,11 @@ internal static class JointTextHits
         }
     }
 
-    private static async Task<IEnumerable<TextHit>> InJointText(TextSearch search, ConsultationId id)
+    private static async Task<IEnumerable<TextHit>> FindInJointText(TextSearch search, ConsultationId id)
     {
         var grain = search.Grains.Consultation(id);
         var parts = await grain.SearchableParts(search.By, search.Cancellation);
-        var found = parts.RemoveAll(it => !it.Texts.Any(search.Term.IsIn));
+        var found = parts.RemoveAll(it => !it.Texts.Any(search.Term.OccursIn));
         if (found.IsEmpty || (await grain.Get(search.By, search.Cancellation)).Value is not { } consultation)
         {
             return [];
@@ -48,7 +48,7 @@ internal static class JointTextHits
             };
             return search.HitsIn(
                 place,
-                new Passages(part.Texts) { Public = PublicTextsOf(part, isListed, submission) }
+                new Passages(part.Texts) { PublicTexts = PublicTextsOf(part, isListed, submission) }
             );
         });
     }

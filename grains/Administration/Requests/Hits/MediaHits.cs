@@ -10,11 +10,11 @@ internal static class MediaHits
 
     private static readonly string[] fileTextColumns = ["name", "title", "authors", "body", "unsearched"];
 
-    public static async IAsyncEnumerable<TextHit> InPictureDescriptions(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInPictureDescriptions(TextSearch search)
     {
         // Only a picture's grain knows its owner.
         var matching = await search.Query($"SELECT id, alt FROM picture WHERE alt <> '' ORDER BY id", row =>
-            search.Term.IsIn(row.Text("alt")) ? row.Text("id") : null
+            search.Term.OccursIn(row.Text("alt")) ? row.Text("id") : null
         );
         foreach (var id in matching.OfType<string>())
         {
@@ -29,7 +29,7 @@ internal static class MediaHits
             var audiences = await search.Grains.PictureQueries.Audiences([picture.Picture.Id], search.Cancellation);
             Passages passages = new(description)
             {
-                Public = audiences is [PictureAudience.Everybody] ? description : [],
+                PublicTexts = audiences is [PictureAudience.Everybody] ? description : [],
             };
             foreach (var hit in search.HitsIn(new(TextHitKind.Picture, id, Title: "", Excerpts: []), passages))
             {
@@ -38,7 +38,7 @@ internal static class MediaHits
         }
     }
 
-    public static async IAsyncEnumerable<TextHit> InFiles(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInFiles(TextSearch search)
     {
         var own = await search.QueryIds($"SELECT id FROM file WHERE owner = {search.Organisation.Value} ORDER BY id");
         foreach (var some in own.Chunk(FilesAtOnce))
@@ -48,9 +48,9 @@ internal static class MediaHits
                 some
             );
             var files = await search.ReadModel.Query(query, ReadFile, search.Cancellation);
-            foreach (var file in files.Where(it => it.Texts.Any(search.Term.IsIn)))
+            foreach (var file in files.Where(it => it.Texts.Any(search.Term.OccursIn)))
             {
-                foreach (var hit in await InUsesOf(search, file))
+                foreach (var hit in await FindInItemsUsingFile(search, file))
                 {
                     yield return hit;
                 }
@@ -59,7 +59,7 @@ internal static class MediaHits
     }
 
     /// <summary>A file is erased in what shows it, or has shown it.</summary>
-    private static async Task<IEnumerable<TextHit>> InUsesOf(TextSearch search, FileTexts file)
+    private static async Task<IEnumerable<TextHit>> FindInItemsUsingFile(TextSearch search, FileTexts file)
     {
         var hits = await search.Query(
             $"SELECT kind, id, audience, shown FROM file_use WHERE file = {file.Id} ORDER BY kind, id",
@@ -71,10 +71,10 @@ internal static class MediaHits
         {
             var kind = use.Text("kind") == "page" ? TextHitKind.PageFile : TextHitKind.UpdateFile;
             var isPublic = (PictureAudience)use.Long("audience") == PictureAudience.Everybody;
-            Passages passages = new(Current: use.Bool("shown") ? file.Texts : [])
+            Passages passages = new(CurrentTexts: use.Bool("shown") ? file.Texts : [])
             {
-                Earlier = file.Texts,
-                Public = isPublic ? file.Texts : [],
+                EarlierTexts = file.Texts,
+                PublicTexts = isPublic ? file.Texts : [],
             };
             return search.HitsIn(new(kind, use.Text("id"), file.Name, Excerpts: []), passages);
         }

@@ -9,7 +9,7 @@ namespace NetworkBackend.Requests.Hits;
 internal static class OrganisationHits
 {
     /// <summary>With its opening hours.</summary>
-    public static async IAsyncEnumerable<TextHit> InCentreProfile(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInCentreProfile(TextSearch search)
     {
         var id = search.Organisation;
         if ((await search.Grains.Centre(id).Get(search.Cancellation)).Value is not { } centre)
@@ -17,20 +17,24 @@ internal static class OrganisationHits
             yield break;
         }
 
-        var stored = await search.FindStoredTexts("centre/o:", [id.Value]);
+        var stored = await search.FindStoredTextsWithTerm("centre/o:", [id.Value]);
         var current = CentreProfileFields.All.Values(centre.Profile);
-        Passages profile = new(current) { Earlier = Passages.InEventTexts(stored[id.Value]), Public = current };
+        Passages profile = new(current)
+        {
+            EarlierTexts = Passages.ExtractFromEventTexts(stored[id.Value]),
+            PublicTexts = current,
+        };
         var hours = await search.Grains.Hours(id).Get(search.Cancellation);
         var textsOfHours = hours.Succeeded ? CentreHoursFields.All.Values(hours.Value.Hours) : [];
         TextHit place = new(TextHitKind.CentreProfile, id.Value, centre.Profile.Name, Excerpts: []);
-        var hitsInHours = search.HitsInPublic(place with { Kind = TextHitKind.OpeningHours }, textsOfHours);
+        var hitsInHours = search.HitsInPublicPassages(place with { Kind = TextHitKind.OpeningHours }, textsOfHours);
         foreach (var hit in search.HitsIn(place, profile).Concat(hitsInHours))
         {
             yield return hit;
         }
     }
 
-    public static async IAsyncEnumerable<TextHit> InMemberProfile(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInMemberProfile(TextSearch search)
     {
         if ((await search.Grains.Member(search.Organisation).Get(search.Cancellation)).Value is not { } member)
         {
@@ -38,13 +42,13 @@ internal static class OrganisationHits
         }
 
         TextHit place = new(TextHitKind.MemberProfile, member.Id.Value, member.Profile.Name, Excerpts: []);
-        foreach (var hit in search.HitsInPublic(place, MemberProfileFields.All.Values(member.Profile)))
+        foreach (var hit in search.HitsInPublicPassages(place, MemberProfileFields.All.Values(member.Profile)))
         {
             yield return hit;
         }
     }
 
-    public static async IAsyncEnumerable<TextHit> InNetworks(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInNetworkProfiles(TextSearch search)
     {
         var memberships = await search.Grains.NetworkQueries.MembershipsOf(search.Organisation, search.Cancellation);
         foreach (var id in memberships.Select(it => it.Network))
@@ -56,7 +60,7 @@ internal static class OrganisationHits
             }
 
             TextHit place = new(TextHitKind.Network, id.Value, network.Profile.Name, Excerpts: []);
-            foreach (var hit in search.HitsInPublic(place, NetworkProfileFields.All.Values(network.Profile)))
+            foreach (var hit in search.HitsInPublicPassages(place, NetworkProfileFields.All.Values(network.Profile)))
             {
                 yield return hit;
             }
@@ -64,7 +68,7 @@ internal static class OrganisationHits
     }
 
     /// <summary>The owner of an item reads, and then erases, why a coordinator removed it from a network.</summary>
-    public static IEnumerable<TextHit> InRemovals(
+    public static IEnumerable<TextHit> FindInItemRemovalReasons(
         TextSearch search,
         string item,
         string title,
@@ -76,7 +80,7 @@ internal static class OrganisationHits
     }
 
     /// <summary>The same for offerings and joint texts, which keep a reason only as long as its task.</summary>
-    public static async IAsyncEnumerable<TextHit> InRemovalReasons(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInPendingRemovalReasons(TextSearch search)
     {
         var reasons = await search.Query(
             $"""

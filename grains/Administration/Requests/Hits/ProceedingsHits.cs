@@ -6,9 +6,14 @@ namespace NetworkBackend.Requests.Hits;
 /// <summary>Finds a name in what an activity leaves behind: minutes, group work and its evaluation.</summary>
 internal static class ProceedingsHits
 {
-    public static async IAsyncEnumerable<TextHit> InMinutesAndGroupWork(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInMinutesAndGroupWork(TextSearch search)
     {
-        foreach (var rows in await search.FindStoredTexts("proceedings/a:", await ActivityHits.ListActivities(search)))
+        foreach (
+            var rows in await search.FindStoredTextsWithTerm(
+                "proceedings/a:",
+                await ActivityHits.ListActivityIds(search)
+            )
+        )
         {
             if (await ActivityHits.ReadIfOrganiser(search, rows.Key) is not { } activity)
             {
@@ -22,7 +27,7 @@ internal static class ProceedingsHits
             var matching = versions.Where(version => rows.Any(it => it.Hash == version.Stored));
             foreach (var part in matching.GroupBy(it => it.Id, it => (int?)it.Version))
             {
-                foreach (var hit in await InPart(search, activity, part.Key, [.. part]))
+                foreach (var hit in await FindInProceedingsPart(search, activity, part.Key, [.. part]))
                 {
                     yield return hit;
                 }
@@ -31,9 +36,14 @@ internal static class ProceedingsHits
     }
 
     /// <summary>Only the answers that the results show. A hit in a hidden one would say who gave it.</summary>
-    public static async IAsyncEnumerable<TextHit> InEvaluations(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInEvaluations(TextSearch search)
     {
-        foreach (var rows in await search.FindStoredTexts("evaluation/a:", await ActivityHits.ListActivities(search)))
+        foreach (
+            var rows in await search.FindStoredTextsWithTerm(
+                "evaluation/a:",
+                await ActivityHits.ListActivityIds(search)
+            )
+        )
         {
             if (await ActivityHits.ReadIfOrganiser(search, rows.Key) is not { } activity)
             {
@@ -50,7 +60,7 @@ internal static class ProceedingsHits
         }
     }
 
-    private static async Task<IEnumerable<TextHit>> InPart(
+    private static async Task<IEnumerable<TextHit>> FindInProceedingsPart(
         TextSearch search,
         ActivityView activity,
         PartId part,
@@ -59,8 +69,8 @@ internal static class ProceedingsHits
     {
         Passages passages = new(await Read(search.By, [null]))
         {
-            Earlier = await Read(search.By, matchingVersions),
-            Public = await Read(Caller.Public, matchingVersions),
+            EarlierTexts = await Read(search.By, matchingVersions),
+            PublicTexts = await Read(Caller.Public, matchingVersions),
         };
         TextHit place = new(TextHitKind.Proceedings, activity.Id.Value, activity.Profile.Title, Excerpts: [])
         {
@@ -74,7 +84,9 @@ internal static class ProceedingsHits
             foreach (var version in versions)
             {
                 var found = await search.Grains.Proceedings(activity.Id).Get(by, part, version, search.Cancellation);
-                texts.AddRange(found.Succeeded ? [Passages.Join(found.Value.Part.Title, found.Value.Text)] : []);
+                texts.AddRange(
+                    found.Succeeded ? [Passages.JoinTitleAndBody(found.Value.Part.Title, found.Value.Text)] : []
+                );
             }
 
             return texts;

@@ -8,22 +8,22 @@ internal static class RecommendationHits
 {
     private const string Stream = "recommendations/u:";
 
-    public static async IAsyncEnumerable<TextHit> InRecommendations(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInRecommendations(TextSearch search)
     {
         // No table lists the reports. The second condition is that of the index.
         var streams = await search.QueryIds(
             $"SELECT DISTINCT stream AS id FROM journal WHERE type = 'recommendations.changed' AND type NOT LIKE 'feed.%'"
         );
-        foreach (var rows in await search.FindStoredTexts(Stream, streams.Select(GrainAccess.IdOfStream)))
+        foreach (var rows in await search.FindStoredTextsWithTerm(Stream, streams.Select(GrainAccess.IdOfStream)))
         {
-            foreach (var hit in await InReport(search, new UpdateId(rows.Key)))
+            foreach (var hit in await FindInReport(search, new UpdateId(rows.Key)))
             {
                 yield return hit;
             }
         }
     }
 
-    private static async Task<IEnumerable<TextHit>> InReport(TextSearch search, UpdateId id)
+    private static async Task<IEnumerable<TextHit>> FindInReport(TextSearch search, UpdateId id)
     {
         var grain = search.Grains.Recommendations(id);
         if ((await grain.Get(search.By, search.Cancellation)).Value is not { } report)
@@ -42,7 +42,7 @@ internal static class RecommendationHits
             {
                 OrganisationToAsk = isOwn ? null : texts.Key,
             }
-            from hit in search.HitsIn(placeOfAuthor, new Passages(texts) { Public = publicTexts })
+            from hit in search.HitsIn(placeOfAuthor, new Passages(texts) { PublicTexts = publicTexts })
             select hit;
     }
 

@@ -8,11 +8,11 @@ namespace NetworkBackend.Requests.Hits;
 /// <summary>Finds a name in what the site shows permanently: offerings, static pages and help words.</summary>
 internal static class SiteHits
 {
-    public static async IAsyncEnumerable<TextHit> InOfferings(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInOfferings(TextSearch search)
     {
         var own = search.Organisation.Value;
         var all = await search.QueryIds($"SELECT id FROM offering_row WHERE owner = {own} ORDER BY id");
-        var stored = await search.FindStoredTexts("offering/v:", all);
+        var stored = await search.FindStoredTextsWithTerm("offering/v:", all);
         var inTownOrTags = await search.QueryIdsWithTermInJson(
             $"SELECT id, facts AS json FROM offering_row WHERE owner = {own}"
         );
@@ -28,7 +28,7 @@ internal static class SiteHits
             var title = offering.Facts.Texts.FirstOrDefault()?.Title ?? "";
             Passages passages = new(OfferingFactsFields.All.Values(offering.Facts))
             {
-                Public = seen.Succeeded ? OfferingFactsFields.All.Values(seen.Value.Facts) : [],
+                PublicTexts = seen.Succeeded ? OfferingFactsFields.All.Values(seen.Value.Facts) : [],
             };
             foreach (var hit in search.HitsIn(new(TextHitKind.Offering, id, title, Excerpts: []), passages))
             {
@@ -38,13 +38,13 @@ internal static class SiteHits
     }
 
     /// <summary>The coordinators of the national network edit the shared pages, and those of every centre.</summary>
-    public static async IAsyncEnumerable<TextHit> InPages(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInPages(TextSearch search)
     {
         var mayEditAll = await search.Grains.PageQueries.MayEditAll(search.By, search.Cancellation);
         var editable = await search.QueryIds(
             $"SELECT DISTINCT page_id AS id FROM page_text WHERE {mayEditAll} OR centre = {search.Organisation.Value}"
         );
-        foreach (var rows in await search.FindStoredTexts("page/g:", editable))
+        foreach (var rows in await search.FindStoredTextsWithTerm("page/g:", editable))
         {
             if ((await search.Grains.Page(new PageId(rows.Key)).Get(search.Cancellation)).Value is not { } page)
             {
@@ -52,10 +52,10 @@ internal static class SiteHits
             }
 
             TextHit place = new(TextHitKind.Page, rows.Key, page.Texts.FirstOrDefault()?.Title ?? "", Excerpts: []);
-            Passages passages = new(Passages.In(page.Texts))
+            Passages passages = new(Passages.ExtractFromUpdateTexts(page.Texts))
             {
-                Earlier = rows.Select(it => Passages.Join(it.Title, it.Body)),
-                Public = Passages.In(page.Texts),
+                EarlierTexts = rows.Select(it => Passages.JoinTitleAndBody(it.Title, it.Body)),
+                PublicTexts = Passages.ExtractFromUpdateTexts(page.Texts),
             };
             foreach (var hit in search.HitsIn(place, passages))
             {
@@ -65,7 +65,7 @@ internal static class SiteHits
     }
 
     /// <summary>Every centre edits the one list.</summary>
-    public static async IAsyncEnumerable<TextHit> InHelpWords(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInHelpTexts(TextSearch search)
     {
         if (!(await search.Grains.Centre(search.Organisation).Get(search.Cancellation)).Succeeded)
         {
@@ -74,7 +74,9 @@ internal static class SiteHits
 
         var list = await search.Grains.HelpWords.Get(search.Cancellation);
         var texts = (list.Value?.Entries ?? []).SelectMany(it => HelpEntryFields.All.Values(it));
-        foreach (var hit in search.HitsInPublic(new(TextHitKind.HelpWords, Item: "", Title: "", Excerpts: []), texts))
+        foreach (
+            var hit in search.HitsInPublicPassages(new(TextHitKind.HelpWords, Item: "", Title: "", Excerpts: []), texts)
+        )
         {
             yield return hit;
         }

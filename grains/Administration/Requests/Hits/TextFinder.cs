@@ -12,22 +12,22 @@ internal sealed class TextFinder(IGrainFactory grains, IReadModel readModel) : I
 {
     private static readonly Func<TextSearch, IAsyncEnumerable<TextHit>>[] kinds =
     [
-        UpdateHits.InOwnUpdates,
-        UpdateHits.InOwnAnswers,
-        RecommendationHits.InRecommendations,
-        MediaHits.InPictureDescriptions,
-        MediaHits.InFiles,
-        ActivityHits.InActivities,
-        ProceedingsHits.InMinutesAndGroupWork,
-        ProceedingsHits.InEvaluations,
-        JointTextHits.InJointTexts,
-        SiteHits.InOfferings,
-        SiteHits.InPages,
-        SiteHits.InHelpWords,
-        OrganisationHits.InCentreProfile,
-        OrganisationHits.InMemberProfile,
-        OrganisationHits.InNetworks,
-        OrganisationHits.InRemovalReasons,
+        UpdateHits.FindInOwnUpdates,
+        UpdateHits.FindInOwnInvitationAnswers,
+        RecommendationHits.FindInRecommendations,
+        MediaHits.FindInPictureDescriptions,
+        MediaHits.FindInFiles,
+        ActivityHits.FindInActivities,
+        ProceedingsHits.FindInMinutesAndGroupWork,
+        ProceedingsHits.FindInEvaluations,
+        JointTextHits.FindInJointTexts,
+        SiteHits.FindInOfferings,
+        SiteHits.FindInPages,
+        SiteHits.FindInHelpTexts,
+        OrganisationHits.FindInCentreProfile,
+        OrganisationHits.FindInMemberProfile,
+        OrganisationHits.FindInNetworkProfiles,
+        OrganisationHits.FindInPendingRemovalReasons,
     ];
 
     /// <param name="by">A leader of the organisation, or an operator, who then finds what its leaders would.</param>

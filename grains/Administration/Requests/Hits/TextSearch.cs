@@ -28,7 +28,7 @@ internal sealed record TextSearch(
     /// <summary>The ids of the rows whose column <c>json</c> has the term: texts that stay in the event log.</summary>
     public async Task<IEnumerable<string>> QueryIdsWithTermInJson(FormattableString sql)
     {
-        var rows = await Query(sql, row => Term.IsIn(Lines(row.Text("json"))) ? row.Text("id") : null);
+        var rows = await Query(sql, row => Term.OccursIn(Lines(row.Text("json"))) ? row.Text("id") : null);
         return rows.OfType<string>();
 
         static string Lines(string json) => string.Join('\n', StreamTexts.InputValuesIn(json));
@@ -37,7 +37,7 @@ internal sealed record TextSearch(
     /// <summary>Reads the stored texts of items, a few at a time, and returns those with the term by item.</summary>
     /// <param name="streamPrefix">What comes before an item's id in the name of its stream.</param>
     /// <param name="condition">SQL that selects rows of the table <c>content</c>.</param>
-    public async Task<ILookup<string, StoredText>> FindStoredTexts(
+    public async Task<ILookup<string, StoredText>> FindStoredTextsWithTerm(
         string streamPrefix,
         IEnumerable<string> ids,
         string condition = "TRUE"
@@ -51,7 +51,7 @@ internal sealed record TextSearch(
                 some.Select(id => streamPrefix + id)
             );
             var rows = await ReadModel.Query(query, ReadStoredText, Cancellation);
-            found.AddRange(rows.Where(it => Term.IsIn(Passages.AllIn(it.Text))));
+            found.AddRange(rows.Where(it => Term.OccursIn(Passages.ConcatenateValues(it.Text))));
         }
 
         return found.ToLookup(it => it.Id, it => it.Text);
@@ -67,13 +67,13 @@ internal sealed record TextSearch(
     /// <param name="place">The hit without what follows from the passages.</param>
     public IEnumerable<TextHit> HitsIn(TextHit place, Passages passages)
     {
-        string[] current = [.. passages.Current.Distinct().Where(Term.IsIn)];
+        string[] current = [.. passages.CurrentTexts.Distinct().Where(Term.OccursIn)];
         if (current.Length > 0)
         {
             yield return WithExcerpts(place, current, passages);
         }
 
-        string[] earlier = [.. passages.Earlier.Except(current).Where(Term.IsIn)];
+        string[] earlier = [.. passages.EarlierTexts.Except(current).Where(Term.OccursIn)];
         if (earlier.Length > 0)
         {
             yield return WithExcerpts(place with { IsEarlierVersion = true }, earlier, passages);
@@ -81,13 +81,13 @@ internal sealed record TextSearch(
     }
 
     /// <summary>The same for an item whose current passages everybody can read.</summary>
-    public IEnumerable<TextHit> HitsInPublic(TextHit place, IEnumerable<string> current) =>
-        HitsIn(place, new Passages(current) { Public = current });
+    public IEnumerable<TextHit> HitsInPublicPassages(TextHit place, IEnumerable<string> current) =>
+        HitsIn(place, new Passages(current) { PublicTexts = current });
 
     private TextHit WithExcerpts(TextHit place, string[] found, Passages passages)
     {
-        string[] publicOnes = [.. passages.Public.Intersect(found)];
-        var excerpts = publicOnes.Union(found).SelectMany(it => Excerpts.Around(Term, it));
+        string[] publicOnes = [.. passages.PublicTexts.Intersect(found)];
+        var excerpts = publicOnes.Union(found).SelectMany(it => Excerpts.CutAroundMatches(Term, it));
         return place with { Excerpts = [.. excerpts.DistinctBy(it => it.Text)], IsPublic = publicOnes.Length > 0 };
     }
 }

@@ -55,7 +55,7 @@ internal sealed class TextSearchTerm
     /// <summary>True if there is nothing to look for.</summary>
     public bool IsEmpty => _contact is null && _words.Length == 0;
 
-    public bool IsIn(string text)
+    public bool OccursIn(string text)
     {
         if (_contact is not null)
         {
@@ -66,7 +66,7 @@ internal sealed class TextSearchTerm
         foreach (var found in SearchWords.Split(text))
         {
             var word = WithoutAccents(found.Word);
-            missing.RemoveAll(wanted => Fits(word, wanted));
+            missing.RemoveAll(wanted => MatchesSearchedWord(word, wanted));
             if (missing.Count == 0)
             {
                 return !IsEmpty;
@@ -90,7 +90,7 @@ internal sealed class TextSearchTerm
             // A word with hyphens comes after its parts, which may have matched already.
             var overlaps = marks is [.., var last] && found.Start < last.Start + last.Length;
             var word = WithoutAccents(found.Word);
-            if (!overlaps && _words.Any(wanted => Fits(word, wanted)))
+            if (!overlaps && _words.Any(wanted => MatchesSearchedWord(word, wanted)))
             {
                 marks.Add(new TextMark(found.Start, found.Length));
             }
@@ -99,7 +99,7 @@ internal sealed class TextSearchTerm
         return [.. marks];
     }
 
-    private static bool Fits(string word, string wanted) =>
+    private static bool MatchesSearchedWord(string word, string wanted) =>
         wanted.Length >= ShortestBeginning
             ? word.StartsWith(wanted, StringComparison.Ordinal)
             : word == wanted || word == $"{wanted}s";

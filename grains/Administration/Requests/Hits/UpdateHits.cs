@@ -16,11 +16,11 @@ internal static class UpdateHits
     /// <summary>The search of news does not look at those, nor at the addresses of links and films.</summary>
     private const string Unsearched = $"{WithoutTerms} OR body LIKE '%](%' OR body LIKE '{Attachments.Pattern}'";
 
-    public static async IAsyncEnumerable<TextHit> InOwnUpdates(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInOwnUpdates(TextSearch search)
     {
-        foreach (var id in await FindCandidates(search))
+        foreach (var id in await FindCandidateUpdateIds(search))
         {
-            foreach (var hit in await InUpdate(search, new UpdateId(id)))
+            foreach (var hit in await FindInUpdate(search, new UpdateId(id)))
             {
                 yield return hit;
             }
@@ -28,7 +28,7 @@ internal static class UpdateHits
     }
 
     /// <summary>What the organisation wrote when others invited it to co-publish.</summary>
-    public static async IAsyncEnumerable<TextHit> InOwnAnswers(TextSearch search)
+    public static async IAsyncEnumerable<TextHit> FindInOwnInvitationAnswers(TextSearch search)
     {
         var own = search.Organisation.Value;
         var invitations = await search.QueryIds(
@@ -37,10 +37,10 @@ internal static class UpdateHits
             WHERE l.kind = 'party' AND l.value = {own} AND u.id = l.update_id AND u.owner <> {own}
             """
         );
-        foreach (var rows in await search.FindStoredTexts(Stream, invitations, WithoutTerms))
+        foreach (var rows in await search.FindStoredTextsWithTerm(Stream, invitations, WithoutTerms))
         {
             var update = await search.Grains.Update(new(rows.Key)).Get(search.By, search.Cancellation);
-            foreach (var hit in update.Succeeded ? InAnswers(search, update.Value) : [])
+            foreach (var hit in update.Succeeded ? FindInInvitationAnswers(search, update.Value) : [])
             {
                 yield return hit;
             }
@@ -48,7 +48,7 @@ internal static class UpdateHits
     }
 
     /// <summary>The ids of the updates that may have the term, newest first.</summary>
-    private static async Task<IEnumerable<string>> FindCandidates(TextSearch search)
+    private static async Task<IEnumerable<string>> FindCandidateUpdateIds(TextSearch search)
     {
         var own = search.Organisation.Value;
         var updates = await search.Query(
@@ -62,11 +62,11 @@ internal static class UpdateHits
         // What the search of news leaves out is read here.
         var usesSearchOfNews = search.Term.WordsForNewsSearch is not null;
         var bySearchable = updates.ToLookup(it => usesSearchOfNews && !it.IsUnlisted, it => it.Id);
-        var inSearchable = await search.FindStoredTexts(Stream, bySearchable[true], Unsearched);
-        var inOthers = await search.FindStoredTexts(Stream, bySearchable[false]);
+        var inSearchable = await search.FindStoredTextsWithTerm(Stream, bySearchable[true], Unsearched);
+        var inOthers = await search.FindStoredTextsWithTerm(Stream, bySearchable[false]);
         HashSet<string> found =
         [
-            .. await AskSearchOfNews(search),
+            .. await FindIdsByNewsSearch(search),
             .. inSearchable.Concat(inOthers).Select(it => it.Key),
             .. await search.QueryIdsWithTermInJson(
                 $"SELECT id, tags AS json FROM update_row WHERE owner = {own} AND tags <> '[]'"
@@ -75,7 +75,7 @@ internal static class UpdateHits
         return updates.Select(it => it.Id).Where(found.Contains);
     }
 
-    private static async Task<List<string>> AskSearchOfNews(TextSearch search)
+    private static async Task<List<string>> FindIdsByNewsSearch(TextSearch search)
     {
         List<string> ids = [];
         if (search.Term.WordsForNewsSearch is not { } name)
@@ -96,7 +96,7 @@ internal static class UpdateHits
         return ids;
     }
 
-    private static async Task<IEnumerable<TextHit>> InUpdate(TextSearch search, UpdateId id)
+    private static async Task<IEnumerable<TextHit>> FindInUpdate(TextSearch search, UpdateId id)
     {
         var grain = search.Grains.Update(id);
         var update = (await grain.Get(search.By, search.Cancellation)).Value
@@ -106,19 +106,19 @@ internal static class UpdateHits
             return [];
         }
 
-        var stored = await search.FindStoredTexts(Stream, [id.Value]);
+        var stored = await search.FindStoredTextsWithTerm(Stream, [id.Value]);
         string[] current = [.. PassagesIn(update)];
         string[] earlier = [.. stored[id.Value].SelectMany(PassagesIn).Except(current)];
         Passages passages = new(current)
         {
-            Earlier = earlier,
-            Public = await ReadPublicPassages(search, update, withEarlier: earlier.Any(search.Term.IsIn)),
+            EarlierTexts = earlier,
+            PublicTexts = await ReadPublicPassages(search, update, withEarlier: earlier.Any(search.Term.OccursIn)),
         };
         return
         [
-            .. search.HitsIn(await PlaceOf(search, update), passages),
-            .. InAnswers(search, update),
-            .. OrganisationHits.InRemovals(search, id.Value, TitleOf(update), update.Removals),
+            .. search.HitsIn(await CreateHitWithoutExcerpts(search, update), passages),
+            .. FindInInvitationAnswers(search, update),
+            .. OrganisationHits.FindInItemRemovalReasons(search, id.Value, TitleOf(update), update.Removals),
         ];
     }
 
@@ -142,7 +142,7 @@ internal static class UpdateHits
     }
 
     /// <summary>A copy is corrected where it comes from.</summary>
-    private static async Task<TextHit> PlaceOf(TextSearch search, UpdateView update)
+    private static async Task<TextHit> CreateHitWithoutExcerpts(TextSearch search, UpdateView update)
     {
         var announced = await search.Grains.UpdateQueries.Announced(update.Id, search.Cancellation);
         var source = announced?.Activity?.Value ?? announced?.Consultation?.Value;
@@ -157,7 +157,7 @@ internal static class UpdateHits
         return new(kind, item, TitleOf(update), Excerpts: []);
     }
 
-    private static IEnumerable<TextHit> InAnswers(TextSearch search, UpdateView update)
+    private static IEnumerable<TextHit> FindInInvitationAnswers(TextSearch search, UpdateView update)
     {
         var comments = update.Centres.Select(it => it.Comment).OfType<string>();
         TextHit place = new(TextHitKind.InvitationAnswer, update.Id.Value, TitleOf(update), Excerpts: []);
@@ -171,7 +171,7 @@ internal static class UpdateHits
 
     private static IEnumerable<string> PassagesIn(UpdateContent content) =>
         [
-            .. Passages.In(content.Texts),
+            .. Passages.ExtractFromUpdateTexts(content.Texts),
             .. UpdateContentFields
                 .All.Where(it => !it.Path.StartsWith("texts.", StringComparison.Ordinal))
                 .Values(content),
@@ -190,12 +190,12 @@ internal static class UpdateHits
 
         if (!Passages.IsSalted(row))
         {
-            return [Passages.Join(row.Title, row.Body)];
+            return [Passages.JoinTitleAndBody(row.Title, row.Body)];
         }
 
         try
         {
-            return InCaptionOrAttachments(row.Body);
+            return PassagesInCaptionOrAttachments(row.Body);
         }
         catch (JsonException)
         {
@@ -203,7 +203,7 @@ internal static class UpdateHits
         }
     }
 
-    private static string[] InCaptionOrAttachments(string stored)
+    private static string[] PassagesInCaptionOrAttachments(string stored)
     {
         if (stored.StartsWith(GalleryTexts.Pattern.TrimEnd('%'), StringComparison.Ordinal))
         {

@@ -39,7 +39,8 @@ internal sealed class SignInAddressesGrain(
 
         var earlier = await OwnMailboxes(by, cancellation);
         if (
-            !earlier.Any(pending.IsRepeatedProposalOf) && !await mailboxes.TryStorePendingAddress(pending, cancellation)
+            !earlier.Any(pending.IsRepeatedProposalOf)
+            && !await mailboxes.TryStoreAddressAndQueueMail(pending, cancellation)
         )
         {
             return MailedLinkRefusals.Unavailable;

@@ -18,7 +18,7 @@ internal sealed record SignInLinkRequest(string? ReturnPath, bool IsFromSession,
     /// Returns the mailboxes in the same order. Each has a working link: its earlier one, or one with its new key.
     /// </summary>
     /// <remarks>An e-mail is due if the result counts another one.</remarks>
-    public Outcome<ImmutableArray<SignInMailbox>> Decide(
+    public Outcome<ImmutableArray<SignInMailbox>> DecideLinksForMailboxes(
         ImmutableArray<SignInMailbox> mailboxes,
         ImmutableArray<KeyId> newKeys
     )
@@ -30,7 +30,7 @@ internal sealed record SignInLinkRequest(string? ReturnPath, bool IsFromSession,
 
         var linked = mailboxes.Zip(newKeys, WithWorkingLink).ToImmutableArray();
         var newLink = linked.Select(it => it.LastRequestedLink!).FirstOrDefault(it => newKeys.Contains(it.SignInKeyId));
-        var mails = mailboxes.SelectMany(it => it.CountedMails).Distinct();
+        var mails = mailboxes.SelectMany(it => it.MailsCountedTowardsDailyLimit).Distinct();
         var recent = mails.Where(it => (At - it.At).Duration() < day).ToImmutableArray();
         var wasJustMailed = recent.Any(it => (At - it.At).Duration() < MailedLinkLimits.ResendInterval);
         if (newLink is null && wasJustMailed)
@@ -44,8 +44,8 @@ internal sealed record SignInLinkRequest(string? ReturnPath, bool IsFromSession,
         }
 
         var mailedLink = newLink ?? linked[0].LastRequestedLink!;
-        var counted = recent.Add(new CountedMail(mailedLink.SignInKeyId, At, IsFromSession));
-        return linked.Select(it => it with { CountedMails = counted }).ToImmutableArray();
+        var counted = recent.Add(new RateLimitedLinkMail(mailedLink.SignInKeyId, At, IsFromSession));
+        return linked.Select(it => it with { MailsCountedTowardsDailyLimit = counted }).ToImmutableArray();
     }
 
     private SignInMailbox WithWorkingLink(SignInMailbox mailbox, KeyId newKey)

@@ -72,13 +72,13 @@ internal sealed class SignInMailGrain(SignInMailboxes mailboxes, MailSignInPolic
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
             var recipients = await policy.MailboxesToReceiveLinks(address, cancellation);
-            var decided = linkRequest.Decide(recipients, [.. recipients.Select(_ => NewKeyId())]);
+            var decided = linkRequest.DecideLinksForMailboxes(recipients, [.. recipients.Select(_ => NewKeyId())]);
             if (!decided.Succeeded)
             {
                 return decided.Refusal;
             }
 
-            if (await mailboxes.TryStoreLinks(recipients, decided.Value, cancellation))
+            if (await mailboxes.TryStoreLinksAndQueueMail(recipients, decided.Value, cancellation))
             {
                 await GrainFactory.Mailer.LookNow(cancellation);
                 return address;

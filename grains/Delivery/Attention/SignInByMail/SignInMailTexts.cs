@@ -10,12 +10,12 @@ namespace NetworkBackend.Attention.SignInByMail;
 internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : ISingleton
 {
     public static string SignInLinkKeyLabel(SignInMailbox mailbox) =>
-        new Phrases(mailbox.Language)["Innloggingslenke på e-post", "Sign-in link by e-mail"];
+        new PhraseSelector(mailbox.Language)["Innloggingslenke på e-post", "Sign-in link by e-mail"];
 
     /// <summary>It names no person, because the address may be mistyped.</summary>
     public MailMessage ConfirmationMail(SignInMailbox mailbox)
     {
-        Phrases say = new(mailbox.Language);
+        PhraseSelector say = new(mailbox.Language);
         var subject = say[
             "Bekreft innloggingsadressen din",
             "Stadfest innloggingsadressa di",
@@ -42,7 +42,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         DateTimeOffset requested
     )
     {
-        Phrases say = new(mailbox.Language);
+        PhraseSelector say = new(mailbox.Language);
         var subject = say["Lenke for å logge inn", "Your sign-in link"];
         var list = string.Concat(links.Select(it => LinkParagraph(it.Organisation, it.Key, say)));
         var limits = say[
@@ -69,7 +69,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
     /// <summary>It does not name the new address, because the old mailbox may have other readers by now.</summary>
     public MailMessage AddressReplacedMail(SignInMailbox mailbox, string organisation)
     {
-        Phrases say = new(mailbox.Language);
+        PhraseSelector say = new(mailbox.Language);
         var subject = say[
             "Innloggingsadressen din er byttet",
             "Innloggingsadressa di er bytt",
@@ -89,7 +89,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         return new($"{mailbox.Id}/replacement", mailbox.Address, subject, $"{fact}\n\n{advice}\n{url}\n");
     }
 
-    private string LinkParagraph(string organisation, KeyView link, Phrases say)
+    private string LinkParagraph(string organisation, KeyView link, PhraseSelector say)
     {
         var heading = say[$"Logg inn hos {organisation}:", $"Sign in at {organisation}:"];
         var url = $"{post.SiteUrl}/logg-inn?sprak={say.Language}&kode={link.Secret}";

@@ -33,7 +33,7 @@ internal sealed record RequestedLink(
 /// <param name="Link">One of its links, a new one if it had any. This tells apart e-mails of the same instant.</param>
 /// <param name="At">When it was requested.</param>
 /// <param name="IsFromSession">True if a session of the address's owner requested it.</param>
-internal sealed record CountedMail(KeyId Link, DateTimeOffset At, bool IsFromSession);
+internal sealed record RateLimitedLinkMail(KeyId Link, DateTimeOffset At, bool IsFromSession);
 
 /// <summary>The addresses whose mail other people are known to read.</summary>
 /// <param name="PublishedAddresses">The public addresses of the person's organisation, and of all centres.</param>
@@ -58,7 +58,7 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
 
     public RequestedLink? LastRequestedLink { get; init; }
 
-    public ImmutableArray<CountedMail> CountedMails { get; init; } = [];
+    public ImmutableArray<RateLimitedLinkMail> MailsCountedTowardsDailyLimit { get; init; } = [];
 
     public bool IsConfirmed => State == SignInAddressState.Confirmed;
 

@@ -50,7 +50,7 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
     /// <summary>
     /// Replaces the person's pending address, and queues its e-mail. False if their role has just ended.
     /// </summary>
-    public Task<bool> TryStorePendingAddress(SignInMailbox pending, CancellationToken cancellation)
+    public Task<bool> TryStoreAddressAndQueueMail(SignInMailbox pending, CancellationToken cancellation)
     {
         var person = pending.Person.Value;
         var organisation = pending.Organisation.Value;
@@ -76,13 +76,13 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
     /// <summary>
     /// Stores the links of one address, and queues the e-mail that was counted. False if another request came first.
     /// </summary>
-    public async Task<bool> TryStoreLinks(
+    public async Task<bool> TryStoreLinksAndQueueMail(
         ImmutableArray<SignInMailbox> before,
         ImmutableArray<SignInMailbox> after,
         CancellationToken cancellation
     )
     {
-        var isMailDue = !before[0].CountedMails.SequenceEqual(after[0].CountedMails);
+        var isMailDue = !before[0].MailsCountedTowardsDailyLimit.SequenceEqual(after[0].MailsCountedTowardsDailyLimit);
         var hasSameLinks = before
             .Select(it => it.LastRequestedLink)
             .SequenceEqual(after.Select(it => it.LastRequestedLink));
@@ -147,10 +147,10 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         Statement.Of(
             $"""
             UPDATE sign_in_address SET link = {after.LastRequestedLink!.SignInKeyId.Value}, link_requested = {after.LastRequestedLink.RequestedAt},
-              link_page = {after.LastRequestedLink.ReturnPath}, mails = {JournalJson.Write(after.CountedMails)}
+              link_page = {after.LastRequestedLink.ReturnPath}, mails = {JournalJson.Write(after.MailsCountedTowardsDailyLimit)}
             WHERE id = {before.Id.Value} AND state = 'confirmed' AND COALESCE(link, '') = {before.LastRequestedLink?.SignInKeyId.Value
                 ?? ""}
-              AND mails = {JournalJson.Write(before.CountedMails)}
+              AND mails = {JournalJson.Write(before.MailsCountedTowardsDailyLimit)}
             """,
             Changed
         );
@@ -168,7 +168,7 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
             ProposingSession = new(row.Text("session")),
             ProposedOrConfirmedAt = row.Time("at"),
             LastRequestedLink = ReadLink(row),
-            CountedMails = JournalJson.Read<ImmutableArray<CountedMail>>(row.Text("mails")),
+            MailsCountedTowardsDailyLimit = JournalJson.Read<ImmutableArray<RateLimitedLinkMail>>(row.Text("mails")),
         };
 
     private static RequestedLink? ReadLink(IRow row)

@@ -35,7 +35,8 @@ internal sealed class SignInMailer(
     public const string Links = "sign_in.links";
     public const string Replacement = "sign_in.replacement";
 
-    public Task QueueMails(CancellationToken cancellation) => mailboxes.QueueWarningsAndEraseExpired(cancellation);
+    public Task QueueWarningsAndEraseExpired(CancellationToken cancellation) =>
+        mailboxes.QueueWarningsAndEraseExpired(cancellation);
 
     public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation)
     {
@@ -108,7 +109,7 @@ internal sealed class SignInMailer(
 
     private async Task<string> OrganisationNameOf(SignInMailbox mailbox, CancellationToken cancellation)
     {
-        var names = await grains.NamesOfAny([mailbox.Organisation], cancellation);
+        var names = await grains.NamesByOrganisationId([mailbox.Organisation], cancellation);
         return names[mailbox.Organisation];
     }
 }

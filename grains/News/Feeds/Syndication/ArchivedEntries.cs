@@ -101,7 +101,7 @@ internal sealed class ArchivedEntries(
         var state = await UpdateStateAt(stream, change.UpdateVersion, cancellation);
         var latest =
             state.Revision == current.Revision ? state : await UpdateStateAt(stream, current.Version, cancellation);
-        if (state.Revision < latest.OldestRevisionFor(Caller.Public))
+        if (state.Revision < latest.OldestRevisionReadableBy(Caller.Public))
         {
             return null; // a newer document has the correction
         }

@@ -17,13 +17,13 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     private const long ConcurrentChanges = 64;
 
     /// <summary>The number of complete parts at a version.</summary>
-    public static long CountCompleteParts(long version) => version / ISyndicationQueries.ArchiveSize;
+    public static long CountCompleteArchiveParts(long version) => version / ISyndicationQueries.ArchiveSize;
 
     /// <summary>
     /// The part after the given number of parts: the last change of each update in it, newest first, the number of its
     /// events, and the time of the last one. Null if it has no events.
     /// </summary>
-    public async Task<(ImmutableArray<EntryChange> Changes, int Events, DateTimeOffset At)?> ReadPartAfter(
+    public async Task<(ImmutableArray<EntryChange> Changes, int Events, DateTimeOffset At)?> ReadNextArchivePart(
         FeedId feed,
         long parts,
         CancellationToken cancellation

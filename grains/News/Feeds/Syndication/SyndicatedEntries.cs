@@ -232,7 +232,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             Returned: body.HasRejoinedFeed ? body.JoinedAt : null
         )
         {
-            Joined = row.ArrivedAt
+            Joined = row.EnteredSelectionAt
                 ?? (FeedSortKey.IsSortedByPublicationDate(entry.Stands, entry.Place) ? null : body.JoinedAt),
             Announces = entry.Announces,
             Gallery = entry.Gallery,

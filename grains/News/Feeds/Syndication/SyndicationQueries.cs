@@ -23,7 +23,7 @@ internal sealed class SyndicationQueries(
         // The changes are read first. So the page has every change since the archive that it links to.
         var recent = query switch
         {
-            { After: not null } => RecentChanges.None,
+            { After: not null } => FirstPageExtras.None,
             { Selection.IsAll: true } => await ChangesSinceLastArchive(query.Feed, extras, cancellation),
             _ => await ChangesInSelection(query.Feed, query.Selection, extras, cancellation),
         };
@@ -52,8 +52,12 @@ internal sealed class SyndicationQueries(
 
     public async Task<FeedArchive?> Archive(FeedId feed, long number, CancellationToken cancellation)
     {
-        var parts = FeedHistory.CountCompleteParts(await history.ReadVersion(feed, cancellation));
-        if (number < 1 || number > parts || await history.ReadPartAfter(feed, number - 1, cancellation) is not { } part)
+        var parts = FeedHistory.CountCompleteArchiveParts(await history.ReadVersion(feed, cancellation));
+        if (
+            number < 1
+            || number > parts
+            || await history.ReadNextArchivePart(feed, number - 1, cancellation) is not { } part
+        )
         {
             return null;
         }
@@ -127,20 +131,20 @@ internal sealed class SyndicationQueries(
     public Task<NamedFeed> NameOf(FeedId feed, CancellationToken cancellation) =>
         entries.ReadFeedNames(feed, cancellation);
 
-    private async Task<RecentChanges> ChangesSinceLastArchive(
+    private async Task<FirstPageExtras> ChangesSinceLastArchive(
         FeedId feed,
         FeedExtras extras,
         CancellationToken cancellation
     )
     {
-        var recent = RecentChanges.None with { ChangedAt = await history.LastEventTime(feed, cancellation) };
+        var recent = FirstPageExtras.None with { ChangedAt = await history.LastEventTime(feed, cancellation) };
         if (extras == FeedExtras.None)
         {
             return recent;
         }
 
-        var parts = FeedHistory.CountCompleteParts(await history.ReadVersion(feed, cancellation));
-        var changes = (await history.ReadPartAfter(feed, parts, cancellation))?.Changes ?? [];
+        var parts = FeedHistory.CountCompleteArchiveParts(await history.ReadVersion(feed, cancellation));
+        var changes = (await history.ReadNextArchivePart(feed, parts, cancellation))?.Changes ?? [];
         var changed = extras.HasFlag(FeedExtras.ChangedSinceArchive) ? changes.Where(it => !it.HasLeftFeed) : [];
         var rows = await stored.ListByUpdates(
             feed,
@@ -159,7 +163,7 @@ internal sealed class SyndicationQueries(
         };
     }
 
-    private async Task<RecentChanges> ChangesInSelection(
+    private async Task<FirstPageExtras> ChangesInSelection(
         FeedId feed,
         Selection selection,
         FeedExtras extras,
@@ -168,18 +172,18 @@ internal sealed class SyndicationQueries(
     {
         if (extras == FeedExtras.None)
         {
-            return RecentChanges.None;
+            return FirstPageExtras.None;
         }
 
         var query = await news.PrepareQuery(feed, selection, cancellation);
-        var (inside, left) = await query.SplitRecentlyChanged(cancellation);
+        var (inside, left) = await query.SplitRecentChangesByMembership(cancellation);
         var changed = extras.HasFlag(FeedExtras.ChangedInSelection)
-            ? inside.Where(it => it.Item.ChangedAt > it.At)
+            ? inside.Where(it => it.Item.LastChangedOrLeftAt > it.At)
             : [];
         return new(
-            await pager.RowsOf(feed, [.. changed.Take(MostChanges)], withBodies: true, cancellation),
+            await pager.ReadRowsForArrivals(feed, [.. changed.Take(MostChanges)], withBodies: true, cancellation),
             await entries.BuildTombstones(
-                [.. left.Take(MostChanges).Select(it => (it.Id, it.ChangedAt!.Value))],
+                [.. left.Take(MostChanges).Select(it => (it.Id, it.LastChangedOrLeftAt!.Value))],
                 cancellation
             )
         );
@@ -189,13 +193,13 @@ internal sealed class SyndicationQueries(
         number < 1 ? null : new(number, await history.LastRemovalVersion(feed, number, cancellation));
 
     /// <summary>What a first page says besides its newest entries.</summary>
-    private sealed record RecentChanges(
+    private sealed record FirstPageExtras(
         ImmutableArray<EntryRow> Rows,
         ImmutableArray<Tombstone> Tombstones,
         DateTimeOffset? ChangedAt = null,
         ArchiveLink? LatestArchiveLink = null
     )
     {
-        public static RecentChanges None { get; } = new(Rows: [], Tombstones: []);
+        public static FirstPageExtras None { get; } = new(Rows: [], Tombstones: []);
     }
 }

@@ -46,7 +46,7 @@ internal sealed class ArrivalBlock
         !(lastPublished < selection.From || firstPublished >= selection.To);
 
     /// <summary>The arrivals whose updates met all criteria at that moment, latest first.</summary>
-    public IEnumerable<SelectionArrival> ArrivalsMatching(ImmutableArray<Criterion> criteria)
+    public IEnumerable<SelectionArrival> ArrivalsMatching(ImmutableArray<LabelCriterion> criteria)
     {
         var bitmap = BitmapOfMatchingArrivals(criteria);
         for (var word = Words - 1; word >= 0; word--)
@@ -62,7 +62,7 @@ internal sealed class ArrivalBlock
         }
     }
 
-    private ulong[] BitmapOfMatchingArrivals(ImmutableArray<Criterion> criteria)
+    private ulong[] BitmapOfMatchingArrivals(ImmutableArray<LabelCriterion> criteria)
     {
         var all = new ulong[Words];
         Array.Fill(all, ulong.MaxValue);

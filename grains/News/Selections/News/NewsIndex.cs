@@ -35,11 +35,11 @@ internal sealed record NewsIndex
     public long MembersFeedVersion { get; init; }
 
     /// <summary>All updates, also those that have left.</summary>
-    public ImmutableDictionary<UpdateId, NewsItem> Items { get; private init; } =
-        ImmutableDictionary<UpdateId, NewsItem>.Empty;
+    public ImmutableDictionary<UpdateId, IndexedUpdate> Items { get; private init; } =
+        ImmutableDictionary<UpdateId, IndexedUpdate>.Empty;
 
     /// <summary>The last updates that changed or left, latest first.</summary>
-    public ImmutableArray<NewsItem> RecentlyChanged { get; private init; } = [];
+    public ImmutableArray<IndexedUpdate> RecentlyChanged { get; private init; } = [];
 
     /// <summary>The number of updates with each tag.</summary>
     public ImmutableDictionary<string, int> TagCounts { get; private init; } = ImmutableDictionary<string, int>.Empty;
@@ -51,7 +51,7 @@ internal sealed record NewsIndex
     /// The updates that meet the criteria and were published in the period, each where it entered, latest first.
     /// </summary>
     public IEnumerable<SelectionArrival> FindArrivals(
-        ImmutableArray<Criterion> criteria,
+        ImmutableArray<LabelCriterion> criteria,
         Selection period,
         (long Ticks, long Place) before
     ) =>
@@ -61,42 +61,42 @@ internal sealed record NewsIndex
         where
             arrival.SortKey.CompareTo(before) < 0
             && period.Covers(arrival.Item.FirstPublishedAt)
-            && arrival.Item.ArrivalMatching(criteria)?.Ticks == arrival.Ticks
+            && arrival.Item.ArrivalSinceMeetingCriteria(criteria)?.Ticks == arrival.Ticks
         select arrival;
 
     /// <param name="changed">New and changed updates, each once, in the order of their changes.</param>
     /// <param name="version">The version of the feed after the last of them.</param>
-    public NewsIndex With(ImmutableArray<NewsItem> changed, long version)
+    public NewsIndex With(ImmutableArray<IndexedUpdate> changed, long version)
     {
         var ids = changed.Select(it => it.Id).ToHashSet();
-        NewsItem[] replaced = [.. ids.Select(it => Items.GetValueOrDefault(it)).OfType<NewsItem>()];
+        IndexedUpdate[] replaced = [.. ids.Select(it => Items.GetValueOrDefault(it)).OfType<IndexedUpdate>()];
         var recent = changed
             .Reverse()
-            .Where(it => it.ChangedAt is not null)
+            .Where(it => it.LastChangedOrLeftAt is not null)
             .Concat(RecentlyChanged.Where(it => !ids.Contains(it.Id)));
         return this with
         {
             FeedVersion = version,
             Items = Items.SetItems(changed.Select(it => KeyValuePair.Create(it.Id, it))),
-            RecentlyChanged = [.. recent.OrderByDescending(it => it.ChangedAt).Take(MostRecent)],
+            RecentlyChanged = [.. recent.OrderByDescending(it => it.LastChangedOrLeftAt).Take(MostRecent)],
             TagCounts = AdjustTagCounts(AdjustTagCounts(TagCounts, changed, sign: 1), replaced, sign: -1),
             Blocks = [.. RebuildBlocks(changed, replaced, ids)],
         };
     }
 
     private IEnumerable<ArrivalBlock> RebuildBlocks(
-        ImmutableArray<NewsItem> changed,
-        NewsItem[] replaced,
+        ImmutableArray<IndexedUpdate> changed,
+        IndexedUpdate[] replaced,
         HashSet<UpdateId> ids
     )
     {
         if (Blocks.IsEmpty)
         {
-            return SplitIntoBlocks([.. changed.SelectMany(it => it.Arrivals)]);
+            return SplitIntoBlocks([.. changed.SelectMany(it => it.PossibleSelectionArrivals)]);
         }
 
-        var added = changed.SelectMany(it => it.Arrivals).ToLookup(BlockOf);
-        var outdated = replaced.SelectMany(it => it.Arrivals).Select(BlockOf).ToHashSet();
+        var added = changed.SelectMany(it => it.PossibleSelectionArrivals).ToLookup(BlockOf);
+        var outdated = replaced.SelectMany(it => it.PossibleSelectionArrivals).Select(BlockOf).ToHashSet();
         return Blocks.SelectMany(block =>
             added.Contains(block) || outdated.Contains(block)
                 ? SplitIntoBlocks([.. block.Arrivals.Where(it => !ids.Contains(it.Item.Id)), .. added[block]])
@@ -118,14 +118,14 @@ internal sealed record NewsIndex
 
     private static ImmutableDictionary<string, int> AdjustTagCounts(
         ImmutableDictionary<string, int> tags,
-        IEnumerable<NewsItem> items,
+        IEnumerable<IndexedUpdate> items,
         int sign
     )
     {
         var labels = items
             .Where(it => !it.HasLeftFeed)
             .SelectMany(it => it.Labels)
-            .Where(it => it.Label.Kind == Criterion.Tag);
+            .Where(it => it.Label.Kind == LabelCriterion.Tag);
         foreach (var (tag, number) in labels.CountBy(it => it.Label.Value))
         {
             var count = tags.GetValueOrDefault(tag) + (sign * number);

@@ -67,7 +67,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
                 var known = CachedIndexOf(indexed);
                 indexes[indexed] =
                     IndexedVersionOf(known, source) < needed
-                        ? await ReadNextChanges(known, source, needed, cancellation)
+                        ? await ApplyNextFeedChanges(known, source, needed, cancellation)
                         : known;
             }
             finally
@@ -82,7 +82,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
 
     private NewsIndex CachedIndexOf(FeedId feed) => indexes.GetValueOrDefault(feed, NewsIndex.Empty);
 
-    private async Task<NewsIndex> ReadNextChanges(
+    private async Task<NewsIndex> ApplyNextFeedChanges(
         NewsIndex known,
         FeedId feed,
         long needed,
@@ -99,7 +99,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
                 (
                     Version: row.Long("seq"),
                     IsOfMember: row.TextOrNull("member") is not null,
-                    Item: ReadNewsItem(row, shared).WithAnyCentre()
+                    Item: ReadNewsItem(row, shared).WithPublishedByAnyCentreLabel()
                 ),
             cancellation
         );
@@ -120,7 +120,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         return known.With([.. rows.Where(it => feed != FeedId.All || !it.IsOfMember).Select(it => it.Item)], version);
     }
 
-    private static NewsItem ReadNewsItem(IRow row, Dictionary<NewsLabel, NewsLabel> shared)
+    private static IndexedUpdate ReadNewsItem(IRow row, Dictionary<NewsLabel, NewsLabel> shared)
     {
         var place = row.Long("place");
         var published = row.Time("published");
@@ -129,7 +129,9 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         var labels = (row.TextOrNull("labels")?.Split(Separator) ?? [])
             .Chunk(3)
             .ToLookup(it => it[0].StartsWith(UpdateLabels.Former, StringComparison.Ordinal));
-        HeldLabel[] ofNews = row.TextOrNull("activity") is null ? [new(NewsLabel.NotActivityAnnouncement, joined)] : [];
+        LabelWithStartTime[] ofNews = row.TextOrNull("activity") is null
+            ? [new(NewsLabel.NotActivityAnnouncement, joined)]
+            : [];
         return new(new UpdateId(row.Text("id")), place, published, joined)
         {
             Labels =
@@ -137,14 +139,14 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
                 .. from parts in labels[false]
                 where UpdateLabels.IsSelectable(parts[0])
                 let since = isOld ? 0 : long.Parse(parts[2], CultureInfo.InvariantCulture)
-                select new HeldLabel(Shared(new NewsLabel(parts[0], parts[1])), Math.Max(joined, since)),
+                select new LabelWithStartTime(Shared(new NewsLabel(parts[0], parts[1])), Math.Max(joined, since)),
                 .. ofNews,
             ],
             FormerLabels =
             [
                 .. labels[true].Select(it => Shared(new NewsLabel(it[0][UpdateLabels.Former.Length..], it[1]))),
             ],
-            ChangedAt = row.TimeOrNull("changed"),
+            LastChangedOrLeftAt = row.TimeOrNull("changed"),
             HasLeftFeed = row.Bool("gone"),
             HasHadOtherTexts = row.Long("revision") > 1 || row.Text("redactions") != "[]",
         };

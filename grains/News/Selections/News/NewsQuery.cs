@@ -12,18 +12,22 @@ internal sealed class NewsSelector(NewsIndexes indexes, Selector selector, ISear
     {
         var index = await indexes.GetCurrentIndex(feed, cancellation);
         var selected = await selector.CriteriaFor(selection, cancellation);
-        ImmutableArray<Criterion> criteria = [.. selected.Select(UpdateLabels.ToLabelCriterion), .. CriteriaOf(feed)];
+        ImmutableArray<LabelCriterion> criteria =
+        [
+            .. selected.Select(UpdateLabels.ToLabelCriterion),
+            .. CriteriaOf(feed),
+        ];
         if (feed.MembersOf is null && !criteria.Any(it => it.AdmitsMemberOnlyItems))
         {
             criteria = criteria.Add(
-                new Criterion(NewsLabel.PublishedByAnyCentre.Kind, NewsLabel.PublishedByAnyCentre.Value)
+                new LabelCriterion(NewsLabel.PublishedByAnyCentre.Kind, NewsLabel.PublishedByAnyCentre.Value)
             );
         }
 
         if (selection.WithoutActivities)
         {
             criteria = criteria.Add(
-                new Criterion(NewsLabel.NotActivityAnnouncement.Kind, NewsLabel.NotActivityAnnouncement.Value)
+                new LabelCriterion(NewsLabel.NotActivityAnnouncement.Kind, NewsLabel.NotActivityAnnouncement.Value)
             );
         }
 
@@ -36,14 +40,14 @@ internal sealed class NewsSelector(NewsIndexes indexes, Selector selector, ISear
     }
 
     /// <summary>Every public feed is itself a selection of all news.</summary>
-    private static IEnumerable<Criterion> CriteriaOf(FeedId feed) =>
+    private static IEnumerable<LabelCriterion> CriteriaOf(FeedId feed) =>
         feed.Value.Split('/') switch
         {
             ["joint"] => [new(UpdateLabels.Joint, "")],
-            ["centres", var centre] => [new(Criterion.Centre, centre)],
-            ["members", var member] => [new(Criterion.Member, member)],
-            ["networks", var network] => [new(Criterion.Network, network)],
-            ["topics", var topic] => [new(Criterion.Topic, topic)],
+            ["centres", var centre] => [new(LabelCriterion.Centre, centre)],
+            ["members", var member] => [new(LabelCriterion.Member, member)],
+            ["networks", var network] => [new(LabelCriterion.Network, network)],
+            ["topics", var topic] => [new(LabelCriterion.Topic, topic)],
             _ => [],
         };
 }
@@ -51,7 +55,7 @@ internal sealed class NewsSelector(NewsIndexes indexes, Selector selector, ISear
 /// <summary>The one answer to which news a selection means, for every format and for webhooks.</summary>
 internal sealed class NewsQuery(
     NewsIndex index,
-    ImmutableArray<Criterion> criteria,
+    ImmutableArray<LabelCriterion> criteria,
     Selection selection,
     WordFilter? words
 )
@@ -86,50 +90,59 @@ internal sealed class NewsQuery(
     /// <summary>The cursor after an update; null for an unknown one.</summary>
     public UpdateCursor? CursorAfter(UpdateId id) =>
         index.Items.GetValueOrDefault(id) is { } item
-            ? new((item.ArrivalMatching(criteria) ?? new(item.JoinedTicks, item)).At, id)
+            ? new((item.ArrivalSinceMeetingCriteria(criteria) ?? new(item.JoinedTicks, item)).At, id)
             : null;
 
     /// <summary>
     /// Sorts updates into those that are in the selection and those that may have been, and drops the others.
     /// Earlier texts may have been erased, so an update counts as having had any word if it was rewritten or has left.
     /// </summary>
-    public Task<(ImmutableArray<SelectionArrival> Inside, ImmutableArray<NewsItem> Left)> SplitIntoSelectedAndLeft(
-        IEnumerable<UpdateId> ids,
-        CancellationToken cancellation
-    )
+    public Task<(
+        ImmutableArray<SelectionArrival> Inside,
+        ImmutableArray<IndexedUpdate> Left
+    )> SplitBySelectionMembership(IEnumerable<UpdateId> ids, CancellationToken cancellation)
     {
-        var items = ids.Select(it => index.Items.GetValueOrDefault(it)).OfType<NewsItem>();
-        return SplitCandidates(FilterPossiblePastMatches(items), cancellation);
+        var items = ids.Select(it => index.Items.GetValueOrDefault(it)).OfType<IndexedUpdate>();
+        return SplitCandidatesByMembership(FilterPossiblePastMatches(items), cancellation);
     }
 
     /// <summary>The same for the updates that changed last.</summary>
-    public Task<(ImmutableArray<SelectionArrival> Inside, ImmutableArray<NewsItem> Left)> SplitRecentlyChanged(
-        CancellationToken cancellation
-    ) => SplitCandidates(FilterPossiblePastMatches(index.RecentlyChanged), cancellation);
+    public Task<(
+        ImmutableArray<SelectionArrival> Inside,
+        ImmutableArray<IndexedUpdate> Left
+    )> SplitRecentChangesByMembership(CancellationToken cancellation) =>
+        SplitCandidatesByMembership(FilterPossiblePastMatches(index.RecentlyChanged), cancellation);
 
     /// <summary>
     /// An update with a hidden free tag counts as having had every free tag. Otherwise its tombstone or delivery would
     /// confirm a guess at a name that was removed.
     /// </summary>
-    private IEnumerable<NewsItem> FilterPossiblePastMatches(IEnumerable<NewsItem> items)
+    private IEnumerable<IndexedUpdate> FilterPossiblePastMatches(IEnumerable<IndexedUpdate> items)
     {
         var withoutFreeTags = criteria.RemoveAll(it => it.HasFreeTag);
-        return items.Where(it => it.HasEverMatched(it.HasHiddenTag ? withoutFreeTags : criteria));
+        return items.Where(it => it.HasEverMatched(it.HadFreeTagNoLongerPublic ? withoutFreeTags : criteria));
     }
 
-    private async Task<(ImmutableArray<SelectionArrival> Inside, ImmutableArray<NewsItem> Left)> SplitCandidates(
-        IEnumerable<NewsItem> candidates,
-        CancellationToken cancellation
-    )
+    private async Task<(
+        ImmutableArray<SelectionArrival> Inside,
+        ImmutableArray<IndexedUpdate> Left
+    )> SplitCandidatesByMembership(IEnumerable<IndexedUpdate> candidates, CancellationToken cancellation)
     {
-        NewsItem[] items = [.. candidates.Where(it => selection.Covers(it.FirstPublishedAt))];
+        IndexedUpdate[] items = [.. candidates.Where(it => selection.Covers(it.FirstPublishedAt))];
         var found = words is null ? null : await words.MatchingIdsAmong(items.Select(it => it.Id.Value), cancellation);
-        bool HasWords(NewsItem item) => found?.Contains(item.Id.Value) ?? true;
+        bool HasWords(IndexedUpdate item) => found?.Contains(item.Id.Value) ?? true;
         return (
-            [.. items.Where(HasWords).Select(it => it.ArrivalMatching(criteria)).OfType<SelectionArrival>()],
+            [
+                .. items
+                    .Where(HasWords)
+                    .Select(it => it.ArrivalSinceMeetingCriteria(criteria))
+                    .OfType<SelectionArrival>(),
+            ],
             [
                 .. items.Where(it =>
-                    HasWords(it) ? it.ArrivalMatching(criteria) is null : it.HasLeftFeed || it.HasHadOtherTexts
+                    HasWords(it)
+                        ? it.ArrivalSinceMeetingCriteria(criteria) is null
+                        : it.HasLeftFeed || it.HasHadOtherTexts
                 ),
             ]
         );
@@ -152,7 +165,7 @@ internal sealed class NewsQuery(
         return found.Count >= wanted || first.Length < wanted * CandidatesPerItem
             ? found
             : found.Concat(
-                (await SearchWordIndex(first[^1], wanted - found.Count, cancellation)).OrderByDescending(it =>
+                (await FindMatchesInWordIndex(first[^1], wanted - found.Count, cancellation)).OrderByDescending(it =>
                     it.SortKey
                 )
             );
@@ -161,7 +174,7 @@ internal sealed class NewsQuery(
     /// <summary>
     /// At least the wanted number of matches that follow an arrival, if there are so many, in no order.
     /// </summary>
-    private async Task<List<SelectionArrival>> SearchWordIndex(
+    private async Task<List<SelectionArrival>> FindMatchesInWordIndex(
         SelectionArrival last,
         int wanted,
         CancellationToken cancellation
@@ -172,7 +185,7 @@ internal sealed class NewsQuery(
         await foreach (var (id, published) in words!.LatestMatches(criteria, selection.From, until, cancellation))
         {
             if (
-                index.Items.GetValueOrDefault(new UpdateId(id))?.ArrivalMatching(criteria) is { } arrival
+                index.Items.GetValueOrDefault(new UpdateId(id))?.ArrivalSinceMeetingCriteria(criteria) is { } arrival
                 && arrival.SortKey.CompareTo(last.SortKey) < 0
                 && selection.Covers(arrival.Item.FirstPublishedAt)
             )

@@ -54,7 +54,7 @@ internal sealed partial class SourceFetcher(
 
     public void Dispose() => _client.Dispose();
 
-    private async Task<FetchHop> SendOneRequest(FetchRequest request, CancellationToken cancellation)
+    private async Task<ResultOrRedirect> SendOneRequest(FetchRequest request, CancellationToken cancellation)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(queueTimeout);
@@ -86,7 +86,7 @@ internal sealed partial class SourceFetcher(
         }
     }
 
-    private async Task<FetchHop> InterpretResponse(
+    private async Task<ResultOrRedirect> InterpretResponse(
         FetchRequest request,
         HttpResponseMessage response,
         CancellationToken cancellation
@@ -109,7 +109,7 @@ internal sealed partial class SourceFetcher(
         }
     }
 
-    private static FetchHop RedirectHop(FetchRequest request, HttpResponseMessage response, bool isForGood) =>
+    private static ResultOrRedirect RedirectHop(FetchRequest request, HttpResponseMessage response, bool isForGood) =>
         response.Headers.Location is { } location && Uri.TryCreate(request.Address, location, out var next)
             ? new(null, next, isForGood)
             : FailedHop(FetchFailure.InvalidResponse);
@@ -172,7 +172,7 @@ internal sealed partial class SourceFetcher(
     /// <summary>Checks the URL itself. Its IP addresses are checked when connecting.</summary>
     private static FetchFailure? CheckAddress(Uri address)
     {
-        if (!Addresses.IsHttpOrHttps(address))
+        if (!FeedUrls.IsHttpOrHttps(address))
         {
             return FetchFailure.NotHttp;
         }
@@ -239,17 +239,21 @@ internal sealed partial class SourceFetcher(
         [
             .. from match in LinkValuePattern().Matches(HeaderValue(response, "Link") ?? "").Take(20)
             from relation in match.Groups[2].Value.Split(' ')
-            let address = Uri.TryCreate(at, match.Groups[1].Value, out var whole) && Addresses.IsHttpOrHttps(whole)
+            let address = Uri.TryCreate(at, match.Groups[1].Value, out var whole) && FeedUrls.IsHttpOrHttps(whole)
                 ? whole.AbsoluteUri
                 : null
             where address is not null
             select (relation.ToLowerInvariant(), address),
         ];
 
-    private static FetchHop FailedHop(FetchFailure failure) => new(new FetchResult.Failed(failure));
+    private static ResultOrRedirect FailedHop(FetchFailure failure) => new(new FetchResult.Failed(failure));
 
     [GeneratedRegex("""<([^<>]{1,2000})>\s*;[^,<]{0,200}?\brel\s*=\s*"?([^",;<]{1,100})""", RegexOptions.IgnoreCase)]
     private static partial Regex LinkValuePattern();
 
-    private sealed record FetchHop(FetchResult? Result, Uri? RedirectTarget = null, bool IsPermanentRedirect = false);
+    private sealed record ResultOrRedirect(
+        FetchResult? Result,
+        Uri? RedirectTarget = null,
+        bool IsPermanentRedirect = false
+    );
 }

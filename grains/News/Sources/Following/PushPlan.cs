@@ -21,7 +21,7 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     /// <summary>The subscription record after the next request; unchanged if none is due.</summary>
     /// <param name="before">The current record.</param>
     /// <param name="offer">The hub that the source names now; null for none.</param>
-    public HubSubscriptionRecord? RecordForNextRequest(
+    public HubSubscriptionRecord? SubscriptionForNextRequest(
         HubSubscriptionRecord? before,
         AdvertisedHub? offer,
         SourceId source,
@@ -58,7 +58,7 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     }
 
     /// <summary>The record after the hub has confirmed the subscription.</summary>
-    public static HubSubscriptionRecord RecordAfterConfirmation(
+    public static HubSubscriptionRecord SubscriptionAfterConfirmation(
         HubSubscriptionRecord record,
         TimeSpan lease,
         DateTimeOffset now
@@ -70,7 +70,7 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
         };
 
     /// <summary>The record after the hub has denied the subscription.</summary>
-    public static HubSubscriptionRecord RecordAfterDenial(HubSubscriptionRecord record, DateTimeOffset now) =>
+    public static HubSubscriptionRecord SubscriptionAfterDenial(HubSubscriptionRecord record, DateTimeOffset now) =>
         record with
         {
             Until = null,
@@ -122,7 +122,7 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
             : null;
 
     /// <summary>The record after a request of the hub; null if this server did not subscribe.</summary>
-    public HubSubscriptionRecord? RecordAfterHubRequest(
+    public HubSubscriptionRecord? SubscriptionAfterHubCallback(
         SourceId source,
         HubSubscriptionRecord? push,
         HubQuestion question,
@@ -136,8 +136,8 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
 
         return question.Mode switch
         {
-            "subscribe" => RecordAfterConfirmation(push, question.Lease, now),
-            "denied" => RecordAfterDenial(push, now),
+            "subscribe" => SubscriptionAfterConfirmation(push, question.Lease, now),
+            "denied" => SubscriptionAfterDenial(push, now),
             _ => null,
         };
     }

@@ -96,7 +96,8 @@ internal static partial class DuplicateRules
         bool isOfOneSource
     ) =>
         published is not { } at
-        || (at - known).Duration() <= (isOfOneSource || TodayPattern().IsMatch(text.TitleAndText) ? sameDay : Near);
+        || (at - known).Duration()
+            <= (isOfOneSource || RelativeDayWordsPattern().IsMatch(text.TitleAndText) ? sameDay : Near);
 
     /// <summary>True unless two dates tell posts apart. One may lack its time of day, or its time zone.</summary>
     public static bool MayHaveSameDate(DateTimeOffset? published, DateTimeOffset known) =>
@@ -141,5 +142,5 @@ internal static partial class DuplicateRules
         @"\b(?:i\s+(?:dag|kveld|morgen|morgon|natt|ettermiddag)|today|tonight|tomorrow|odne|ihttin)\b",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex TodayPattern();
+    private static partial Regex RelativeDayWordsPattern();
 }

@@ -85,7 +85,7 @@ internal static partial class ItemKeys
 
     /// <summary>The digest that an item with this URL has in its key; null if the URL identifies nothing.</summary>
     public static string? DigestOfAddress(string? link) =>
-        IdentifyingAddressOf(Links.RemoveTracking(link)) is { } address ? Digest.Of(address, 32) : null;
+        IdentifyingAddressOf(LinkCleaner.RemoveTracking(link)) is { } address ? Digest.Of(address, 32) : null;
 
     private static HashSet<string> FindSharedAddresses(ImmutableArray<CleanItem> items) =>
         [
@@ -111,24 +111,24 @@ internal static partial class ItemKeys
         };
         return
         [
-            .. KeyIfPresent(KeyKind.Post, post),
-            .. KeyIfPresent(KeyKind.Guid, guid),
-            .. KeyIfPresent(KeyKind.Id, isNamed ? guid : null),
-            .. KeyIfPresent(KeyKind.Address, address),
-            .. KeyIfPresent(
+            .. HashedKeyIfPresent(KeyKind.Post, post),
+            .. HashedKeyIfPresent(KeyKind.Guid, guid),
+            .. HashedKeyIfPresent(KeyKind.Id, isNamed ? guid : null),
+            .. HashedKeyIfPresent(KeyKind.Address, address),
+            .. HashedKeyIfPresent(
                 KeyKind.Said,
                 isNamed || wording.Length == 0
                     ? null
                     : $"{Fingerprint.Normalise(item.Title)}\n{wording}\n{item.Published:O}"
             ),
-            .. KeyIfPresent(KeyKind.Text, text),
+            .. HashedKeyIfPresent(KeyKind.Text, text),
         ];
     }
 
     private static string NormalisedTextOf(CleanItem item) =>
         Fingerprint.Normalise(item.PlainBody.Length == 0 ? item.Title : item.PlainBody);
 
-    private static ImmutableArray<ItemKey> KeyIfPresent(KeyKind kind, string? name) =>
+    private static ImmutableArray<ItemKey> HashedKeyIfPresent(KeyKind kind, string? name) =>
         name is null ? [] : [new(kind, Digest.Of(name, 32))];
 
     /// <summary>The number of a Facebook post, from any of its URLs.</summary>
@@ -140,9 +140,13 @@ internal static partial class ItemKeys
         }
 
         var number = numbers
-            .Select(it => Links.QueryParameter(uri, it))
-            .FirstOrDefault(it => it is not null && PostNumberPattern().IsMatch(it))
-            ?? (PostPathPattern().Match(uri.AbsolutePath) is { Success: true } match ? match.Groups[1].Value : null);
+            .Select(it => LinkCleaner.QueryParameter(uri, it))
+            .FirstOrDefault(it => it is not null && FacebookPostNumberPattern().IsMatch(it))
+            ?? (
+                FacebookPostPathPattern().Match(uri.AbsolutePath) is { Success: true } match
+                    ? match.Groups[1].Value
+                    : null
+            );
         return number is null ? null : $"facebook:{number.TrimStart('0')}";
     }
 
@@ -179,10 +183,10 @@ internal static partial class ItemKeys
         );
 
     [GeneratedRegex(@"^\d{1,25}$")]
-    private static partial Regex PostNumberPattern();
+    private static partial Regex FacebookPostNumberPattern();
 
     [GeneratedRegex(
         @"/(?:posts|videos|reel|reels|events|photos(?:/[^/]+)?|permalink|notes)/(?:[^/]*?[-/])??(\d{1,25})/?$"
     )]
-    private static partial Regex PostPathPattern();
+    private static partial Regex FacebookPostPathPattern();
 }

@@ -9,14 +9,14 @@ namespace NetworkBackend.Sources.Scheduling;
 /// <param name="ConsecutiveFailures">The number of failures in a row.</param>
 /// <param name="RetryAfter">The pause that the server asks for.</param>
 /// <param name="FreshFor">How long the last response is fresh.</param>
-/// <param name="Rhythm">How often the feed may be polled.</param>
+/// <param name="AllowedPollRhythm">How often the feed may be polled.</param>
 /// <param name="UsualItemInterval">The usual interval between items.</param>
 internal sealed record PollContext(
     string JitterSeed,
     int ConsecutiveFailures,
     TimeSpan? RetryAfter,
     TimeSpan? FreshFor,
-    FeedRhythm Rhythm,
+    FeedPollingLimits AllowedPollRhythm,
     TimeSpan? UsualItemInterval
 );
 
@@ -48,17 +48,28 @@ internal static class PollSchedule
         var wait =
             facts.ConsecutiveFailures > 0
                 ? BackoffDelay(facts.ConsecutiveFailures)
-                : Max(facts.UsualItemInterval / AsksPerItem ?? ordinary, Max(facts.FreshFor, facts.Rhythm.AtMostEvery));
+                : Max(
+                    facts.UsualItemInterval / AsksPerItem ?? ordinary,
+                    Max(facts.FreshFor, facts.AllowedPollRhythm.AtMostEvery)
+                );
         var retryAfter = facts.RetryAfter is { } retry && retry > TimeSpan.Zero ? Min(retry, Longest) : TimeSpan.Zero;
         var spread = Min(Max(wait, Shortest), Longest) * (1 - (0.1 * JitterFraction(facts.JitterSeed, now.UtcTicks)));
-        return NextAllowedTime(now + Min(Max(Max(spread, Shortest), retryAfter), Longest), facts.Rhythm, now);
+        return NextTimeOutsideSkippedHours(
+            now + Min(Max(Max(spread, Shortest), retryAfter), Longest),
+            facts.AllowedPollRhythm,
+            now
+        );
     }
 
     private static TimeSpan BackoffDelay(int failures) =>
         failures > 12 ? Longest : Min(Shortest * Math.Pow(2, failures - 1), Longest);
 
     /// <summary>The next hour in which the feed changes, if there is one within a day.</summary>
-    private static DateTimeOffset NextAllowedTime(DateTimeOffset next, FeedRhythm rhythm, DateTimeOffset now)
+    private static DateTimeOffset NextTimeOutsideSkippedHours(
+        DateTimeOffset next,
+        FeedPollingLimits rhythm,
+        DateTimeOffset now
+    )
     {
         for (var at = next; at <= now + Longest; at = at.AddHours(1))
         {

@@ -12,8 +12,8 @@ internal sealed class HelpWordEdits : IEditedTexts<HelpWordList, HelpWordsEvent>
 {
     private const string Entries = "entries";
 
-    public Statement AddEmptiedFieldTask(HelpWordList state, RemovalContext context, string field) =>
-        RemovalRows.AddStaffTask(organisation: null, RestoreTaskTypes.Texts, context.Stream, field);
+    public Statement EmptiedFieldTaskStatement(HelpWordList state, RemovalContext context, string field) =>
+        RemovalRows.StaffTaskStatement(organisation: null, RestoreTaskTypes.Texts, context.Stream, field);
 
     public IEnumerable<string> TextHashesOf(HelpWordList state) => state.Hash is { } hash ? [hash] : [];
 
@@ -27,7 +27,7 @@ internal sealed class HelpWordEdits : IEditedTexts<HelpWordList, HelpWordsEvent>
         from text in HelpEntryFields.All.Values(entry)
         select new FieldText(Entries, text);
 
-    public (HelpWordsEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
+    public (HelpWordsEvent Change, ImmutableArray<StoredText> Texts) EmptyingEventAndTexts(
         HelpWordList state,
         ImmutableDictionary<string, StoredText> texts,
         string field,
@@ -35,7 +35,7 @@ internal sealed class HelpWordEdits : IEditedTexts<HelpWordList, HelpWordsEvent>
     )
     {
         var list = JournalJson.Write(DefaultHelpWords.All);
-        StoredText text = new(WrittenText.Hash("", list), Title: "", Summary: "", list);
+        StoredText text = new(StoredTextFactory.Hash("", list), Title: "", Summary: "", list);
         return (new HelpWordsWritten(text.Hash, now), [text]);
     }
 }

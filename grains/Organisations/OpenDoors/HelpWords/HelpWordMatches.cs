@@ -24,7 +24,7 @@ internal static class HelpWordMatches
     /// <summary>
     /// What a search leads to, most important first; the help numbers come first for words of crisis.
     /// </summary>
-    public static ImmutableArray<HelpTarget> FindTargets(string typed, ImmutableArray<HelpEntry> entries)
+    public static ImmutableArray<HelpTarget> FindHelpForSearchText(string typed, ImmutableArray<HelpEntry> entries)
     {
         FoundWord[] found = [.. SearchWords.Split(typed).Take(MostWords)];
         var words = found
@@ -38,14 +38,14 @@ internal static class HelpWordMatches
         [
             .. entries
                 .Prepend(DefaultHelpWords.Crisis)
-                .Where(entry => entry.Words.Any(it => ContainsPhrase(words, it)))
+                .Where(entry => entry.Words.Any(it => ContainsAllWordsOfPhrase(words, it)))
                 .SelectMany(it => it.LeadsTo)
                 .DistinctBy(it => (it.Kind, it.Target)),
         ];
     }
 
     /// <summary>True if all words of a phrase were typed, in any order.</summary>
-    private static bool ContainsPhrase(TypedWord[] typed, string phrase)
+    private static bool ContainsAllWordsOfPhrase(TypedWord[] typed, string phrase)
     {
         var wanted = phrases.GetValue(phrase, text =>
             [.. SearchWords.Split(text).Select(it => new HelpWord(it.Word, [.. WordForms.ForQueryWord(it.Word)]))]

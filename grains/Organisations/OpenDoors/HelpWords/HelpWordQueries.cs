@@ -11,7 +11,7 @@ internal sealed class HelpWordQueries : Grain, IHelpWordQueries
         var entries = (await GrainFactory.HelpWords.Get(cancellation)).Value?.Entries ?? DefaultHelpWords.All;
         List<FoundHelp> help = [];
         foreach (
-            var target in HelpWordMatches.FindTargets(
+            var target in HelpWordMatches.FindHelpForSearchText(
                 typed,
                 language == "en" ? entries.AddRange(DefaultHelpWords.English) : entries
             )

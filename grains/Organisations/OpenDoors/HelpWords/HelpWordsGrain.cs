@@ -28,15 +28,15 @@ internal sealed class HelpWordsGrain(
         }
 
         var list = JournalJson.Write(entries);
-        StoredText text = new(WrittenText.Hash("", list), "", "", list);
-        var editsForCentre = await EditsForCentre(command.By, cancellation);
+        StoredText text = new(StoredTextFactory.Hash("", list), "", "", list);
+        var editsForCentre = await IsEditorOfAnyCentre(command.By, cancellation);
         var outcome = await Record(
             command,
             wordList => wordList.Write(command.By, editsForCentre, entries, text.Hash, clock.GetUtcNow()),
             AppendExtras.None with
             {
                 Texts = [text],
-                ExtraStatements = [ErasedTexts.EraseAllExcept(Journal.Stream, [text.Hash])],
+                ExtraStatements = [ErasedTexts.DeleteAllExceptStatement(Journal.Stream, [text.Hash])],
             },
             cancellation
         );
@@ -45,7 +45,7 @@ internal sealed class HelpWordsGrain(
 
     public async Task<Outcome<HelpWordsView>> Get(CancellationToken cancellation)
     {
-        await Journal.WaitUntilSettled(cancellation);
+        await Journal.WaitForCommitsInFlight(cancellation);
         if (Journal.LastCommit is not { State.Hash: { } hash } current)
         {
             return new HelpWordsView(0, DefaultHelpWords.All, null);
@@ -58,7 +58,7 @@ internal sealed class HelpWordsGrain(
         return new HelpWordsView(current.Version, entries, current.State.Changed);
     }
 
-    private async Task<bool> EditsForCentre(Caller by, CancellationToken cancellation)
+    private async Task<bool> IsEditorOfAnyCentre(Caller by, CancellationToken cancellation)
     {
         if (by.Organisation is not { } organisation || !by.MayEditFor(organisation))
         {

@@ -23,7 +23,7 @@ internal static class MarkdownBlocks
                 yield return line;
             }
 
-            if (i < blocks.Length - 1 && (apart || WouldRunTogether(blocks[i], blocks[i + 1])))
+            if (i < blocks.Length - 1 && (apart || NeedsEmptyLineBetween(blocks[i], blocks[i + 1])))
             {
                 yield return "";
             }
@@ -31,7 +31,7 @@ internal static class MarkdownBlocks
     }
 
     /// <summary>True if two blocks need an empty line between them even in a tight list.</summary>
-    private static bool WouldRunTogether(Block first, Block second) =>
+    private static bool NeedsEmptyLineBetween(Block first, Block second) =>
         (first, second) switch
         {
             // An empty list item cannot interrupt a paragraph (CommonMark 5.2).

@@ -10,14 +10,14 @@ internal static partial class MarkdownInlines
 {
     /// <summary>The lines of a paragraph, escaped so that none starts another kind of block.</summary>
     public static IEnumerable<string> RenderLines(ImmutableArray<Inline> words) =>
-        SplitAndEscapeLines(RenderWithRoundTripCheck(words));
+        SplitAndEscapeLines(RenderOrDropBrokenEmphasis(words));
 
     /// <summary>
     /// Removes line breaks before the round-trip check, because emphasis can be valid next to a line break but not next
     /// to a space.
     /// </summary>
     public static string RenderOnOneLine(ImmutableArray<Inline> words) =>
-        RenderWithRoundTripCheck(WithoutLineBreaks(words)).Replace('\n', ' ').Trim(' ', '\t');
+        RenderOrDropBrokenEmphasis(WithoutLineBreaks(words)).Replace('\n', ' ').Trim(' ', '\t');
 
     public static string RenderInCell(ImmutableArray<Inline> words) => RenderOnOneLine(WithoutPipesInCode(words));
 
@@ -28,7 +28,7 @@ internal static partial class MarkdownInlines
     /// Checks by a round trip that emphasis is parsed correctly. Some combinations of markers and letters are not; then
     /// the text is written without emphasis.
     /// </summary>
-    private static string RenderWithRoundTripCheck(ImmutableArray<Inline> words)
+    private static string RenderOrDropBrokenEmphasis(ImmutableArray<Inline> words)
     {
         var written = Render(words);
         return !words.Any(PlainInlines.HasEmphasis) || SurvivesRoundTrip(written, words)

@@ -27,9 +27,9 @@ internal static class CoreProperties
                 new XAttribute(XNamespace.Xmlns + "dcterms", terms),
                 new XAttribute(XNamespace.Xmlns + "xsi", schema),
                 new XElement(dublin + "title", model.Title),
-                .. OptionalElement(dublin + "creator", model.Author),
+                .. OptionalElement(dublin + "creator", model.AuthorName),
                 new XElement(dublin + "language", model.Wording.LanguageTag),
-                .. OptionalElement(core + "lastModifiedBy", model.Author),
+                .. OptionalElement(core + "lastModifiedBy", model.AuthorName),
                 TimeElement("created", at),
                 TimeElement("modified", at),
             ]

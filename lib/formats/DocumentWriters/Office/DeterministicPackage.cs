@@ -15,7 +15,7 @@ internal static class DeterministicPackage
     {
         package.Position = 0;
         using ZipArchive archive = new(package, ZipArchiveMode.Read);
-        return StoredZip.Create(
+        return UncompressedZip.Create(
             archive
                 .Entries.OrderBy(it => it.FullName != Types)
                 .ThenBy(it => it.FullName, StringComparer.Ordinal)

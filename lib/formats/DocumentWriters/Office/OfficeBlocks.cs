@@ -12,18 +12,18 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
     private readonly OfficeInlines _words = new(links);
     private int _bookmarks;
 
-    public IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks) => Render(blocks, BlockLayout.TopLevel);
+    public IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks) => Render(blocks, BlockNesting.TopLevel);
 
     /// <summary>
     /// Only the first block of a list item has its number. If that block cannot have one, an empty paragraph gets it.
     /// </summary>
-    private IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks, BlockLayout layout)
+    private IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks, BlockNesting layout)
     {
         var here = layout;
-        if (layout.ListNumber is not null && blocks is not [Passages.Paragraph, ..])
+        if (layout.ListNumberingId is not null && blocks is not [Passages.Paragraph, ..])
         {
             yield return new Paragraph(ParagraphFormatter.PropertiesFor(layout, null));
-            here = layout with { ListNumber = null };
+            here = layout with { ListNumberingId = null };
         }
 
         foreach (var block in blocks)
@@ -33,11 +33,11 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
                 yield return element;
             }
 
-            here = here with { ListNumber = null };
+            here = here with { ListNumberingId = null };
         }
     }
 
-    private IEnumerable<OpenXmlElement> Render(Block block, BlockLayout layout) =>
+    private IEnumerable<OpenXmlElement> Render(Block block, BlockNesting layout) =>
         block switch
         {
             Heading heading => [RenderHeading(heading, layout)],
@@ -54,18 +54,18 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
                     .. RenderCodeLines(codeBlock.Text),
                 ]),
             ],
-            TableBlock grid => new OfficeTable(_words).Render(grid, layout),
+            TableBlock grid => new OfficeTable(_words).RenderWithSpacerParagraph(grid, layout),
             _ => [new Paragraph(ParagraphFormatter.PropertiesFor(layout, "Rule"))],
         };
 
-    private Paragraph RenderHeading(Heading heading, BlockLayout layout)
+    private Paragraph RenderHeading(Heading heading, BlockNesting layout)
     {
         var number = (++_bookmarks).ToString(CultureInfo.InvariantCulture);
         return new([
             ParagraphFormatter.PropertiesFor(
                 layout with
                 {
-                    ListNumber = null,
+                    ListNumberingId = null,
                 },
                 string.Create(CultureInfo.InvariantCulture, $"Heading{heading.Level - 1}")
             ),
@@ -75,14 +75,18 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
         ]);
     }
 
-    private IEnumerable<OpenXmlElement> RenderListItems(ItemListBlock list, BlockLayout layout)
+    private IEnumerable<OpenXmlElement> RenderListItems(ItemListBlock list, BlockNesting layout)
     {
         var inside = layout.IndentedBy(OfficeLists.Step) with
         {
             ListDepth = layout.ListDepth + 1,
             IsOrdered = list.IsOrdered,
             IsTight = !list.IsLoose,
-            ListNumber = lists.Add(list.IsOrdered, list.StartNumber, Math.Min(layout.ListDepth, OfficeLists.Deepest)),
+            ListNumberingId = lists.Add(
+                list.IsOrdered,
+                list.StartNumber,
+                Math.Min(layout.ListDepth, OfficeLists.Deepest)
+            ),
         };
         return list.Items.SelectMany(it => Render(it, inside));
     }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Exports.Office;
 /// <summary>The page size, and a footer with the page number and the number of pages.</summary>
 internal static class OfficeFooter
 {
-    public static Footer CreateFooter(Wording wording) =>
+    public static Footer CreateFooter(DocumentPhrases wording) =>
         new(
             new Paragraph([
                 new ParagraphProperties(new ParagraphStyleId { Val = "Footer" }),

@@ -33,7 +33,7 @@ internal sealed class OfficeInlines(OfficeLinks links)
             [
                 new Hyperlink(link.Inlines.SelectMany(word => Render(word, marks, "Hyperlink")))
                 {
-                    Id = links.RelationshipIdOf(link.Url),
+                    Id = links.GetOrAddRelationshipId(link.Url),
                     History = true,
                 },
             ],

@@ -9,7 +9,7 @@ internal sealed class OfficeLinks(MainDocumentPart main)
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
 
     /// <summary>The relationship id of a URL.</summary>
-    public string RelationshipIdOf(string address)
+    public string GetOrAddRelationshipId(string address)
     {
         if (!_names.TryGetValue(address, out var name))
         {

@@ -13,7 +13,7 @@ internal static class OfficeStyles
     private const string Namespace = "http://schemas.openxmlformats.org/wordprocessingml/2006/main";
 
     // csharpier-ignore
-    public static Styles ForLanguage(string language) =>
+    public static Styles CreateForLanguage(string language) =>
         new(
             $"""
             <w:styles xmlns:w="{Namespace}">

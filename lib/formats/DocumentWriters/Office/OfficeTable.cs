@@ -16,7 +16,7 @@ internal sealed class OfficeTable(OfficeInlines words)
     private const int MostColumns = 63;
 
     /// <summary>The table, and an empty paragraph that separates it from a following table.</summary>
-    public IEnumerable<OpenXmlElement> Render(TableBlock grid, BlockLayout layout)
+    public IEnumerable<OpenXmlElement> RenderWithSpacerParagraph(TableBlock grid, BlockNesting layout)
     {
         var columns = Math.Min(grid.Rows[0].Length, MostColumns);
         var widths = ColumnWidths(grid.Caption is not null, columns, TextWidth - layout.Indent);

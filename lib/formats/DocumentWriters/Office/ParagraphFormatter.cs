@@ -7,12 +7,12 @@ namespace NetworkBackend.Shared.Exports.Office;
 /// <summary>Derives a paragraph's properties from its position.</summary>
 internal static class ParagraphFormatter
 {
-    public static ParagraphProperties PropertiesFor(BlockLayout layout, string? style)
+    public static ParagraphProperties PropertiesFor(BlockNesting layout, string? style)
     {
         IEnumerable<OpenXmlElement?> properties =
         [
             new ParagraphStyleId { Val = style ?? StyleIdOf(layout) },
-            layout.ListNumber is { } number ? ListNumbering(layout, number) : null,
+            layout.ListNumberingId is { } number ? ListNumbering(layout, number) : null,
             layout.QuoteIndent is { } quotation && style != "Rule"
                 ? new ParagraphBorders(QuotationBar(layout, quotation))
                 : null,
@@ -22,16 +22,16 @@ internal static class ParagraphFormatter
         return new ParagraphProperties(properties.OfType<OpenXmlElement>());
     }
 
-    private static NumberingProperties ListNumbering(BlockLayout layout, int number) =>
+    private static NumberingProperties ListNumbering(BlockNesting layout, int number) =>
         new(
             new NumberingLevelReference { Val = Math.Min(layout.ListDepth - 1, OfficeLists.Deepest) },
             new NumberingId { Val = number }
         );
 
-    private static Indentation IndentationFor(BlockLayout layout)
+    private static Indentation IndentationFor(BlockNesting layout)
     {
         Indentation indentation = new() { Left = layout.Indent.ToString(CultureInfo.InvariantCulture) };
-        if (layout.ListNumber is not null)
+        if (layout.ListNumberingId is not null)
         {
             indentation.Hanging = OfficeLists.Step.ToString(CultureInfo.InvariantCulture);
         }
@@ -42,7 +42,7 @@ internal static class ParagraphFormatter
     /// <summary>
     /// The bar beside a quotation. It stays in line for indented content, up to the format's maximum of 31 points.
     /// </summary>
-    private static LeftBorder QuotationBar(BlockLayout layout, int quotation) =>
+    private static LeftBorder QuotationBar(BlockNesting layout, int quotation) =>
         new()
         {
             Val = BorderValues.Single,
@@ -51,15 +51,15 @@ internal static class ParagraphFormatter
             Space = (uint)
                 Math.Min(
                     31,
-                    10 + ((layout.Indent - (layout.ListNumber is null ? 0 : OfficeLists.Step) - quotation) / 20)
+                    10 + ((layout.Indent - (layout.ListNumberingId is null ? 0 : OfficeLists.Step) - quotation) / 20)
                 ),
         };
 
-    private static string StyleIdOf(BlockLayout layout) =>
+    private static string StyleIdOf(BlockNesting layout) =>
         layout switch
         {
-            { ListNumber: not null, IsOrdered: true } => "ListNumber",
-            { ListNumber: not null } => "ListBullet",
+            { ListNumberingId: not null, IsOrdered: true } => "ListNumber",
+            { ListNumberingId: not null } => "ListBullet",
             { QuoteIndent: not null } => "Quote",
             { ListDepth: > 0 } => "ListContinue",
             _ => "BodyText",

@@ -4,7 +4,10 @@ namespace NetworkBackend.Shared.Exports.Passages;
 internal static class ContentsList
 {
     /// <summary>The list; null if there are no headings.</summary>
-    public static ItemListBlock? Of(ImmutableArray<Heading> headings, Func<Heading, ImmutableArray<Inline>> entry)
+    public static ItemListBlock? CreateNestedList(
+        ImmutableArray<Heading> headings,
+        Func<Heading, ImmutableArray<Inline>> entry
+    )
     {
         var items = ImmutableArray.CreateBuilder<ImmutableArray<Block>>();
         for (var i = 0; i < headings.Length; )
@@ -12,7 +15,7 @@ internal static class ContentsList
             var below = headings.Skip(i + 1).TakeWhile(it => it.Level > headings[i].Level).ToImmutableArray();
             items.Add([
                 new Paragraph(entry(headings[i])),
-                .. Of(below, entry) is { } list ? [list] : ImmutableArray<Block>.Empty,
+                .. CreateNestedList(below, entry) is { } list ? [list] : ImmutableArray<Block>.Empty,
             ]);
             i += 1 + below.Length;
         }

@@ -10,7 +10,7 @@ internal static class PlainText
     /// <summary>
     /// A name or title as one line, without invisible characters and without marks that change the direction of text.
     /// </summary>
-    public static string CleanName(string name)
+    public static string ToCleanSingleLine(string name)
     {
         StringBuilder line = new(name.Length);
         foreach (var rune in PastedControlCharacters.Replace(name).EnumerateRunes())

@@ -5,7 +5,7 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <summary>An item that is safe to display: without scripts, trackers and additions of programs.</summary>
 /// <param name="Id">The id in the feed.</param>
 /// <param name="Title">
-/// Plain text in one line. A generated title has at most <see cref="Titles.Longest"/> characters.
+/// Plain text in one line. A generated title has at most <see cref="FeedItemTitles.Longest"/> characters.
 /// </param>
 /// <param name="MarkdownBody">Markdown; empty for an item with only a title.</param>
 /// <param name="PlainBody">The body as plain text.</param>
@@ -34,8 +34,8 @@ internal sealed record CleanItem(
 
 /// <summary>An item that is not imported.</summary>
 /// <param name="Link">Its URL, if it has one.</param>
-/// <param name="Code">One of <see cref="DropCodes"/>.</param>
-internal sealed record DroppedFeedItem(string? Link, string Code);
+/// <param name="DropCode">One of <see cref="DropCodes"/>.</param>
+internal sealed record DroppedFeedItem(string? Link, string DropCode);
 
 /// <summary>Why an item is not imported. The codes are public and never change.</summary>
 internal static class DropCodes
@@ -62,9 +62,9 @@ internal static class DropCodes
 /// <summary>The result of cleaning a feed.</summary>
 /// <param name="Items">In the order of the feed.</param>
 /// <param name="DroppedItems">The items that are not imported.</param>
-/// <param name="HasSharedDates">True if all items have the same date, which is then ignored.</param>
+/// <param name="AreAllItemDatesEqual">True if all items have the same date, which is then ignored.</param>
 internal sealed record CleanFeed(
     ImmutableArray<CleanItem> Items,
     ImmutableArray<DroppedFeedItem> DroppedItems,
-    bool HasSharedDates
+    bool AreAllItemDatesEqual
 );

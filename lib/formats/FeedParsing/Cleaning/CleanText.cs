@@ -53,10 +53,10 @@ internal sealed record CleanText(
         var body = ParseBody(html.Length > Longest ? html[..Longest] : html);
 
         var players = Enclosures.FindEmbeddedMedia(body, at);
-        Boilerplate.RemoveFetchRssFooter(body);
-        var isExcerpt = Boilerplate.RemoveExcerptEnding(body, item);
-        MarkdownText markdown = new(at);
-        markdown.ConvertToBlocks(body);
+        FeedBoilerplate.RemoveFetchRssFooter(body);
+        var isExcerpt = FeedBoilerplate.TryRemoveExcerptEnding(body, item);
+        HtmlToMarkdownConverter markdown = new(at);
+        markdown.AppendBlocksFrom(body);
         var blocks = markdown.Blocks;
         var text = string.Join("\n\n", blocks.Select(it => it.Markdown));
         if (text.Length > LongestBody)
@@ -80,7 +80,7 @@ internal sealed record CleanText(
     /// <summary>
     /// The text with the alternative texts of its pictures, except those that repeat the title or the text.
     /// </summary>
-    public string WithPictureDescriptions(string title)
+    public string MarkdownWithAltTexts(string title)
     {
         var normalText = Fingerprint.Normalise($"{title}\n{Plain}");
         List<string> all = [Markdown];
@@ -106,9 +106,9 @@ internal sealed record CleanText(
     {
         var parser = new HtmlParser();
         var body = parser.ParseDocument("").Body!;
-        if (Nesting.IsTooDeep(html))
+        if (HtmlNestingDepth.IsTooDeep(html))
         {
-            body.TextContent = FeedHeading.FromHtml(html) ?? "";
+            body.TextContent = FeedTitleText.HtmlToPlainLine(html) ?? "";
             return body;
         }
 
@@ -121,7 +121,7 @@ internal sealed record CleanText(
     }
 
     /// <summary>Shortens the text after the last block that fits.</summary>
-    private static CleanText TruncateToFit(IReadOnlyList<TextBlock> blocks, MarkdownText markdown)
+    private static CleanText TruncateToFit(IReadOnlyList<TextBlock> blocks, HtmlToMarkdownConverter markdown)
     {
         var kept = 0;
         var length = 0;

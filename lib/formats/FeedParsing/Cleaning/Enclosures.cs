@@ -23,7 +23,7 @@ internal static partial class Enclosures
             .. from player in ((IParentNode)body).QuerySelectorAll("audio, video, iframe").Take(MostPlayers)
             where !player.GetInclusiveAncestors().OfType<IElement>().Any(HtmlStyle.IsHidden)
             let address = SourceUrlOf(player, at)
-            where address is not null && Links.IsWebUrl(address)
+            where address is not null && LinkCleaner.IsWebUrl(address)
             where player.LocalName != "iframe" || PlayerHostPattern().IsMatch(address.Host)
             select new FeedMedia(
                 YouTubePlayerPattern().Replace(address.AbsoluteUri, "https://www.youtube.com/watch?v=$1"),
@@ -41,7 +41,7 @@ internal static partial class Enclosures
         foreach (var file in files.Where(it => !IsPicture(it) && it.MediaType != "application/x-shockwave-flash"))
         {
             if (
-                Links.RemoveTracking(file.Url) is not { } address
+                LinkCleaner.RemoveTracking(file.Url) is not { } address
                 || markdown.Contains($"<{address}>", StringComparison.Ordinal)
             )
             {

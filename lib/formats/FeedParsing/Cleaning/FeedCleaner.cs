@@ -19,7 +19,7 @@ internal static partial class FeedCleaner
     {
         // Atom requires only the time of the last change
         feed = feed with { Items = [.. feed.Items.Select(it => it with { Published = it.Published ?? it.Updated })] };
-        var shared = HasSharedDates(feed);
+        var shared = AreAllItemDatesEqual(feed);
         var cleaned = feed
             .Items.Select(it => Clean(shared ? it with { Published = null } : it, centre, language))
             .ToImmutableArray();
@@ -30,7 +30,7 @@ internal static partial class FeedCleaner
         );
     }
 
-    private static bool HasSharedDates(ParsedFeed feed)
+    private static bool AreAllItemDatesEqual(ParsedFeed feed)
     {
         DateTimeOffset[] dates = [.. feed.Items.Select(it => it.Published?.Instant).OfType<DateTimeOffset>()];
         return dates.Length > 1
@@ -57,17 +57,17 @@ internal static partial class FeedCleaner
             .PictureUrls.Concat(item.Media.Where(Enclosures.IsPicture).Select(it => it.Url))
             .Distinct()
             .ToImmutableArray();
-        var link = Links.RemoveTracking(item.Url);
-        if (Boilerplate.IsUnavailableContentNotice(text.Plain))
+        var link = LinkCleaner.RemoveTracking(item.Url);
+        if (FeedBoilerplate.IsUnavailableContentNotice(text.Plain))
         {
             return (null, new(link, DropCodes.Placeholder));
         }
 
         var plain = text.IsEmpty ? string.Join('\n', text.PictureDescriptions.Select(it => it.Plain)) : text.Plain;
-        var title = Titles.ChooseTitle(item.Title, plain, HasGeneratedTitle(item));
+        var title = FeedItemTitles.ChooseTitle(item.Title, plain, HasGeneratedTitle(item));
         if (title is null && !pictures.IsEmpty)
         {
-            title = Titles.TitleForPictures(centre, item.Published?.Instant, item.Language ?? language);
+            title = FeedItemTitles.TitleForPictureOnlyItem(centre, item.Published?.Instant, item.Language ?? language);
         }
 
         var media = MediaLinksOf(item);
@@ -87,7 +87,7 @@ internal static partial class FeedCleaner
             new(
                 Id: item.Id,
                 Title: title,
-                MarkdownBody: Enclosures.AppendLinks(text.WithPictureDescriptions(title), files),
+                MarkdownBody: Enclosures.AppendLinks(text.MarkdownWithAltTexts(title), files),
                 PlainBody: text.Plain,
                 Url: link,
                 Published: item.Published?.Instant,
@@ -129,7 +129,7 @@ internal static partial class FeedCleaner
     /// </summary>
     private static bool HasGeneratedTitle(FeedItem item) =>
         new[] { item.Url, item.Id }.Any(it =>
-            Uri.TryCreate(it, UriKind.Absolute, out var uri) && UntitledPostsPattern().IsMatch(uri.Host)
+            Uri.TryCreate(it, UriKind.Absolute, out var uri) && SocialMediaPostUrlPattern().IsMatch(uri.Host)
         )
         || new[] { item.ContentHtml, item.SummaryHtml }.Any(it =>
             it?.Contains("fetchrss", StringComparison.OrdinalIgnoreCase) == true
@@ -139,5 +139,5 @@ internal static partial class FeedCleaner
         @"(?:^|\.)(?:facebook\.com|fb\.(?:com|me|watch)|instagram\.com|threads\.(?:net|com)|fetchrss\.[a-z]+)$",
         RegexOptions.IgnoreCase
     )]
-    private static partial Regex UntitledPostsPattern();
+    private static partial Regex SocialMediaPostUrlPattern();
 }

@@ -17,7 +17,7 @@ internal static class HtmlFigures
     private const string Captions = "figcaption, .wp-caption-text, .gallery-caption";
 
     public static ImmutableArray<HtmlFigure> FindAllIn(string html, Uri? at) =>
-        Nesting.IsTooDeep(html) ? [] : [.. FindWithCaptions(Parse(html), at).Select(it => it.Figure)];
+        HtmlNestingDepth.IsTooDeep(html) ? [] : [.. FindWithCaptions(Parse(html), at).Select(it => it.Figure)];
 
     /// <summary>
     /// The HTML without the captions of some figures. One with a link stays, because plain text would lose that.
@@ -43,7 +43,7 @@ internal static class HtmlFigures
 
     /// <summary>The words that readers see; empty if the HTML is too deep to tell.</summary>
     public static string VisibleText(string html) =>
-        Nesting.IsTooDeep(html) ? "" : CaptionAsPlainText(Parse(html)) ?? "";
+        HtmlNestingDepth.IsTooDeep(html) ? "" : ToSingleLinePlainText(Parse(html)) ?? "";
 
     private static IElement Parse(string html) =>
         new HtmlParser().ParseDocument($"<body>{html}").QuerySelector("body")!;
@@ -58,7 +58,7 @@ internal static class HtmlFigures
             {
                 var caption = FindCaptionElement(image, at);
                 var alt = picture.AltTextBlocks is [var description] ? description.Plain : null;
-                yield return (new(address, alt, caption is null ? null : CaptionAsPlainText(caption)), caption);
+                yield return (new(address, alt, caption is null ? null : ToSingleLinePlainText(caption)), caption);
             }
         }
     }
@@ -69,13 +69,13 @@ internal static class HtmlFigures
         var frame = image.Closest(Frames);
         var caption = frame?.Children.FirstOrDefault(it => it.Matches(Captions));
         var pictures = frame?.QuerySelectorAll("img").Where(it => caption?.Contains(it) != true);
-        return pictures?.DistinctBy(it => PictureAddress.Find(it, at)).Count() == 1 ? caption : null;
+        return pictures?.DistinctBy(it => PictureAddress.FindDisplayedUrl(it, at)).Count() == 1 ? caption : null;
     }
 
-    private static string? CaptionAsPlainText(IElement caption)
+    private static string? ToSingleLinePlainText(IElement caption)
     {
-        MarkdownText text = new(at: null);
-        text.ConvertToBlocks(caption);
+        HtmlToMarkdownConverter text = new(at: null);
+        text.AppendBlocksFrom(caption);
         var plain = string.Join(' ', text.Blocks.Select(it => it.Plain)).ReplaceLineEndings(" ").Trim();
         return plain.Length > 0 ? plain : null;
     }

@@ -28,7 +28,7 @@ internal static class FeedReader
     )
     {
         FlawList flaws = new();
-        var text = FeedText.Decode(content.Span, contentType, flaws).TrimStart('\uFEFF');
+        var text = FeedTextDecoder.Decode(content.Span, contentType, flaws).TrimStart('\uFEFF');
         var document = Read(text, new FeedParseContext(address, now, flaws, language));
         return document with { Flaws = [.. flaws.All] };
     }
@@ -52,27 +52,27 @@ internal static class FeedReader
         {
             if (element.Name is "rss")
             {
-                return NoteTextBeforeFeed(text, reading, RssParser.Read(element, SourceFormat.Rss, reading));
+                return AddFlawIfLeadingText(text, reading, RssParser.Read(element, SourceFormat.Rss, reading));
             }
 
             if (element.Name is "rdf")
             {
-                return NoteTextBeforeFeed(text, reading, RssParser.Read(element, SourceFormat.Rdf, reading));
+                return AddFlawIfLeadingText(text, reading, RssParser.Read(element, SourceFormat.Rdf, reading));
             }
 
             if (element.Name is "feed")
             {
-                return NoteTextBeforeFeed(text, reading, AtomParser.Read(element, reading));
+                return AddFlawIfLeadingText(text, reading, AtomParser.Read(element, reading));
             }
 
             if (element.Name is "html" or "body" or "head")
             {
-                return LinkedFeeds.ReadFeedLinks(root, reading);
+                return LinkedFeeds.ReadPageAsFeedLinks(root, reading);
             }
 
             if (element.Name is "channel")
             {
-                return NoteTextBeforeFeed(text, reading, RssParser.Read(root, SourceFormat.Rss, reading));
+                return AddFlawIfLeadingText(text, reading, RssParser.Read(root, SourceFormat.Rss, reading));
             }
         }
 
@@ -86,7 +86,7 @@ internal static class FeedReader
             root.Children.SelectMany(it => it.Children).Where(it => it.Name is "rss" or "rdf" or "feed")
         );
 
-    private static ParsedFeed NoteTextBeforeFeed(string text, FeedParseContext reading, ParsedFeed document)
+    private static ParsedFeed AddFlawIfLeadingText(string text, FeedParseContext reading, ParsedFeed document)
     {
         if (text.TrimStart()[0] != '<')
         {

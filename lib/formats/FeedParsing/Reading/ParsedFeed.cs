@@ -43,7 +43,7 @@ internal sealed record ParsedFeed
     public ImmutableArray<string> WebSubHubUrls { get; init; } = [];
 
     /// <summary>How often it may be polled.</summary>
-    public FeedRhythm PollingRhythm { get; init; } = FeedRhythm.None;
+    public FeedPollingLimits PollingLimits { get; init; } = FeedPollingLimits.None;
 
     /// <summary>When it was generated, if it says so.</summary>
     public DateTimeOffset? GeneratedAt { get; init; }
@@ -61,13 +61,13 @@ internal sealed record ParsedFeed
 /// <param name="AtMostEvery">The shortest interval, from <c>ttl</c> or the syndication module.</param>
 /// <param name="SkipHours">Hours in UTC, 0 to 23, in which it does not change.</param>
 /// <param name="SkipDays">Days on which it does not change.</param>
-internal sealed record FeedRhythm(
+internal sealed record FeedPollingLimits(
     TimeSpan? AtMostEvery,
     ImmutableArray<int> SkipHours,
     ImmutableArray<DayOfWeek> SkipDays
 )
 {
-    public static FeedRhythm None { get; } = new(AtMostEvery: null, SkipHours: [], SkipDays: []);
+    public static FeedPollingLimits None { get; } = new(AtMostEvery: null, SkipHours: [], SkipDays: []);
 }
 
 /// <summary>A feed that an HTML page links to.</summary>

@@ -31,7 +31,7 @@ internal static partial class PolledItemDigests
 
     /// <summary>The stored digests of an item.</summary>
     /// <param name="language">The language of items that do not name theirs.</param>
-    public static string Compute(CleanItem item, string language) =>
+    public static string CombinedDigestsOf(CleanItem item, string language) =>
         Digest.Of($"{item.OriginalItemDigest}\n{language}", DigestLength) + TextDigestOf(item);
 
     /// <summary>True if the item is the same as at the last poll.</summary>
@@ -45,7 +45,7 @@ internal static partial class PolledItemDigests
     /// </summary>
     /// <param name="before">The digests of the last poll.</param>
     /// <param name="items">The current items, by first key.</param>
-    public static ImmutableDictionary<string, string> FindChangedKeys(
+    public static ImmutableDictionary<string, string> OldKeysByNewKey(
         ImmutableDictionary<string, string> before,
         IReadOnlyDictionary<string, CleanItem> items
     )

@@ -12,7 +12,7 @@ internal sealed class HealthInSentence(Sentence sentence, string known, bool isN
         IndexesOfMatchingWords(sentence, HealthWords.IsAboutOwnHealth, isNews)
     );
 
-    public string CanonicalForm => known;
+    public string SentenceCanonicalForm => known;
 
     /// <summary>
     /// The health-related word closest to a name. For a person with a title or office, only words about somebody's own
@@ -42,6 +42,8 @@ internal sealed class HealthInSentence(Sentence sentence, string known, bool isN
         [
             .. Enumerable
                 .Range(0, sentence.Words.Count)
-                .Where(it => holds(sentence.Words[it]) && (!isNews || HealthTopics.IsAboutAPerson(sentence, it))),
+                .Where(it =>
+                    holds(sentence.Words[it]) && (!isNews || HealthTopics.IsHealthWordAboutPerson(sentence, it))
+                ),
         ];
 }

@@ -37,7 +37,7 @@ internal static class HealthStatementFinder
     public static IEnumerable<HealthStatement> FindIn(string text, bool isNews)
     {
         (PossibleFinding Statement, ImmutableArray<PossibleFinding>.Builder Names)? open = null;
-        foreach (var (finding, name) in FindSingleStatements(text, isNews))
+        foreach (var (finding, name) in FindUnmergedStatements(text, isNews))
         {
             if (open is { } before && before.Statement.Overlaps(finding))
             {
@@ -74,7 +74,7 @@ internal static class HealthStatementFinder
         }
     }
 
-    private static IEnumerable<(PossibleFinding Statement, PossibleFinding Name)> FindSingleStatements(
+    private static IEnumerable<(PossibleFinding Statement, PossibleFinding Name)> FindUnmergedStatements(
         string text,
         bool isNews
     )
@@ -109,7 +109,7 @@ internal static class HealthStatementFinder
                 health ??= new(sentence, HashOf(text[sentence.Words[0].From..sentence.Words[^1].To]), isNews);
                 if (health.NearestHealthWord(personName) is { } nearest)
                 {
-                    yield return CreateFindings(text, name, nearest, health.CanonicalForm);
+                    yield return CreateFindings(text, name, nearest, health.SentenceCanonicalForm);
                     last = null;
                 }
             }

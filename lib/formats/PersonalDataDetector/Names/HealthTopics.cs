@@ -41,7 +41,7 @@ internal static class HealthTopics
     /// True if a health-related word says something of a person in its sentence, and not only what an activity is
     /// about.
     /// </summary>
-    public static bool IsAboutAPerson(Sentence sentence, int at)
+    public static bool IsHealthWordAboutPerson(Sentence sentence, int at)
     {
         var words = sentence.Words;
         var text = words[at].Text;

@@ -18,7 +18,7 @@ internal static partial class NamesInMinutes
     {
         var lines = LinePattern().Matches(text);
         var fullNames = lines.SelectMany(FindFullNames);
-        var entries = FindLists(lines).SelectMany(list => FindEntries(text, list));
+        var entries = FindAttendeeLists(lines).SelectMany(list => FindAttendeeEntries(text, list));
         return fullNames
             .Concat(entries)
             .Select(it => new PossibleFinding(FindingKind.NameOfAPerson, it.From, it.To, "It may be a person's name."));
@@ -34,7 +34,7 @@ internal static partial class NamesInMinutes
         select (line.Index + first.From, line.Index + last.To);
 
     /// <summary>What follows a label such as "Til stede:", on its own line and on the lines below it.</summary>
-    private static IEnumerable<(int From, int To)> FindLists(MatchCollection lines)
+    private static IEnumerable<(int From, int To)> FindAttendeeLists(MatchCollection lines)
     {
         var isInList = false;
         var hasEntries = false;
@@ -43,7 +43,7 @@ internal static partial class NamesInMinutes
         {
             var followsBlankLine = line.Index - previousEnd > 1;
             previousEnd = line.Index + line.Length;
-            if (LabelPattern().Match(line.Value) is { Success: true } label)
+            if (AttendeeLabelPattern().Match(line.Value) is { Success: true } label)
             {
                 var labelEnd = label.Index + label.Length;
                 hasEntries = line.Value.Skip(labelEnd).Any(char.IsLetterOrDigit);
@@ -63,7 +63,7 @@ internal static partial class NamesInMinutes
     }
 
     /// <summary>The entries up to the end of the sentence, without remarks in brackets and without counts.</summary>
-    private static List<(int From, int To)> FindEntries(string text, (int From, int To) list)
+    private static List<(int From, int To)> FindAttendeeEntries(string text, (int From, int To) list)
     {
         var line = text[list.From..list.To];
         var sentence = SentenceEndPattern().Match(line) is { Success: true } end ? line[..end.Index] : line;
@@ -89,7 +89,7 @@ internal static partial class NamesInMinutes
         $@"\b(?:{Label})\b(?: [\p{{L}} ]{{1,25}})?[*_ ]{{0,4}}:|^[#*_ ]{{0,9}}(?:{Label})[*_ ]{{0,4}}$|\b(?:{Label}) var\b",
         RegexOptions.IgnoreCase
     )]
-    private static partial Regex LabelPattern();
+    private static partial Regex AttendeeLabelPattern();
 
     [GeneratedRegex(@"^\s*(?:[-*•–]|\d+[.)])\s")]
     private static partial Regex BulletPattern();

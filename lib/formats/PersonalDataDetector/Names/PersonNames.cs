@@ -111,7 +111,7 @@ internal static class PersonNames
                 .Range(last + 1, Math.Min(3, words.Count - last - 1))
                 .Any(it => NameWords.Titles.Contains(words[it].Text))
         )
-        || TextContext.HasWordAfter(text, words[last].To, "(19", "(20", "m.fl", "mfl", "et al");
+        || NeighbouringWords.HasWordAfter(text, words[last].To, "(19", "(20", "m.fl", "mfl", "et al");
 
     private static bool AreAdjacent(string text, Word one, Word next) =>
         next.From - one.To == 1

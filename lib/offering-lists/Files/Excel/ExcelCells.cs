@@ -8,11 +8,11 @@ namespace NetworkBackend.Lists.Files.Excel;
 
 /// <summary>A text in a workbook.</summary>
 /// <param name="TextWhenNotStruck">How it reads in a cell whose font is not struck out.</param>
-/// <param name="InStruckCell">
+/// <param name="TextWhenCellIsStruck">
 /// How it reads in one whose font is; null if all of it is then struck out. Parts of a text can have fonts of their
 /// own.
 /// </param>
-internal readonly record struct ExcelText(string TextWhenNotStruck, string? InStruckCell = null);
+internal readonly record struct ExcelText(string TextWhenNotStruck, string? TextWhenCellIsStruck = null);
 
 /// <summary>Reads the text that a cell shows.</summary>
 internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles styles, bool isFrom1904)
@@ -31,7 +31,7 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
     public static List<ExcelText> ReadSharedTexts(XmlReader? part)
     {
         using var xml = part;
-        return xml is null ? [] : [.. xml.VisitChildren("si").Select(_ => ReadText(xml))];
+        return xml is null ? [] : [.. xml.StepThroughChildren("si").Select(_ => ReadText(xml))];
     }
 
     /// <summary>Reads the cell that the reader stands on.</summary>
@@ -46,7 +46,7 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
         string? value = null;
         ExcelText? inline = null;
         var hasFormula = false;
-        foreach (var element in xml.VisitChildren())
+        foreach (var element in xml.StepThroughChildren())
         {
             hasFormula |= element == "f";
             value = element == "v" ? xml.ReadText() : value;
@@ -65,7 +65,7 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
 
         return (
             style.IsStruckOut
-                ? text.InStruckCell ?? CellMarks.MarkAsStruck(text.TextWhenNotStruck)
+                ? text.TextWhenCellIsStruck ?? CellMarks.MarkAsStruck(text.TextWhenNotStruck)
                 : text.TextWhenNotStruck,
             style.NumberFormat.HidesValue || (style.IsWhiteOnWhite && !hasOtherColours)
         );
@@ -110,7 +110,7 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
         StringBuilder plain = new(),
             inStruckCell = new();
         var hasParts = false;
-        foreach (var element in xml.VisitChildren().Where(it => it is "t" or "r"))
+        foreach (var element in xml.StepThroughChildren().Where(it => it is "t" or "r"))
         {
             var (text, isStruck) = element == "t" ? (xml.ReadText(), null) : ReadRun(xml);
             hasParts |= isStruck is not null;
@@ -127,7 +127,7 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
     {
         var text = "";
         bool? isStruck = null;
-        foreach (var element in xml.VisitChildren())
+        foreach (var element in xml.StepThroughChildren())
         {
             isStruck = element == "rPr" ? ExcelStyles.ReadFont(xml).IsStruck : isStruck;
             text = element == "t" ? xml.ReadText() : text;

@@ -108,7 +108,7 @@ internal sealed partial class ExcelFormat
             return time;
         }
 
-        var month = DateWords.NameOfMonth(moment.Month);
+        var month = TypedDateParser.NameOfMonth(moment.Month);
         var date = (hasDay, hasYear) switch
         {
             (true, true) => moment.ToString("dd.MM.yyyy", CultureInfo.InvariantCulture),
@@ -116,7 +116,7 @@ internal sealed partial class ExcelFormat
             (false, true) => string.Create(CultureInfo.InvariantCulture, $"{month}.{moment:yy}"),
             _ => hasMonth ? month : "",
         };
-        return $"{(hasWeekday ? DayWords.NameOf(moment.DayOfWeek) : "")} {date} {(hasTime && minutes % MinutesOfDay > 0 ? time : "")}".Trim();
+        return $"{(hasWeekday ? WeekdayNames.NameOf(moment.DayOfWeek) : "")} {date} {(hasTime && minutes % MinutesOfDay > 0 ? time : "")}".Trim();
     }
 
     /// <summary>Made by hand, so that the result does not depend on the server's locale data.</summary>

@@ -22,14 +22,14 @@ internal sealed class ExcelSheet(VisibleTable table, SheetLayout layout, ExcelCe
         using var xml = part;
         var number = 0;
         foreach (
-            var _ in xml.VisitChildren("sheetData")
-                .SelectMany(_ => xml.VisitChildren("row"))
+            var _ in xml.StepThroughChildren("sheetData")
+                .SelectMany(_ => xml.StepThroughChildren("row"))
                 .TakeWhile(_ => table.ExceededLimit is null)
         )
         {
             number = xml.NumberAttribute("r") ?? number + 1;
             var isHidden = xml.IsAttributeTrue("hidden") || xml.IsAttributeZero("ht");
-            if (ReadRowCells(xml, number, isHidden))
+            if (ReadCellsAndDetectValues(xml, number, isHidden))
             {
                 Add(number, isHidden);
             }
@@ -37,15 +37,15 @@ internal sealed class ExcelSheet(VisibleTable table, SheetLayout layout, ExcelCe
     }
 
     /// <summary>Returns whether any cell of the row has a value.</summary>
-    private bool ReadRowCells(XmlReader xml, int number, bool isRowHidden)
+    private bool ReadCellsAndDetectValues(XmlReader xml, int number, bool isRowHidden)
     {
         Array.Fill(cells, "");
         var column = -1;
         var hasAny = false;
-        foreach (var _ in xml.VisitChildren("c"))
+        foreach (var _ in xml.StepThroughChildren("c"))
         {
             column = SheetLayout.ColumnIndexOf(xml.AttributeValue("r")) ?? column + 1;
-            var (text, isInvisible) = values.ReadCell(xml, layout.MayHaveOtherBackground);
+            var (text, isInvisible) = values.ReadCell(xml, layout.MayOverrideCellBackgrounds);
             if (string.IsNullOrWhiteSpace(text))
             {
                 continue;

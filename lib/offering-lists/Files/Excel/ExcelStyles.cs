@@ -21,15 +21,15 @@ internal sealed class ExcelStyles
     private readonly Dictionary<int, ExcelFormat> formats = [];
 
     /// <summary>The numbers of the formats for conditional formatting that strike out text.</summary>
-    public HashSet<int> StrikethroughRuleIds { get; } = [];
+    public HashSet<int> StrikethroughConditionalFormatIds { get; } = [];
 
     public static ExcelStyles Read(XmlReader? part)
     {
         ExcelStyles styles = new();
         using var xml = part;
-        foreach (var group in xml?.VisitChildren() ?? [])
+        foreach (var group in xml?.StepThroughChildren() ?? [])
         {
-            foreach (var (index, _) in xml!.VisitChildren().Take(MostInGroup).Index())
+            foreach (var (index, _) in xml!.StepThroughChildren().Take(MostInGroup).Index())
             {
                 styles.Add(xml!, group, index);
             }
@@ -43,7 +43,7 @@ internal sealed class ExcelStyles
     {
         var isStruck = false;
         var isWhite = false;
-        foreach (var element in xml.VisitChildren())
+        foreach (var element in xml.StepThroughChildren())
         {
             isStruck |= element == "strike" && xml.IsSwitchedOn();
             isWhite |= element == "color" && IsWhiteColour(xml);
@@ -75,7 +75,7 @@ internal sealed class ExcelStyles
                 fonts.Add(ReadFont(xml));
                 break;
             case "fills":
-                isBlank.Add(xml.VisitChildren().All(it => it == "patternFill" && IsBlankFill(xml)));
+                isBlank.Add(xml.StepThroughChildren().All(it => it == "patternFill" && IsBlankFill(xml)));
                 break;
             case "cellXfs":
                 cells.Add(
@@ -86,15 +86,15 @@ internal sealed class ExcelStyles
                     )
                 );
                 break;
-            case "dxfs" when xml.VisitChildren("font").Any(_ => ReadFont(xml).IsStruck):
-                StrikethroughRuleIds.Add(index);
+            case "dxfs" when xml.StepThroughChildren("font").Any(_ => ReadFont(xml).IsStruck):
+                StrikethroughConditionalFormatIds.Add(index);
                 break;
         }
     }
 
     private static bool IsBlankFill(XmlReader xml) =>
         xml.AttributeValue("patternType") is null or "none"
-        || xml.VisitChildren("fgColor").Any(_ => IsWhiteColour(xml));
+        || xml.StepThroughChildren("fgColor").Any(_ => IsWhiteColour(xml));
 
     /// <summary>The first colour of a theme is its background.</summary>
     private static bool IsWhiteColour(XmlReader xml) =>

@@ -18,7 +18,7 @@ internal static class ExcelWorkbook
         foreach (var (index, sheet) in sheets.Index().Where(it => it.Item.IsVisible))
         {
             if (
-                relations.FirstOrDefault(it => it.Id == sheet.Id && it.Kind == "worksheet") is { } part
+                relations.FirstOrDefault(it => it.Id == sheet.Id && it.RelationType == "worksheet") is { } part
                 && read.Add(part.TargetPath)
             )
             {
@@ -26,7 +26,9 @@ internal static class ExcelWorkbook
                 VisibleTable table = new(sheet.Name)
                 {
                     IsActiveSheet = index == open,
-                    HasStrikethroughRules = layout.ConditionalFormatIds.Overlaps(styles.StrikethroughRuleIds),
+                    HasStrikethroughRules = layout.ConditionalFormatIds.Overlaps(
+                        styles.StrikethroughConditionalFormatIds
+                    ),
                 };
                 new ExcelSheet(table, layout, cells).ReadRowsIntoTable(package.OpenPart(part.TargetPath));
                 yield return table;
@@ -43,7 +45,7 @@ internal static class ExcelWorkbook
         var open = 0;
         var isFrom1904 = false;
         using var xml = package.OpenPart(main);
-        foreach (var element in xml.VisitChildren())
+        foreach (var element in xml.StepThroughChildren())
         {
             switch (element)
             {
@@ -51,11 +53,12 @@ internal static class ExcelWorkbook
                     isFrom1904 = xml.IsAttributeTrue("date1904");
                     break;
                 case "bookViews":
-                    open = xml.VisitChildren().Select(_ => xml.NumberAttribute("activeTab")).FirstOrDefault() ?? 0;
+                    open = xml.StepThroughChildren().Select(_ => xml.NumberAttribute("activeTab")).FirstOrDefault()
+                        ?? 0;
                     break;
                 case "sheets":
                     sheets.AddRange(
-                        xml.VisitChildren("sheet")
+                        xml.StepThroughChildren("sheet")
                             .Take(ListFiles.MostTables + 1)
                             .Select(_ =>
                                 (

@@ -23,15 +23,15 @@ internal sealed class SheetLayout
     public HashSet<int> ConditionalFormatIds { get; } = [];
 
     /// <summary>True if cells can have a background that their own format does not say.</summary>
-    public bool MayHaveOtherBackground { get; private set; }
+    public bool MayOverrideCellBackgrounds { get; private set; }
 
     public static SheetLayout Read(XmlReader part)
     {
         SheetLayout layout = new();
         using var xml = part;
-        foreach (var element in xml.VisitChildren())
+        foreach (var element in xml.StepThroughChildren())
         {
-            layout.MayHaveOtherBackground |=
+            layout.MayOverrideCellBackgrounds |=
                 element is "conditionalFormatting" or "picture" || (element == "tableParts" && !xml.IsEmptyElement);
             switch (element)
             {
@@ -40,14 +40,14 @@ internal sealed class SheetLayout
                     break;
                 case "mergeCells":
                     layout.MergedAreas.AddRange(
-                        xml.VisitChildren()
+                        xml.StepThroughChildren()
                             .Select(_ => ParseMergedArea(xml.AttributeValue("ref") ?? ""))
                             .OfType<MergedArea>()
                     );
                     break;
                 case "conditionalFormatting":
                     layout.ConditionalFormatIds.UnionWith(
-                        xml.VisitChildren().Select(_ => xml.NumberAttribute("dxfId")).OfType<int>()
+                        xml.StepThroughChildren().Select(_ => xml.NumberAttribute("dxfId")).OfType<int>()
                     );
                     break;
             }
@@ -74,7 +74,7 @@ internal sealed class SheetLayout
     private void ReadHiddenColumns(XmlReader xml)
     {
         foreach (
-            var _ in xml.VisitChildren()
+            var _ in xml.StepThroughChildren()
                 .Take(Columns)
                 .Where(_ => xml.IsAttributeTrue("hidden") || xml.IsAttributeZero("width"))
         )

@@ -21,12 +21,12 @@ internal sealed class WordStyles
     {
         WordStyles all = new();
         using var xml = part;
-        foreach (var _ in xml?.VisitChildren("style") ?? [])
+        foreach (var _ in xml?.StepThroughChildren("style") ?? [])
         {
             var id = xml!.AttributeValue("styleId") ?? "";
             TextFormatting look = default;
             string? basedOn = null;
-            foreach (var element in xml!.VisitChildren())
+            foreach (var element in xml!.StepThroughChildren())
             {
                 basedOn = element == "basedOn" ? xml!.AttributeValue("val") : basedOn;
                 look = element == "rPr" ? all.ReadRunFormatting(xml!) : look;
@@ -55,7 +55,7 @@ internal sealed class WordStyles
     {
         TextFormatting own = default,
             style = default;
-        foreach (var element in xml.VisitChildren())
+        foreach (var element in xml.StepThroughChildren())
         {
             style = element == "rStyle" ? FormattingOfStyle(xml.AttributeValue("val")) : style;
             own = element switch

@@ -64,7 +64,7 @@ internal sealed class WordTables(WordStyles styles)
             var isFirst = above == 0;
             foreach (
                 var caption in table.Captions.Where(
-                    (it, index) => IsAboutRows(it) || (!isFirst && index == table.Captions.Length - 1)
+                    (it, index) => IsCaptionRelevantToRows(it) || (!isFirst && index == table.Captions.Length - 1)
                 )
             )
             {
@@ -95,19 +95,19 @@ internal sealed class WordTables(WordStyles styles)
         [
             .. paragraphs
                 .Except(taken)
-                .Select(it => ListText.NormaliseCell(CellMarks.WithoutStruckText(it)))
+                .Select(it => ListTextSplitter.NormaliseCell(CellMarks.WithoutStruckText(it)))
                 .Where(it => it.Any(char.IsLetterOrDigit)),
         ];
         return seen;
     }
 
-    private static bool IsAboutRows(string caption) =>
-        ParsedSchedule.IsAboutRowsBelow(caption)
-        || CellWords.FindCancellationInHeading(caption) is not null
-        || CellWords.FindPrice(caption) is not null
-        || CellWords.PossibleTownNames(caption, hasFirst: false).Any();
+    private static bool IsCaptionRelevantToRows(string caption) =>
+        ParsedSchedule.AffectsTimesOfRowsBelow(caption)
+        || CellTextParser.FindCancellationInHeading(caption) is not null
+        || CellTextParser.FindPrice(caption) is not null
+        || CellTextParser.PossibleTownNames(caption, hasFirst: false).Any();
 
-    private void RememberParagraph(string paragraph)
+    private void KeepParagraphAsCaption(string paragraph)
     {
         var caption = paragraph.Length > LongestParagraph ? $"{paragraph[..LongestParagraph]}…" : paragraph;
         captions = [.. captions.TakeLast(MostCaptions - 1), caption];
@@ -119,15 +119,15 @@ internal sealed class WordTables(WordStyles styles)
 
     private void ReadBlocks(XmlReader xml)
     {
-        foreach (var element in xml.VisitChildren())
+        foreach (var element in xml.StepThroughChildren())
         {
             if (element is "p" or "tbl")
             {
-                WordText text = new(styles, ReadTable);
+                WordText text = new(styles, CollectTableAndReturnText);
                 text.AppendCurrentElement(xml);
                 if (element == "p" && text.ToString() is { Length: > 0 } caption)
                 {
-                    RememberParagraph(caption);
+                    KeepParagraphAsCaption(caption);
                 }
             }
             else
@@ -138,7 +138,7 @@ internal sealed class WordTables(WordStyles styles)
     }
 
     /// <summary>Keeps a table, and returns its text for the cell that it may stand in.</summary>
-    private string ReadTable(XmlReader xml)
+    private string CollectTableAndReturnText(XmlReader xml)
     {
         WordTable table = new(captions, []);
         captions = [];
@@ -190,7 +190,7 @@ internal sealed class WordTables(WordStyles styles)
         {
             if (element == "trPr")
             {
-                foreach (var property in xml.VisitChildren())
+                foreach (var property in xml.StepThroughChildren())
                 {
                     column =
                         property == "gridBefore" ? Math.Clamp(xml.NumberAttribute("val") ?? 0, 0, WidestCell) : column;
@@ -232,10 +232,10 @@ internal sealed class WordTables(WordStyles styles)
     /// </summary>
     private (WordText Text, int Span, string? From) ReadCell(XmlReader xml)
     {
-        WordText text = new(styles, ReadTable);
+        WordText text = new(styles, CollectTableAndReturnText);
         var span = 1;
         string? from = null;
-        foreach (var element in xml.VisitChildren())
+        foreach (var element in xml.StepThroughChildren())
         {
             if (element != "tcPr")
             {
@@ -243,7 +243,7 @@ internal sealed class WordTables(WordStyles styles)
                 continue;
             }
 
-            foreach (var property in xml.VisitChildren())
+            foreach (var property in xml.StepThroughChildren())
             {
                 span = property == "gridSpan" ? Math.Clamp(xml.NumberAttribute("val") ?? 1, 1, WidestCell) : span;
                 from = property is "vMerge" or "hMerge" && xml.AttributeValue("val") != "restart" ? property : from;
@@ -255,7 +255,7 @@ internal sealed class WordTables(WordStyles styles)
 
     /// <summary>The children with these names. Rows and cells can also stand in the fields of a form.</summary>
     private static IEnumerable<string> ChildrenIncludingFormFields(XmlReader xml, params string[] names) =>
-        xml.VisitChildren()
+        xml.StepThroughChildren()
             .SelectMany(child =>
                 child switch
                 {

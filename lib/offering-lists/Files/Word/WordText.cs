@@ -53,13 +53,13 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
     private void AppendChildElements(XmlReader xml, TextFormatting look)
     {
         var isParagraph = xml.LocalName == "p";
-        foreach (var element in xml.VisitChildren())
+        foreach (var element in xml.StepThroughChildren())
         {
             switch (element)
             {
                 case "pPr":
                     look = styles.FormattingOfStyle(
-                        xml.VisitChildren("pStyle").Select(_ => xml.AttributeValue("val")).FirstOrDefault()
+                        xml.StepThroughChildren("pStyle").Select(_ => xml.AttributeValue("val")).FirstOrDefault()
                     );
                     break;
                 case "rPr":
@@ -81,9 +81,9 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
     private void AppendFormField(XmlReader xml, TextFormatting look)
     {
         var isPrompt = false;
-        foreach (var element in xml.VisitChildren())
+        foreach (var element in xml.StepThroughChildren())
         {
-            isPrompt |= element == "sdtPr" && xml.VisitChildren("showingPlcHdr").Any(_ => xml.IsSwitchedOn());
+            isPrompt |= element == "sdtPr" && xml.StepThroughChildren("showingPlcHdr").Any(_ => xml.IsSwitchedOn());
             if (element == "sdtContent" && !isPrompt)
             {
                 AppendChildElements(xml, look);

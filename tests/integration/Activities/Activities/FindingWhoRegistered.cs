@@ -62,7 +62,7 @@ public class FindingWhoRegistered
         Statement[] statements =
         [
             .. await notes.Of(() => new Registrants(notes, new Key()).Find(id, person, none)),
-            Registrants.Insert(id, new(Id(999), person, null), 1),
+            Registrants.InsertStatement(id, new(Id(999), person, null), 1),
         ];
         for (var count = 0; count < 200; count += 20)
         {
@@ -94,7 +94,7 @@ public class FindingWhoRegistered
         Registrant renamed = new(Id(3), Person(3).Person!.Value, null)
         {
             Details = typed,
-            LastSent = registrants.DigestSentFields(new(default, 1, null, null, null, typed)),
+            LastSentDigests = registrants.DigestSentFields(new(default, 1, null, null, null, typed)),
         };
         await Remember(
             storage,
@@ -108,7 +108,7 @@ public class FindingWhoRegistered
         await Remember(storage, [new(Id(4), Person(4).Person!.Value, null) { Details = Details(4) }]);
         await storage.Database.RunInTransaction(async session =>
         {
-            await session.Execute([Registrants.ReplaceDetails(renamed, Details(3))]);
+            await session.Execute([Registrants.ReplaceDetailsStatement(renamed, Details(3))]);
 
             // As the migration leaves the rows of an earlier release.
             await session.Execute([
@@ -148,7 +148,7 @@ public class FindingWhoRegistered
     private static Task<bool> Remember(OpenStorage storage, Registrant[] people) =>
         storage.Database.RunInTransaction(async session =>
         {
-            await session.Execute([.. people.Select(it => Registrants.Insert(id, it, 0))]);
+            await session.Execute([.. people.Select(it => Registrants.InsertStatement(id, it, 0))]);
             await session.Commit();
             return true;
         });

@@ -45,10 +45,10 @@ public class ErasingFromPostgresFiles
             await Waiting.Until(() => tables.VacuumFull(PostgresErasurePurger.ErasableTables, default));
             await Databases.Administer(superuser, "CHECKPOINT");
             Assert.NotEmpty(await Found(folder));
-            Assert.False(await tables.RunIfDue(night, default));
+            Assert.False(await tables.RewriteTablesIfDue(night, default));
         }
 
-        await Waiting.Until(() => tables.RunIfDue(night, default));
+        await Waiting.Until(() => tables.RewriteTablesIfDue(night, default));
 
         await Databases.Administer(superuser, "ANALYZE; CHECKPOINT");
         Assert.Empty(await Found(folder));
@@ -77,13 +77,13 @@ public class ErasingFromPostgresFiles
             await storage.Run("UPDATE person SET name = NULL");
             tables.RequestPurge();
 
-            Assert.False(await tables.RunIfDue(night, default));
+            Assert.False(await tables.RewriteTablesIfDue(night, default));
             Assert.True(await Backlog(storage) is { Waiting: 1, Oldest: not null, IsOverdue: false });
         }
 
-        Assert.False(await tables.RunIfDue(night.AddHours(12), default));
-        await Waiting.Until(() => tables.RunIfDue(night.AddDays(1), default));
-        Assert.True(await tables.RunIfDue(night.AddHours(36), default));
+        Assert.False(await tables.RewriteTablesIfDue(night.AddHours(12), default));
+        await Waiting.Until(() => tables.RewriteTablesIfDue(night.AddDays(1), default));
+        Assert.True(await tables.RewriteTablesIfDue(night.AddHours(36), default));
         Assert.Equal(new(Waiting: 0, Oldest: null, IsOverdue: false), await Backlog(storage));
         Assert.Equal(
             [120_000],
@@ -94,7 +94,7 @@ public class ErasingFromPostgresFiles
         await storage.Run(
             "INSERT INTO person (id, name) VALUES ('per-2', 'Navn'); UPDATE person SET name = NULL WHERE id = 'per-2'"
         );
-        await Waiting.Until(() => tables.RunIfDue(night.AddDays(2), default));
+        await Waiting.Until(() => tables.RewriteTablesIfDue(night.AddDays(2), default));
         Assert.Equal(0, (await Backlog(storage))!.Waiting);
     }
 
@@ -124,7 +124,7 @@ public class ErasingFromPostgresFiles
         await storage.Run("ANALYZE picture");
 
         await storage.Events.Write(StoredPictures.EraseStatements(pictures[0]), TestClock.Now, default);
-        await Waiting.Until(() => storage.Get<PostgresErasurePurger>().RunIfDue(night, default));
+        await Waiting.Until(() => storage.Get<PostgresErasurePurger>().RewriteTablesIfDue(night, default));
 
         await Databases.Administer(superuser, "CHECKPOINT");
         Assert.Equal(keys[1], Assert.Single(await Found(folder, [.. keys, "Forglemmegei"])));
@@ -159,7 +159,7 @@ public class ErasingFromPostgresFiles
         await using (await Session(database, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1"))
         {
             await ErasePerson(storage, "per-1");
-            Assert.False(await storage.Get<PostgresErasurePurger>().RunIfDue(day, default));
+            Assert.False(await storage.Get<PostgresErasurePurger>().RewriteTablesIfDue(day, default));
             await RewriteManually(database, PostgresErasurePurger.ErasableTables);
         }
 
@@ -181,10 +181,10 @@ public class ErasingFromPostgresFiles
         var rewritten = (await storage.Numbers(Content)).Single();
         await using (await Session(database, "BEGIN; LOCK TABLE person IN ACCESS SHARE MODE"))
         {
-            Assert.False(await tables.RunIfDue(night, default));
+            Assert.False(await tables.RewriteTablesIfDue(night, default));
         }
 
-        await Waiting.Until(() => tables.RunIfDue(night, default));
+        await Waiting.Until(() => tables.RewriteTablesIfDue(night, default));
 
         Assert.Equal(0, (await Backlog(storage))!.Waiting);
         Assert.Equal([rewritten], await storage.Numbers(Content));
@@ -234,7 +234,7 @@ public class ErasingFromPostgresFiles
         );
         await using var storage = await OpenStorage.Open(database);
 
-        Assert.False(await storage.Get<PostgresErasurePurger>().RunIfDue(night, default));
+        Assert.False(await storage.Get<PostgresErasurePurger>().RewriteTablesIfDue(night, default));
     }
 
     [Fact]
@@ -243,7 +243,7 @@ public class ErasingFromPostgresFiles
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);
 
-        Assert.True(await storage.Get<PostgresErasurePurger>().RunIfDue(TestClock.Now, default));
+        Assert.True(await storage.Get<PostgresErasurePurger>().RewriteTablesIfDue(TestClock.Now, default));
         Assert.Null(await Backlog(storage));
     }
 
@@ -259,7 +259,7 @@ public class ErasingFromPostgresFiles
     private static Task UntilRemovable(OpenStorage storage) =>
         Waiting.Until(async () =>
         {
-            await storage.Get<PostgresErasurePurger>().RunIfDue(day, default);
+            await storage.Get<PostgresErasurePurger>().RewriteTablesIfDue(day, default);
             var marked = await storage.Numbers(
                 "SELECT removable AS number FROM table_rewrite WHERE removable = (SELECT max(number) FROM erasure)"
             );

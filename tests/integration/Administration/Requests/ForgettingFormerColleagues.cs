@@ -33,11 +33,11 @@ public class ForgettingFormerColleagues
 
         Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
         clock.Now = Noon.AddDays(29);
-        await silo.Get<FormerStaffErasure>().EraseDue(default);
+        await silo.Get<FormerStaffErasure>().EraseDueFormerStaff(default);
         Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
 
         clock.Now = Noon.AddDays(31);
-        await silo.Get<FormerStaffErasure>().EraseDue(default);
+        await silo.Get<FormerStaffErasure>().EraseDueFormerStaff(default);
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
         Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Trofast"));
         Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Ventende"));

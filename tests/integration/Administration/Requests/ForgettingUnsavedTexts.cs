@@ -20,20 +20,20 @@ public class ForgettingUnsavedTexts
         var words = (await silo.Grains.HelpWords.Get(default)).Value!.Entries;
         await silo.Grains.HelpWords.Write(new(Caller.System, "all", ""), words, default);
         await silo.Grains.HelpWords.Write(new(Caller.System, "fewer", ""), words.RemoveAt(words.Length - 1), default);
-        await silo.Get<AbandonedContentCleanup>().DeleteDue(default);
+        await silo.Get<AbandonedContentCleanup>().DeleteExpiredContent(default);
         Assert.Contains("recent_erasure", await EveryTable.With(silo.Get<IDatabase>(), "hjelpeord"));
         clock.Now = Noon.AddDays(8);
-        await silo.Get<AbandonedContentCleanup>().DeleteDue(default);
+        await silo.Get<AbandonedContentCleanup>().DeleteExpiredContent(default);
         Assert.DoesNotContain("recent_erasure", await EveryTable.With(silo.Get<IDatabase>(), "hjelpeord"));
 
         clock.Now = Noon.AddDays(28);
         Assert.True(await Keep(silo, "2", 1, "Sjøvettreglene"));
 
-        await silo.Get<AbandonedContentCleanup>().DeleteDue(default);
+        await silo.Get<AbandonedContentCleanup>().DeleteExpiredContent(default);
         Assert.Equal(["unsaved_text"], await EveryTable.With(silo.Get<IDatabase>(), "Fjellvettreglene"));
 
         clock.Now = Noon.AddDays(30);
-        await silo.Get<AbandonedContentCleanup>().DeleteDue(default);
+        await silo.Get<AbandonedContentCleanup>().DeleteExpiredContent(default);
 
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Fjellvettreglene"));
         Assert.Equal(

@@ -37,9 +37,9 @@ public class EndingWhatNobodyNeeds
         async Task<IEnumerable<string>> LeftAfter(int days)
         {
             server.Clock.Jump(TimeSpan.FromDays(days));
-            await server.Service<ClockWatch>().ConfirmClock(server.Clock.GetUtcNow(), default);
-            await server.Service<FormerStaffErasure>().EraseDue(default);
-            await server.Service<AbandonedContentCleanup>().DeleteDue(default);
+            await server.Service<ClockWatch>().AcceptOperatorConfirmedTime(server.Clock.GetUtcNow(), default);
+            await server.Service<FormerStaffErasure>().EraseDueFormerStaff(default);
+            await server.Service<AbandonedContentCleanup>().DeleteExpiredContent(default);
             var left = await server
                 .Service<IReadModel>()
                 .Query(

@@ -214,7 +214,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
                 PostgresConnectionString = database.Options.PostgresConnectionString,
                 JournalKey = database.Options.JournalKey,
                 WasRestored = isRestored,
-                NoMailSignIn = noMailSignIn,
+                IsMailSignInDisabled = noMailSignIn,
             };
 
         protected override void Add(IServiceCollection services) =>

@@ -51,7 +51,7 @@ public class RunningWithAWrongClock
         foreach (var jump in new[] { year + TimeSpan.FromHours(3), -year })
         {
             server.Clock.Jump(jump);
-            await server.Service<ClockService>().CheckWhileRunning(default);
+            await server.Service<ClockCheckService>().CheckAndRecoverFromSetback(default);
             Assert.Equal(jump > TimeSpan.Zero, server.Service<MaintenanceMetrics>().IsClockDoubted);
             await server.Subjects("kari");
         }
@@ -69,7 +69,7 @@ public class RunningWithAWrongClock
         Assert.True(await After(hours: 0));
         Assert.True(await After(hours: 30 * 24));
         Assert.False(await After(hours: (30 * 24) + 1));
-        Assert.False(await watch.ConfirmClock(TestClock.Now, default));
+        Assert.False(await watch.AcceptOperatorConfirmedTime(TestClock.Now, default));
         Assert.False(await After(hours: 23));
 
         watch = Started();
@@ -82,7 +82,7 @@ public class RunningWithAWrongClock
         Task<bool> After(int hours)
         {
             clock.Step(TimeSpan.FromHours(hours));
-            return watch.VerifyClock(default);
+            return watch.VerifyClockAndStoreTime(default);
         }
     }
 }

@@ -295,16 +295,16 @@ public class DeliveringMail
         await using var silo = await Begin(database);
         using TroubleWatch watch = new(silo.Grains, new(clock), clock);
         await Round(silo);
-        Assert.Contains(TroubleKind.MailFailing, await watch.GetTroubles());
+        Assert.Contains(TroubleKind.MailFailing, await watch.GetCachedTroubles());
 
         // A message does not wait for the next probe, and the list is cached for a minute.
         post.IsDown = false;
         await SignUp(silo, Ola);
         await Round(silo);
         Assert.Single(post.Sent);
-        Assert.Contains(TroubleKind.MailFailing, await watch.GetTroubles());
+        Assert.Contains(TroubleKind.MailFailing, await watch.GetCachedTroubles());
         clock.Now += TimeSpan.FromMinutes(1);
-        Assert.DoesNotContain(TroubleKind.MailFailing, await watch.GetTroubles());
+        Assert.DoesNotContain(TroubleKind.MailFailing, await watch.GetCachedTroubles());
 
         post.IsDown = true;
         await SignUp(silo, Eva);

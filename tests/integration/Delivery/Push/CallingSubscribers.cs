@@ -35,7 +35,7 @@ public class CallingSubscribers
             false,
             CancellationToken.None
         );
-        Assert.Equal((taken, gone), (delivery.IsAccepted, delivery.IsGone));
+        Assert.Equal((taken, gone), (delivery.IsDelivered, delivery.IsGone));
     }
 
     [Fact]
@@ -135,7 +135,7 @@ public class CallingSubscribers
                         false,
                         CancellationToken.None
                     )
-                ).IsAccepted
+                ).IsDelivered
             );
         }
 

@@ -40,7 +40,7 @@ internal sealed class Reachable
         "SubmissionOutbox",
         "IIntakeGrain.LookForTwins",
         nameof(RefusalProblems),
-        "OutagePages.TryGetLivePage",
+        "OutagePages.GetLivePageUnlessOutage",
         "AltTextChange",
         "IMailerGrain.LookNow",
         "AuditVisibility",

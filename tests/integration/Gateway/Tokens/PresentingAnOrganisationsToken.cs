@@ -161,7 +161,7 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
             new(new() { Address = "https://b.example" }, "1", []),
         ];
         var credentials = presented
-            .SelectMany(it => new[] { it.DeriveKeyId(new("kbt")), it.DeriveKeyId(new("varres")) })
+            .SelectMany(it => new[] { it.DerivePseudoKeyId(new("kbt")), it.DerivePseudoKeyId(new("varres")) })
             .ToArray();
         Assert.Distinct(credentials);
         Assert.All(credentials, it => Assert.True(NetworkBackend.Keys.KeyId.TryFrom(it.Value, out var _)));

@@ -13,7 +13,7 @@ public class WaitingForTheReader
         using FileTextReader reader = new(TestClock.Real, NullLogger<FileTextReader>.Instance);
         TaskCompletionSource began = new();
         using CancellationTokenSource gone = new();
-        var hanging = reader.Read(
+        var hanging = reader.ExtractTextOneAtATime(
             "application/pdf",
             10,
             (_, stop) =>
@@ -27,7 +27,7 @@ public class WaitingForTheReader
         await began.Task;
 
         var time = With(TimeSpan.FromMilliseconds(50));
-        var second = await reader.Read(
+        var second = await reader.ExtractTextOneAtATime(
             "application/pdf",
             10,
             (_, _) => throw new InvalidOperationException("it had its turn"),
@@ -45,7 +45,7 @@ public class WaitingForTheReader
     public async Task a_hanging_text_extraction_times_out_and_leaves_the_file_unread()
     {
         using FileTextReader reader = new(TestClock.Real, NullLogger<FileTextReader>.Instance);
-        var text = await reader.Read(
+        var text = await reader.ExtractTextOneAtATime(
             "application/pdf",
             10,
             (_, stop) => new TaskCompletionSource().Task.WaitAsync(stop),

@@ -39,7 +39,7 @@ public class BringingInWhatIsOld
         await Fill(storage, feed, new Random(4));
         FeedEntries entries = new(storage.Rows);
         var all = await entries.ListOlderEntries(feed, long.MaxValue, Days, none);
-        var last = all.First(it => it.Stands != FeedSortKey.Of(it.Place));
+        var last = all.First(it => it.Stands != FeedSortKey.Compute(it.Place));
 
         Clock clock = new() { Now = start.AddDays(Days) };
         await storage.Shows(feed, last.Update, 2, false, clock);

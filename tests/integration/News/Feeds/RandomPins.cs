@@ -55,7 +55,7 @@ public sealed class RandomPins
                     .Pins.Select(it => (it.Update.Value, (DateTimeOffset?)it.Until))
                     .Order()
             );
-            var shown = await entries.ReadWindow(feed, IFeedGrain.WindowSize, none);
+            var shown = await entries.ReadNewestAndPinnedEntries(feed, IFeedGrain.WindowSize, none);
             Assert.Equal(model.Version, shown.Version);
             model.IsShownAs(shown.Entries, shown.Pinned);
         }
@@ -176,9 +176,9 @@ public sealed class RandomPins
                     Assert.Equal(
                         int.Parse(joined.Update.Value[^4..], System.Globalization.CultureInfo.InvariantCulture) % 3
                             == 0,
-                        joined.Stands < FeedSortKey.Of(1)
+                        joined.Stands < FeedSortKey.Compute(1)
                     );
-                    _present.Add(joined.Update.Value, ((joined.Stands ?? FeedSortKey.Of(version), version), null));
+                    _present.Add(joined.Update.Value, ((joined.Stands ?? FeedSortKey.Compute(version), version), null));
                     break;
                 case EntryChanged changed:
                     Assert.Contains(changed.Update.Value, _present.Keys);

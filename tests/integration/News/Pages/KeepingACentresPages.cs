@@ -21,8 +21,8 @@ public class KeepingACentresPages
         await silo.Get<IEventStore>()
             .Write(
                 [
-                    OldAddresses.SaveRedirectStatement("www.gammel.example", "/kontakt", page.Path),
-                    OldAddresses.SaveRedirectStatement("", "/feed", "/feeds/all.rss"),
+                    LegacyUrlRedirects.SaveRedirectStatement("www.gammel.example", "/kontakt", page.Path),
+                    LegacyUrlRedirects.SaveRedirectStatement("", "/feed", "/feeds/all.rss"),
                 ],
                 TestClock.Now,
                 default

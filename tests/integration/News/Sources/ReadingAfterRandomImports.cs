@@ -72,7 +72,9 @@ public sealed class ReadingAfterRandomImports
     {
         var database = gateway.Services.GetRequiredService<IDatabase>();
         List<string> rows = [];
-        foreach (var table in new UpdateDefinition().Tables.AddRange("feed_row", "feed_entry", "imported_key"))
+        foreach (
+            var table in new UpdateDefinition().ReadModelTableNames.AddRange("feed_row", "feed_entry", "imported_key")
+        )
         {
             Statement all = new($"SELECT * FROM {table}", []);
             rows.AddRange(await database.Read(all, row => $"{table}: {string.Join('|', row.Values())}", default));

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Audit;
 public class VerifyingSliceBySlice
 {
     private const int Long = 2500;
-    private static readonly StoredText text = WrittenText.ToStored("Tittel", "Tekst");
+    private static readonly StoredText text = StoredTextFactory.ToStored("Tittel", "Tekst");
 
     [Theory, OnDatabases]
     public async Task the_totals_of_all_slices_equal_a_full_verification(DatabaseKind kind)

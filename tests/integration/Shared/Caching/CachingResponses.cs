@@ -133,7 +133,9 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     private bool IsCached(string path)
     {
         CacheKey key = new(IsHttps: false, gateway.Public.Http.BaseAddress!.Authority, path);
-        return gateway.Services.GetRequiredService<CacheLease>().CurrentResponseStore?.Find(key, TestClock.OrdinaryDay)
+        return gateway
+            .Services.GetRequiredService<CacheLease>()
+            .CurrentResponseStore?.FindAndCountRead(key, TestClock.OrdinaryDay)
             is not null;
     }
 }

@@ -43,7 +43,7 @@ internal sealed record TwoGateways(RunningGateway First, Client Second, SetClock
         builder.Services.AddGateway(
             first.Options with
             {
-                OutageFallbackLimits = new() { ForPage = patience, ForProbe = patience },
+                OutageFallbackTimeouts = new() { ForPage = patience, ForProbe = patience },
             }
         );
         var app = builder.Build();

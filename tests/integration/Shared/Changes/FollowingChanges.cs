@@ -53,7 +53,7 @@ public partial class FollowingChanges(RunningGateway gateway)
                 SearchOption.AllDirectories
             )
             let text = File.ReadAllText(file)
-            where text.Contains("PublicChanges.InsertPublic(", StringComparison.Ordinal)
+            where text.Contains("PublicChanges.InsertPublicChangeStatement(", StringComparison.Ordinal)
             from Match place in PlaceOfAType().Matches(text)
             from Match type in TypeName().Matches(place.Value)
             select type.Groups[1].Value;
@@ -68,9 +68,12 @@ public partial class FollowingChanges(RunningGateway gateway)
     }
 
     /// <summary>
-    /// The first argument of <c>PublicChanges.InsertPublic</c>, or a switch arm that gives or passes on a text.
+    /// The first argument of <c>PublicChanges.InsertPublicChangeStatement</c>, or a switch arm that gives or passes on
+    /// a text.
     /// </summary>
-    [GeneratedRegex(@"PublicChanges\.InsertPublic\([^,]+|=>\s+(ChangeLogStatements\(\s*\w+,\s+)?""[^""]+""")]
+    [GeneratedRegex(
+        @"PublicChanges\.InsertPublicChangeStatement\([^,]+|=>\s+(ChangeLogStatements\(\s*\w+,\s+)?""[^""]+"""
+    )]
     private static partial Regex PlaceOfAType();
 
     [GeneratedRegex("\"([a-z]+\\.[a-z_]+)\"")]

@@ -61,7 +61,7 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
     {
         for (var version = 0; version < ChangesEach; version++)
         {
-            Statement change = PublicChanges.InsertPublic(
+            Statement change = PublicChanges.InsertPublicChangeStatement(
                 "update.revised",
                 "update",
                 random.Next(2) == 0 ? "upd-everybodys" : $"upd-{writer}",

@@ -69,7 +69,7 @@ public class FindingInADatabase
             Texts = [new("nb", null, "Tur", "")],
         };
         var number = SearchDocument.SortNumberOf(noon, ThingKind.Activity, "act-0");
-        await Write(storage, SearchDocument.RowsForChange("activity/a:act-0", "act-0", null, sheet));
+        await Write(storage, SearchDocument.IndexStatementsForChange("activity/a:act-0", "act-0", null, sheet));
         foreach (var taken in new[] { number + 1, number + 2, number + 4 })
         {
             await Write(
@@ -83,7 +83,7 @@ public class FindingInADatabase
         }
 
         await Write(storage, [Statement.Of($"UPDATE search_document SET id = 'act-other' WHERE id = 'act-0'")]);
-        await Write(storage, SearchDocument.RowsForChange("activity/a:act-0", "act-0", null, sheet));
+        await Write(storage, SearchDocument.IndexStatementsForChange("activity/a:act-0", "act-0", null, sheet));
         Assert.Equal(
             number + 3,
             Assert.Single(
@@ -109,7 +109,10 @@ public class FindingInADatabase
                 Dated = i == 4 ? null : noon.AddMilliseconds(i),
                 Texts = [new("nb", null, "Tur", "")],
             };
-            await Write(storage, SearchDocument.RowsForChange($"activity/a:act-{i}", $"act-{i}", null, sheet));
+            await Write(
+                storage,
+                SearchDocument.IndexStatementsForChange($"activity/a:act-{i}", $"act-{i}", null, sheet)
+            );
         }
 
         SearchIndex index = new(storage.Database);
@@ -149,7 +152,7 @@ public class FindingInADatabase
         {
             await Write(
                 storage,
-                SearchDocument.RowsForChange(
+                SearchDocument.IndexStatementsForChange(
                     $"activity/a:act-{i}",
                     $"act-{i}",
                     null,
@@ -184,7 +187,7 @@ public class FindingInADatabase
     )
     {
         List<(int Tier, long Number)> all = [];
-        var tiers = SearchTiers.ClausesFor(wanted);
+        var tiers = SearchTiers.ClausePerTier(wanted);
         for (var tier = 0; tier < tiers.Length; tier++)
         {
             for (var below = long.MaxValue; tiers[tier] is { } clause; )
@@ -222,7 +225,7 @@ public class FindingInADatabase
                     Dated = random.Next(10) == 0 ? null : noon.AddDays(random.Next(30)),
                     Texts = [new("nb", null, text.Title, random.Next(2) == 0 ? text.Text : other.Text)],
                 };
-        await Write(storage, SearchDocument.RowsForChange($"activity/a:{id}", id, before, after));
+        await Write(storage, SearchDocument.IndexStatementsForChange($"activity/a:{id}", id, before, after));
         if (after is null)
         {
             model.Remove(id);
@@ -241,7 +244,8 @@ public class FindingInADatabase
         }
     }
 
-    private static string TermsOf(SearchDocument sheet) => SearchTerms.Of(sheet.Texts[0].Title!, sheet.Texts[0].Text!);
+    private static string TermsOf(SearchDocument sheet) =>
+        SearchTerms.TermsOfTitleAndText(sheet.Texts[0].Title!, sheet.Texts[0].Text!);
 
     private static Task<bool> Write(OpenStorage storage, IEnumerable<Statement> rows) =>
         storage.Database.RunInTransaction(async session =>

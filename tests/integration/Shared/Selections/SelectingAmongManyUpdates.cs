@@ -58,7 +58,7 @@ public sealed class SelectingAmongManyUpdates
                 where words is null || HasWord(item)
                 orderby entered descending, item.FeedVersionAtJoining descending
                 select item.Id;
-            Assert.Equal(expected, await All(new(index, [new(Criterion.Tag, [.. tags])], period, filter)));
+            Assert.Equal(expected, await All(new(index, [new(LabelCriterion.Tag, [.. tags])], period, filter)));
         }
     }
 
@@ -75,7 +75,7 @@ public sealed class SelectingAmongManyUpdates
     }
 
     /// <summary>Two are published each minute, and half of the tags are added hours later.</summary>
-    private NewsItem Item(int number)
+    private IndexedUpdate Item(int number)
     {
         var published = start.AddMinutes(number / 2);
         return new(new($"upd-{number:d8}"), number, published, published.UtcTicks)
@@ -85,18 +85,18 @@ public sealed class SelectingAmongManyUpdates
             [
                 .. from tag in "abc"
                 where random.Next(2) == 0
-                select new HeldLabel(
-                    new(Criterion.Tag, $"{tag}"),
+                select new LabelWithStartTime(
+                    new(LabelCriterion.Tag, $"{tag}"),
                     published.AddMinutes(random.Next(2) * random.Next(600)).UtcTicks
                 ),
             ],
         };
     }
 
-    private static bool HasWord(NewsItem item) => item.FeedVersionAtJoining % 23 == 0;
+    private static bool HasWord(IndexedUpdate item) => item.FeedVersionAtJoining % 23 == 0;
 
-    private static IEnumerable<Statement> DocumentOf(NewsItem item) =>
-        SearchDocument.RowsForChange(
+    private static IEnumerable<Statement> DocumentOf(IndexedUpdate item) =>
+        SearchDocument.IndexStatementsForChange(
             "update",
             item.Id.Value,
             before: null,

@@ -67,6 +67,6 @@ public sealed class UpgradingWithHashtags
             await session.Commit();
             return true;
         });
-        return await silo.Get<ReadModelRebuild>().RunIfDue(default) > 0;
+        return await silo.Get<ReadModelRebuild>().RebuildIfDue(default) > 0;
     }
 }

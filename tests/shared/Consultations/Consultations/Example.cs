@@ -93,7 +93,7 @@ internal static class Example
     }
 
     public static Consultation Frozen(this Consultation consultation) =>
-        consultation.After(response => response.Freeze(Work(Editor(consultation.Response.Lead))));
+        consultation.After(response => response.FreezeDraft(Work(Editor(consultation.Response.Lead))));
 
     /// <summary>A verdict on the text as it is.</summary>
     public static CentreVerdict Says(
@@ -123,7 +123,7 @@ internal static class Example
         string? text = null,
         DateTimeOffset? now = null
     ) =>
-        consultation.Response.Judge(
+        consultation.Response.GiveVerdict(
             Work(Leader(verdict.Centre), consultation.EnforcedTimeLimits, now ?? Noon),
             verdict,
             text

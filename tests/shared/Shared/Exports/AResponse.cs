@@ -67,7 +67,7 @@ internal static class AResponse
             "Helse- og omsorgsdepartementet",
             "23/1234-5",
             "KBT",
-            new ResponseDay(true, new(2027, 1, 14, 23, 30, 0, TimeSpan.Zero)),
+            new ResponseDocumentDate(true, new(2027, 1, 14, 23, 30, 0, TimeSpan.Zero)),
             [
                 new(1, "Tjenestene", Services),
                 new(2, "Tvang & samtykke", "Kort tekst.\n\nTil slutt en vei inn: [rådet](https://example.org/r_å_d)."),

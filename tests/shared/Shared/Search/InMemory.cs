@@ -8,12 +8,12 @@ internal static class InMemory
 {
     /// <summary>True when a text is found in some tier.</summary>
     public static bool Fits(ImmutableArray<SearchCriterion> wanted, string title, string text) =>
-        Tier(wanted, SearchTerms.Of(title, text)) is not null;
+        Tier(wanted, SearchTerms.TermsOfTitleAndText(title, text)) is not null;
 
     /// <summary>The best tier that terms fit in; null for none.</summary>
     public static int? Tier(ImmutableArray<SearchCriterion> wanted, string terms)
     {
-        var tiers = SearchTiers.ClausesFor(wanted);
+        var tiers = SearchTiers.ClausePerTier(wanted);
         var words = terms.Split(' ');
         var fits = Enumerable
             .Range(0, tiers.Length)

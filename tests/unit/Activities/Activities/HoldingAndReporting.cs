@@ -167,7 +167,7 @@ public class HoldingAndReporting
             .Come([1, 2, 3, 4])
             .After(it => it.CancelRegistration(Id(1), true, Noon))
             .Halted(shape);
-        var due = halted.RegistrantsErasedAt!.Value;
+        var due = halted.RegistrantsErasureDueAt!.Value;
         var decision = halted.ApplyDueChanges(due);
         Assert.Equal(
             [
@@ -214,9 +214,9 @@ public class HoldingAndReporting
         var (due, starts) = (Ends.AddDays(SeatRules.Usual.RetentionDays), Starts.AddYears(1));
         var forgotten = come.Halted().After(it => it.ApplyDueChanges(due));
         var moved = forgotten.Reshaped(To(ActivityShape.Physical).At(starts), due);
-        Assert.Null(moved.RegistrantsErasedAt);
+        Assert.Null(moved.RegistrantsErasureDueAt);
         Assert.Equal(0, moved.Seats.Physical!.Taken);
         var again = moved.After(it => it.Register(Person(2), Id(2), Come(), [], due));
-        Assert.Equal(Ends.AddYears(1).AddDays(SeatRules.Usual.RetentionDays), again.RegistrantsErasedAt);
+        Assert.Equal(Ends.AddYears(1).AddDays(SeatRules.Usual.RetentionDays), again.RegistrantsErasureDueAt);
     }
 }

@@ -116,7 +116,7 @@ public class NamingPartnersAndHosts
         Assert.False(step.IsReversed);
         Assert.Equal(
             OccurrenceCause.HostDeclined,
-            Cause(backup.After(removals.RepeatRemoval(backup, step, new("", Noon))))
+            Cause(backup.After(removals.DecideRepeatedRemoval(backup, step, new("", Noon))))
         );
     }
 
@@ -215,5 +215,5 @@ public class NamingPartnersAndHosts
         ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Caller.Public);
 
     private static OccurrenceCause? Cause(Activity activity) =>
-        ActivityOccurrences.Of(houses.Locate(View(activity)), Noon).Single().Cause;
+        ActivityOccurrences.Of(houses.ResolvePlace(View(activity)), Noon).Single().Cause;
 }

@@ -182,7 +182,7 @@ public class RandomSeats
             }
 
             _it = _it.Halted();
-            _now = _it.RegistrantsErasedAt!.Value;
+            _now = _it.RegistrantsErasureDueAt!.Value;
             _it = _it.After(it => it.ApplyDueChanges(_now));
             _it = _it.Reshaped(
                 To(
@@ -219,7 +219,7 @@ public class RandomSeats
         private string Clock()
         {
             var events = _it.ApplyDueChanges(_now);
-            foreach (var ended in _it.Seats.ExpiredBy(_now).ToArray())
+            foreach (var ended in _it.Seats.OffersAndChoicesExpiredBy(_now).ToArray())
             {
                 if (ended.State == RegistrationState.Offered || _it.Unanswered == Unanswered.Release)
                 {

@@ -338,7 +338,7 @@ public class RunningACourse
             var steps = new ActivityRemovals().RemovalsIn(
                 new(course, decision.Events, course.After(decision), Editor(Sagatun), first)
             );
-            return steps.Any(it => it.StepKey == "moved");
+            return steps.Any(it => it.ErasureLogKey == "moved");
         }
     }
 
@@ -373,5 +373,5 @@ public class RunningACourse
         activity.DaysIfMultiDay.Select(it => it.DayNumber - first.DayNumber);
 
     private static PlacedActivity Placed(Activity activity) =>
-        VenueLookup.None.Locate(ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Reader(Sagatun)));
+        VenueLookup.None.ResolvePlace(ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Reader(Sagatun)));
 }

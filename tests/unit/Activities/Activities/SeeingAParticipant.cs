@@ -70,8 +70,8 @@ public class SeeingAParticipant
     {
         ParticipantAccess access = new(activity, callers[caller]);
 
-        Assert.Equal(list, access.ListRefusal?.Code);
-        Assert.Equal(entering, access.EnteringRefusal?.Code);
+        Assert.Equal(list, access.ListParticipantsRefusal?.Code);
+        Assert.Equal(entering, access.RegisterByNameRefusal?.Code);
         Assert.Equal(history, access.WaitlistHistoryRefusal?.Code);
         Assert.Equal(caller == "partner", access.ListsOnlyOwnEntries);
     }
@@ -128,8 +128,8 @@ public class SeeingAParticipant
 
         Assert.All(
             [
-                access.ListRefusal,
-                access.EnteringRefusal,
+                access.ListParticipantsRefusal,
+                access.RegisterByNameRefusal,
                 access.OrganiserActionRefusal,
                 access.OwnRegistrationRefusal,
                 access.WaitlistHistoryRefusal,

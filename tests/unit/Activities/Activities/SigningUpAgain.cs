@@ -38,9 +38,9 @@ public class SigningUpAgain
         ];
         var two = again.Again(3).After(it => it.CancelRegistration(Id(1), true, Noon));
 
-        Assert.Equal(Those(2, 3), two.OpenFollowUps(stored, Noon).Select(it => it.Id));
-        Assert.Empty(two.After(it => it.CancelRegistration(Id(2), true, Noon)).OpenFollowUps(stored, Noon));
-        Assert.Empty(two.OpenFollowUps(stored, Ends));
+        Assert.Equal(Those(2, 3), two.FilterOpenFollowUps(stored, Noon).Select(it => it.Id));
+        Assert.Empty(two.After(it => it.CancelRegistration(Id(2), true, Noon)).FilterOpenFollowUps(stored, Noon));
+        Assert.Empty(two.FilterOpenFollowUps(stored, Ends));
     }
 
     [Fact]

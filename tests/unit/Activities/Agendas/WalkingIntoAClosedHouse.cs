@@ -38,7 +38,7 @@ public class WalkingIntoAClosedHouse
         int[] hours = [-1, 8, 12, 18, 19, 24, 25];
 
         var named = hours.Select(it =>
-            sources.Directory.OpenCentresAt(At(Tuesday, 0).AddHours(it)).InDisplayOrder[0].WalkIn
+            sources.Directory.OpenCentresAt(At(Tuesday, 0).AddHours(it)).StatusesInDisplayOrder[0].WalkIn
         );
 
         Assert.Equal([null, "Kurs", null, "Kurs", "Kafé", "Kafé", null], named.Select(it => it?.Titles[0].Title));
@@ -69,8 +69,12 @@ public class WalkingIntoAClosedHouse
             },
         ];
 
-        Assert.All(offerings, it => Assert.Empty(WalkIns.ByCentreAt(new([house], [it], []), At(Tuesday, 18))));
-        Assert.Empty(WalkIns.ByCentreAt(new([house.With(new(Tuesday, null, []))], [cafe], [course]), At(Tuesday, 18)));
+        Assert.All(offerings, it =>
+            Assert.Empty(WalkIns.RemainingTodayByCentre(new([house], [it], []), At(Tuesday, 18)))
+        );
+        Assert.Empty(
+            WalkIns.RemainingTodayByCentre(new([house.With(new(Tuesday, null, []))], [cafe], [course]), At(Tuesday, 18))
+        );
     }
 
     [Fact]
@@ -80,7 +84,7 @@ public class WalkingIntoAClosedHouse
 
         var doors = new AgendaSources([other, house], [], [borrowed])
             .Directory.OpenCentresAt(At(Tuesday, 18))
-            .InDisplayOrder;
+            .StatusesInDisplayOrder;
 
         Assert.Equal(house.Id, doors[0].Centre);
         Assert.Equal(ForWhom.YoungPeople, Assert.Single(doors[0].WalkIn!.ForWhom));

@@ -14,7 +14,7 @@ public class CountingDaysInOslo
     [InlineData("2026-10-24T12:00Z", "2026-10-26T12:00Z", 2)]
     [InlineData("2026-03-02T12:00Z", "2026-03-01T12:00Z", 0)]
     public void the_days_between_two_instants_are_the_midnights_in_oslo(string from, string to, int days) =>
-        Assert.Equal(days, Oslo.DaysBetween(Time(from), Time(to)));
+        Assert.Equal(days, Oslo.CountMidnightsBetween(Time(from), Time(to)));
 
     private static DateTimeOffset Time(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
 }

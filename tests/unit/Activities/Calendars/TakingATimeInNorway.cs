@@ -20,7 +20,10 @@ public class TakingATimeInNorway
     [InlineData("2026-10-25T02:30:00+01:00", "2026-10-25T01:30:00Z")]
     [InlineData("2026-03-29T02:30Z", "2026-03-29T02:30:00Z")]
     public void a_local_or_offset_time_is_converted_to_the_right_instant(string text, string instant) =>
-        Assert.Equal(DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture), Oslo.InstantOf(Read(text)).Instant);
+        Assert.Equal(
+            DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture),
+            Oslo.InstantOrRefusalOf(Read(text)).Instant
+        );
 
     [Theory]
     [InlineData("2026-03-29T02:00", "2026-03-29T03:00")]
@@ -28,10 +31,10 @@ public class TakingATimeInNorway
     [InlineData("2027-03-28T02:59:59", "2027-03-28T03:59")]
     public void a_time_skipped_by_summer_time_is_refused_with_a_valid_alternative(string text, string instead)
     {
-        var (instant, refusal) = Oslo.InstantOf(Read(text));
+        var (instant, refusal) = Oslo.InstantOrRefusalOf(Read(text));
         Assert.Equal((null, "time.skipped_hour"), (instant, refusal?.Code));
         Assert.Contains($"Send {instead}, or", refusal!.Detail, StringComparison.Ordinal);
-        Assert.NotNull(Oslo.InstantOf(Read(instead)).Instant);
+        Assert.NotNull(Oslo.InstantOrRefusalOf(Read(instead)).Instant);
     }
 
     [Theory]
@@ -40,10 +43,10 @@ public class TakingATimeInNorway
     [InlineData("2027-10-31T02:59:59", "2027-10-31T02:59:59+02:00 or 2027-10-31T02:59:59+01:00")]
     public void a_time_repeated_by_winter_time_is_refused_with_both_alternatives(string text, string both)
     {
-        var (instant, refusal) = Oslo.InstantOf(Read(text));
+        var (instant, refusal) = Oslo.InstantOrRefusalOf(Read(text));
         Assert.Equal((null, "time.doubled_hour"), (instant, refusal?.Code));
         Assert.Contains(both, refusal!.Detail, StringComparison.Ordinal);
-        Assert.All(both.Split(" or "), it => Assert.NotNull(Oslo.InstantOf(Read(it)).Instant));
+        Assert.All(both.Split(" or "), it => Assert.NotNull(Oslo.InstantOrRefusalOf(Read(it)).Instant));
     }
 
     [Theory]
@@ -87,7 +90,7 @@ public class TakingATimeInNorway
                 times == 1 ? null
                     : times == 0 ? "time.skipped_hour"
                     : "time.doubled_hour",
-                Oslo.InstantOf(new(null, local)).Refusal?.Code
+                Oslo.InstantOrRefusalOf(new(null, local)).Refusal?.Code
             );
         }
     }

@@ -66,7 +66,7 @@ public class ErasingAnswers
     [InlineData("Ring +47 912 34 567 (Per)", "+47 912 34 567|Per", "Ring […] ([…])")]
     [InlineData("Det var ikke bra", "ikke", "Det var […] bra")]
     public void shortening_removes_only_whole_words_and_marks_each_gap(string answer, string words, string expected) =>
-        Assert.Equal(expected, ShortenedAnswer.RemovePhrases(answer, [.. words.Split('|')]).Value);
+        Assert.Equal(expected, AnswerRedaction.RemovePhrases(answer, [.. words.Split('|')]).Value);
 
     [Theory]
     [InlineData("Jeg var utrygg", "u")]
@@ -77,6 +77,6 @@ public class ErasingAnswers
     public void removing_words_that_the_answer_lacks_is_refused(string answer, string words) =>
         Assert.Equal(
             "evaluation.no_such_words",
-            ShortenedAnswer.RemovePhrases(answer, [.. words.Split('|')]).Refusal?.Code
+            AnswerRedaction.RemovePhrases(answer, [.. words.Split('|')]).Refusal?.Code
         );
 }

@@ -124,8 +124,8 @@ public class ReadingAList
         table!.Rows.Select(row =>
             string.Join(
                 '/',
-                new[] { ListColumn.Title, ListColumn.When, ListColumn.Place }.Select(about =>
-                    string.Join(' ', table.TextsInColumns(row, about))
+                new[] { ListColumnMeaning.Title, ListColumnMeaning.When, ListColumnMeaning.Place }.Select(about =>
+                    string.Join(' ', table.CellTextsWithMeaning(row, about))
                 )
             )
         );

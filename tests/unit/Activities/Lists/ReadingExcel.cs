@@ -15,7 +15,7 @@ public class ReadingExcel
         var file = Excel(Data(head, Row("Kor;tirsdag;18-20", hidden), Row("Kafé;mandag;10-12", "hidden='false'")));
 
         Assert.Equal("Kafé 1 10:00-12:00", Previews.Times(file));
-        Assert.Equal(2, Assert.Single(ListFiles.Read(file).File!.HiddenParts.RowNumbers));
+        Assert.Equal(2, Assert.Single(ListFiles.Read(file).File!.HiddenParts.HiddenRowNumbers));
     }
 
     [Theory]
@@ -34,7 +34,7 @@ public class ReadingExcel
 
         Assert.Equal("Kafé 1 10:00-12:00", Previews.Times(file.TableText));
         Assert.DoesNotContain("Hemmelig", file.TableText, StringComparison.Ordinal);
-        Assert.Single(file.HiddenParts.ColumnIndexes.Concat(file.HiddenParts.RowsWithHiddenText));
+        Assert.Single(file.HiddenParts.HiddenColumnIndexes.Concat(file.HiddenParts.RowsWithHiddenText));
     }
 
     [Fact]

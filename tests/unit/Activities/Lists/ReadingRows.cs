@@ -262,7 +262,7 @@ public class ReadingRows
         InlineData("Gratis!", null)
     ]
     public void a_typed_price_is_normalised_to_kroner(string typed, string? price) =>
-        Assert.Equal(price, CellWords.NormalisePrice(typed));
+        Assert.Equal(price, CellTextParser.NormalisePrice(typed));
 
     [Fact]
     public void a_column_marked_as_internal_is_not_imported() =>

@@ -46,7 +46,10 @@ public class BeingInAFamilysCalendar
         );
 
         var entries = OfferingCalendarEndpoints
-            .EntriesOf(CalendarSeries.BuildCalendar(new(offering, null), [], TestClock.OrdinaryDay), SiteWords.Bokmal)
+            .CalendarEntriesOf(
+                CalendarSeries.BuildCalendar(new(offering, null), [], TestClock.OrdinaryDay),
+                SiteWords.Bokmal
+            )
             .ToArray();
 
         Assert.Equal(3, entries.Length);

@@ -41,7 +41,7 @@ public class DecidingOnAnOffering
         Assert.Equal(new DateOnly(2026, 12, 21), changed.Facts!.Checked);
         Assert.Equal(
             new DateOnly(2027, 1, 30),
-            After(changed, changed.MarkAsChecked(editor, new(2027, 1, 30))).Facts!.Checked
+            After(changed, changed.MarkAsStillCurrent(editor, new(2027, 1, 30))).Facts!.Checked
         );
     }
 
@@ -50,7 +50,7 @@ public class DecidingOnAnOffering
     {
         Assert.Empty(published.ReplaceFacts(editor, group, now).Events);
         Assert.Empty(published.ChangeState(editor, OfferingState.Published, now).Events);
-        Assert.Empty(published.MarkAsChecked(editor, new(2026, 12, 21)).Events);
+        Assert.Empty(published.MarkAsStillCurrent(editor, new(2026, 12, 21)).Events);
     }
 
     [Theory]
@@ -163,7 +163,7 @@ public class DecidingOnAnOffering
         Assert.Equal(3, OfferingCounts.VisibleTo(editor, new("sagatun"), counted.Counts).Length);
         Assert.Equal(
             2,
-            After(counted, counted.RestoreDate(editor, Prepared(group), new(2027, 1, 4), now)).Counts.Length
+            After(counted, counted.ResetDateAndHeadCount(editor, Prepared(group), new(2027, 1, 4), now)).Counts.Length
         );
     }
 
@@ -199,7 +199,7 @@ public class DecidingOnAnOffering
     {
         var times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: "hash"));
         var cancelled = After(published, published.ReplaceFacts(editor, group with { Times = times }, now));
-        Assert.Equal(new DateTimeOffset(2027, 1, 27, 23, 0, 0, TimeSpan.Zero), times.NextForgetTime);
+        Assert.Equal(new DateTimeOffset(2027, 1, 27, 23, 0, 0, TimeSpan.Zero), times.NextExpiryTime);
         Assert.Empty(cancelled.RemoveOldExceptions(new(2027, 1, 27)).Events);
         var tidied = After(cancelled, cancelled.RemoveOldExceptions(new(2027, 1, 28)));
         Assert.Empty(tidied.Facts!.Times.Exceptions);

@@ -57,7 +57,7 @@ public class ShowingAnOffering
         var document = Assert.Single(RowsOfPublishing(isForMembers), it => Inserts(it, SearchDocument.Table));
         Assert.Equal(
             isFound,
-            document.Values.OfType<string>().SelectMany(it => it.Split(' ')).Contains(SearchLabels.Public)
+            document.Values.OfType<string>().SelectMany(it => it.Split(' ')).Contains(SearchLabelTerms.Public)
         );
     }
 

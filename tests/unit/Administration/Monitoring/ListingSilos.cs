@@ -60,5 +60,5 @@ public class ListingSilos
     }
 
     private static ClusterMember Member(int port, int generation, SiloStatus status) =>
-        new(SiloAddress.New(IPAddress.Parse("10.0.0.1"), port, generation), status, SiloLabel.Generate(started));
+        new(SiloAddress.New(IPAddress.Parse("10.0.0.1"), port, generation), status, SiloLabel.GenerateName(started));
 }

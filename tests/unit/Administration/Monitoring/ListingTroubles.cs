@@ -56,7 +56,9 @@ public class ListingTroubles
         ProxyFaults faults = new(TestClock.Provider);
         faults.RecordFault(ProxyFault.Host);
 
-        var troubles = faults.AddToTroubles(TroubleRules.FindTroubles(healthy with { Silos = [dead] }, now)).ToArray();
+        var troubles = faults
+            .WithProxyTroubleIfAny(TroubleRules.FindTroubles(healthy with { Silos = [dead] }, now))
+            .ToArray();
 
         Assert.Equal([TroubleKind.SiloLost, TroubleKind.ProxyMisconfigured], troubles);
         Assert.DoesNotContain(troubles, it => it.IsUrgent());

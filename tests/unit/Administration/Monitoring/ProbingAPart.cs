@@ -14,7 +14,7 @@ public class ProbingAPart
 
         Assert.Equal(
             (false, null),
-            await impatient.Probe(
+            await impatient.ProbeWithTimeLimit(
                 token => token.CanBeCanceled ? Task.FromResult("cancellable") : hanging,
                 CancellationToken.None
             )
@@ -25,16 +25,24 @@ public class ProbingAPart
     public async Task an_unavailable_silo_is_reported_as_a_failed_probe() =>
         Assert.Equal(
             (false, null),
-            await patient.Probe(_ => Task.FromException<string>(new SiloUnavailableException()), CancellationToken.None)
+            await patient.ProbeWithTimeLimit(
+                _ => Task.FromException<string>(new SiloUnavailableException()),
+                CancellationToken.None
+            )
         );
 
     [Fact]
     public async Task a_bug_in_a_probe_throws_instead_of_being_reported_as_an_outage() =>
         await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            patient.Probe(_ => Task.FromException<string>(new InvalidOperationException()), CancellationToken.None)
+            patient.ProbeWithTimeLimit(
+                _ => Task.FromException<string>(new InvalidOperationException()),
+                CancellationToken.None
+            )
         );
 
     [Fact]
     public async Task a_probe_ends_when_its_caller_cancels() =>
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => patient.Probe(_ => hanging, new(true)));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            patient.ProbeWithTimeLimit(_ => hanging, new(true))
+        );
 }

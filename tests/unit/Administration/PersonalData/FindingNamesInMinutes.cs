@@ -61,12 +61,12 @@ public partial class FindingNamesInMinutes
 
     [Fact]
     public void other_texts_are_not_searched_for_names() =>
-        Assert.Empty(PersonalDataCheck.FindPassages("Til stede: Kari Hansen og Ola", isNews: true));
+        Assert.Empty(PersonalDataCheck.FindPersonalDataPassages("Til stede: Kari Hansen og Ola", isNews: true));
 
     private static IEnumerable<Passage> FindIn(string marked)
     {
         var text = marked.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
-        var found = PersonalDataCheck.FindPassages(text, isNews: true, findsNames: true);
+        var found = PersonalDataCheck.FindPersonalDataPassages(text, isNews: true, findsNames: true);
         return found.Select(it => new Passage(it.Passage.From, text[it.Passage.From..it.Passage.To]));
     }
 

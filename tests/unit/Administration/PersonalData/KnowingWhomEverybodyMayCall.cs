@@ -28,5 +28,5 @@ public class KnowingWhomEverybodyMayCall
         Assert.Single(Unknown(text));
 
     private static IEnumerable<string> Unknown(string text) =>
-        PersonalDataCheck.FindPassages(text).Select(it => it.What).Where(it => !known.NeedsNoReview(it));
+        PersonalDataCheck.FindPersonalDataPassages(text).Select(it => it.What).Where(it => !known.NeedsNoReview(it));
 }

@@ -84,11 +84,15 @@ public class ReadingNews
         Assert.InRange(
             Statements.OfPersons.Count(IsAskedAbout),
             Statements.OfPersons.Count(it =>
-                PersonalDataCheck.FindPassages(it).Any(passage => passage.Passage.Kind == FindingKind.HealthOfAPerson)
+                PersonalDataCheck
+                    .FindPersonalDataPassages(it)
+                    .Any(passage => passage.Passage.Kind == FindingKind.HealthOfAPerson)
             ) - 2,
             Statements.OfPersons.Count
         );
 
     private static bool IsAskedAbout(string text) =>
-        PersonalDataCheck.FindPassages(text, isNews: true).Any(it => it.Passage.Kind == FindingKind.HealthOfAPerson);
+        PersonalDataCheck
+            .FindPersonalDataPassages(text, isNews: true)
+            .Any(it => it.Passage.Kind == FindingKind.HealthOfAPerson);
 }

@@ -23,8 +23,8 @@ public class FindingANameInAText
     {
         TextSearchTerm term = new(typed);
 
-        Assert.True(term.IsIn(text));
-        Assert.NotEmpty(Assert.Single(Excerpts.Around(term, text)).Marks);
+        Assert.True(term.OccursIn(text));
+        Assert.NotEmpty(Assert.Single(Excerpts.CutAroundMatches(term, text)).Marks);
     }
 
     [Theory]
@@ -37,14 +37,16 @@ public class FindingANameInAText
     [InlineData("%", "100 %")]
     [InlineData("", "Kari")]
     public void a_text_without_the_name_is_not_found(string typed, string text) =>
-        Assert.False(new TextSearchTerm(typed).IsIn(text));
+        Assert.False(new TextSearchTerm(typed).OccursIn(text));
 
     [Fact]
     public void distant_mentions_get_an_excerpt_each_with_the_name_marked()
     {
         var filler = string.Concat(Enumerable.Repeat("Vi snakket om været. ", 3000));
 
-        var excerpts = Excerpts.Around(new("Torunn"), $"Torunn kom. {filler}Så gikk **Torunn** hjem.").ToList();
+        var excerpts = Excerpts
+            .CutAroundMatches(new("Torunn"), $"Torunn kom. {filler}Så gikk **Torunn** hjem.")
+            .ToList();
 
         Assert.Equal(
             ["Torunn", "Torunn"],

@@ -33,7 +33,7 @@ public class DecidingAfterAnOutage
 
         var steps = ClosedDayRemovals.RemovalsBetween(backup, longer, today).Where(it => !it.IsReversed);
         var restored = steps.Aggregate(backup, (week, step) =>
-            ClosedDayRemovals.RepeatClosing(week, Removal.Parse(step.StepKey), today)
+            ClosedDayRemovals.WithDaysClosedAgain(week, Removal.Parse(step.ErasureLogKey), today)
         );
 
         Assert.Equal(
@@ -48,7 +48,7 @@ public class DecidingAfterAnOutage
         LoggedRemoval whole = new(
             7,
             "person/p:per-1",
-            new Removal("sign-in-unlinked", "vår id").StepKey,
+            new Removal("sign-in-unlinked", "vår id").ErasureLogKey,
             IsReversed: false
         );
 

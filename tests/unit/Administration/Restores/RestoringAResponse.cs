@@ -36,7 +36,7 @@ public class RestoringAResponse
 
     [Fact]
     public void a_handover_of_the_lead_after_the_backup_is_repeated() =>
-        Assert.Equal(Varres, Restored(backup.Response.HandOver(Work(Leader(Kbt)), Varres, isCentre: true)).Lead);
+        Assert.Equal(Varres, Restored(backup.Response.HandOverLead(Work(Leader(Kbt)), Varres, isCentre: true)).Lead);
 
     private static JointResponse Restored(Decision<ConsultationEvent> lost)
     {
@@ -46,7 +46,7 @@ public class RestoringAResponse
             .Where(it => !it.IsReversed);
         return steps
             .Aggregate(backup, (state, step) =>
-                state.After(removals.RepeatRemoval(state, step, new("consultation/h:con-1", Noon)))
+                state.After(removals.DecideRepeatedRemoval(state, step, new("consultation/h:con-1", Noon)))
             )
             .Response;
     }

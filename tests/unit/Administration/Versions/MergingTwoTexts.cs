@@ -18,7 +18,7 @@ public class MergingTwoTexts
     )
     {
         var merged = MergedText.FromDifferences(SectionHistory.CompareThreeWay(before, mine, theirs));
-        Assert.Equal(both, merged.WithBoth);
+        Assert.Equal(both, merged.TextWithBothVersions);
         Assert.Empty(merged.ConflictingParagraphs);
     }
 
@@ -33,9 +33,12 @@ public class MergingTwoTexts
             )
         );
 
-        Assert.Equal("Først.\n\nVi sier nei til loven.\n\nVi sier kanskje til loven.\n\nTil slutt.", merged.WithBoth);
-        Assert.Equal("Først.\n\nVi sier nei til loven.\n\nTil slutt.", merged.WithMine);
-        Assert.Equal("Først.\n\nVi sier kanskje til loven.\n\nTil slutt.", merged.WithTheirs);
+        Assert.Equal(
+            "Først.\n\nVi sier nei til loven.\n\nVi sier kanskje til loven.\n\nTil slutt.",
+            merged.TextWithBothVersions
+        );
+        Assert.Equal("Først.\n\nVi sier nei til loven.\n\nTil slutt.", merged.TextPreferringMine);
+        Assert.Equal("Først.\n\nVi sier kanskje til loven.\n\nTil slutt.", merged.TextPreferringTheirs);
         Assert.Equal(
             ("Vi sier nei til loven.", "Vi sier kanskje til loven."),
             Assert.Single(merged.ConflictingParagraphs)
@@ -57,7 +60,7 @@ public class MergingTwoTexts
             ("Mye mindre tvang i helse.", "Mindre tvang fullt ut."),
             Assert.Single(merged.ConflictingParagraphs)
         );
-        Assert.Equal("Seks sentre.\n\nMindre tvang fullt ut.", merged.WithTheirs);
+        Assert.Equal("Seks sentre.\n\nMindre tvang fullt ut.", merged.TextPreferringTheirs);
     }
 
     [Theory]
@@ -84,7 +87,9 @@ public class MergingTwoTexts
     public void two_unrelated_texts_are_both_kept() =>
         Assert.Equal(
             "Min tekst.\n\nDeres tekst.",
-            MergedText.FromDifferences(SectionHistory.CompareThreeWay("", "Min tekst.", "Deres tekst.")).WithBoth
+            MergedText
+                .FromDifferences(SectionHistory.CompareThreeWay("", "Min tekst.", "Deres tekst."))
+                .TextWithBothVersions
         );
 
     /// <summary>Whatever two people write, the form has each of their new words.</summary>
@@ -100,7 +105,9 @@ public class MergingTwoTexts
             var before = Text();
             var mine = $"{Text()}mitt{Text()}";
             var theirs = $"{Text()}deres{Text()}";
-            var both = MergedText.FromDifferences(SectionHistory.CompareThreeWay(before, mine, theirs)).WithBoth;
+            var both = MergedText
+                .FromDifferences(SectionHistory.CompareThreeWay(before, mine, theirs))
+                .TextWithBothVersions;
             Assert.Contains("mitt", both, StringComparison.Ordinal);
             Assert.Contains("deres", both, StringComparison.Ordinal);
         }

@@ -72,7 +72,7 @@ public class ArrangingSections
     public void an_open_amendment_to_a_deleted_section_does_not_block_signing()
     {
         var proposed = Begun.After(it =>
-            it.Propose(Work(Editor(Varres), Begun.EnforcedTimeLimits), new(0, 2, 1, 0, 0, "hash"))
+            it.ProposeAmendment(Work(Editor(Varres), Begun.EnforcedTimeLimits), new(0, 2, 1, 0, 0, "hash"))
         );
         Assert.Equal(
             "response.amendments_open",

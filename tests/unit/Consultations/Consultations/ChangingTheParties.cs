@@ -34,10 +34,13 @@ public class ChangingTheParties
             "response.not_lead",
             Word(Begun.Response.AddParty(Work(Leader(Varres), Begun.EnforcedTimeLimits), Sagatun))
         );
-        Assert.Equal("response.not_lead", Word(Begun.Response.HandOver(Work(Leader(Varres)), Varres, isCentre: true)));
+        Assert.Equal(
+            "response.not_lead",
+            Word(Begun.Response.HandOverLead(Work(Leader(Varres)), Varres, isCentre: true))
+        );
         Assert.Equal(
             "response.not_a_party",
-            Word(Begun.Response.HandOver(Work(Caller.System), Sagatun, isCentre: true))
+            Word(Begun.Response.HandOverLead(Work(Caller.System), Sagatun, isCentre: true))
         );
         Assert.Equal(
             "response.not_your_party",
@@ -51,7 +54,7 @@ public class ChangingTheParties
                 Add(submitted, Sagatun),
                 submitted.Leave(Leader(Varres), Varres),
                 TakeOff(submitted, Bikuben),
-                submitted.Response.HandOver(Work(Editor(Kbt)), Varres, isCentre: true),
+                submitted.Response.HandOverLead(Work(Editor(Kbt)), Varres, isCentre: true),
             ],
             it => Assert.Equal("response.is_submitted", Word(it))
         );
@@ -70,7 +73,7 @@ public class ChangingTheParties
     [Fact]
     public void a_former_owner_that_left_cannot_change_the_consultation()
     {
-        var handed = Begun.After(it => it.HandOver(Work(Editor(Kbt)), Varres, isCentre: true));
+        var handed = Begun.After(it => it.HandOverLead(Work(Editor(Kbt)), Varres, isCentre: true));
         var left = handed.After(handed.Leave(Leader(Kbt), Kbt));
 
         Assert.Equal(
@@ -95,8 +98,8 @@ public class ChangingTheParties
     {
         var twice = Begun
             .After(Add(Begun, Sagatun))
-            .After(it => it.HandOver(Work(Editor(Kbt)), Sagatun, isCentre: true));
-        var seen = twice.After(it => it.SeePartyChanges(Editor(Varres), Varres, 1)).Response;
+            .After(it => it.HandOverLead(Work(Editor(Kbt)), Sagatun, isCentre: true));
+        var seen = twice.After(it => it.AcknowledgePartyChanges(Editor(Varres), Varres, 1)).Response;
 
         Assert.Equal(new(PartyChangeKind.Leads, Sagatun), Assert.Single(seen.ChangesUnseenBy(Varres)));
         Assert.Equal(2, seen.ChangesUnseenBy(Bikuben).Length);
@@ -133,7 +136,7 @@ public class ChangingTheParties
     public void a_restore_removes_a_removed_party_again_without_a_notice()
     {
         var restored = Begun.After(
-            new ResponseRemovals().RepeatRemoval(Begun, new("party-taken-off", Varres.Value), context: null!)
+            new ResponseRemovals().DecideRepeatedRemoval(Begun, new("party-taken-off", Varres.Value), context: null!)
         );
 
         Assert.DoesNotContain(Varres, restored.Response.Centres);

@@ -63,7 +63,8 @@ public class CorrectingTheHeadline
     public void a_correction_after_the_deadline_is_refused_if_the_text_cannot_be_corrected()
     {
         var abandoned = Late(leadFinishes: true).After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
-        var handedOver = Late(leadFinishes: true).After(it => it.HandOver(Work(Editor(Kbt)), Varres, isCentre: true));
+        var handedOver = Late(leadFinishes: true)
+            .After(it => it.HandOverLead(Work(Editor(Kbt)), Varres, isCentre: true));
 
         Assert.All([Late(leadFinishes: false), abandoned, handedOver], it =>
             Assert.Equal(

@@ -8,7 +8,7 @@ public class DiscussingAResponse
 {
     private static readonly Consultation discussed = Begun
         .After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Varres)))
-        .After(it => it.Propose(Work(Editor(Bikuben), Begun.EnforcedTimeLimits), new(0, 1, 1, 0, 2, "stored")))
+        .After(it => it.ProposeAmendment(Work(Editor(Bikuben), Begun.EnforcedTimeLimits), new(0, 1, 1, 0, 2, "stored")))
         .After(it => it.Comment(Work(Editor(Bikuben), Begun.EnforcedTimeLimits), 1, null, "Er vi enige?", "stored"));
 
     private static readonly DateTimeOffset stop = discussed.EnforcedTimeLimits.CommentStop;
@@ -104,7 +104,7 @@ public class DiscussingAResponse
         Assert.Equal(
             outcome,
             Word(
-                discussed.Response.Propose(
+                discussed.Response.ProposeAmendment(
                     Work(Editor(Varres), discussed.EnforcedTimeLimits),
                     new(0, section, version, 0, 2, "stored")
                 )
@@ -221,7 +221,7 @@ public class DiscussingAResponse
         var notOpen = consultation.CheckOpenForWork(by, now);
         return step switch
         {
-            "propose" => consultation.Response.Propose(
+            "propose" => consultation.Response.ProposeAmendment(
                 Work(by, consultation.EnforcedTimeLimits, now, notOpen),
                 new(0, 1, 2, 0, 2, "stored")
             ),

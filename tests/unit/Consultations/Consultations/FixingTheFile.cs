@@ -21,12 +21,12 @@ public class FixingTheFile
         AllowedActions ofLead = new(finished, lead, Noon);
         AllowedActions ofReader = new(finished, lead with { Role = Role.Reader }, Noon);
 
-        Assert.True(ofLead.IsLead);
+        Assert.True(ofLead.IsCallerLead);
         Assert.Empty(ofLead.WritableSectionNumbers());
         Assert.Contains(1, ofLead.SectionNumbersAsContributor());
-        Assert.False(ofReader.IsLead);
+        Assert.False(ofReader.IsCallerLead);
         Assert.Empty(ofReader.SectionNumbersAsContributor());
-        Assert.False(new AllowedActions(finished, Leader(Varres), Noon).IsLead);
+        Assert.False(new AllowedActions(finished, Leader(Varres), Noon).IsCallerLead);
     }
 
     [Fact]
@@ -116,7 +116,7 @@ public class FixingTheFile
     [InlineData("party-left", "sagatun", true), InlineData("signature-withdrawn", "bikuben,1", true)]
     public void a_restore_discards_the_file_if_it_repeats_a_withdrawal(string step, string subject, bool staysFixed)
     {
-        var repeated = new ResponseRemovals().RepeatRemoval(finished, new(step, subject), new(Stream, Noon));
+        var repeated = new ResponseRemovals().DecideRepeatedRemoval(finished, new(step, subject), new(Stream, Noon));
 
         Assert.Equal(staysFixed, StaysFixed(repeated));
     }

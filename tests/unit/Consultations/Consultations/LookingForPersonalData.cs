@@ -19,7 +19,7 @@ public class LookingForPersonalData
         );
         Assert.Equal(
             (FindingKind.TelephoneNumber, 1, ResponseFindings.IdOf(at), "22 33 44 55"),
-            (placedFinding.Finding.Kind, placedFinding.Section!.Value, placedFinding.Finding.Id, at.Excerpt)
+            (placedFinding.Finding.Kind, placedFinding.SectionNumber!.Value, placedFinding.Finding.Id, at.Excerpt)
         );
         Assert.NotEqual(placedFinding.Finding.Id, Section(2, Called).Findings.Single().Id);
         Assert.Equal(placedFinding.Finding.Id, Section(1, $"Velkommen. {Called}").Findings.Single().Id);

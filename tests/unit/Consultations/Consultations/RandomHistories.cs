@@ -117,7 +117,7 @@ public class RandomHistories
             _random.Next(25) switch
             {
                 < 5 => Write(),
-                5 => Take("freeze", Response.Freeze(Work(Editor(_lead), notOpen: ClosedRefusal))),
+                5 => Take("freeze", Response.FreezeDraft(Work(Editor(_lead), notOpen: ClosedRefusal))),
                 6 or 7 => Take(
                     "sign",
                     Response.BeginSigning(Work(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal))
@@ -273,7 +273,7 @@ public class RandomHistories
             );
             return Take(
                 "judge",
-                Response.Judge(
+                Response.GiveVerdict(
                     Work(Leader(centre), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal),
                     given,
                     verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null
@@ -299,7 +299,7 @@ public class RandomHistories
 
             if (_random.Next(2) == 0)
             {
-                return Take("hand-over", Response.HandOver(Work(Editor(_lead)), centre, isCentre: true), () =>
+                return Take("hand-over", Response.HandOverLead(Work(Editor(_lead)), centre, isCentre: true), () =>
                     _lead = centre
                 );
             }
@@ -352,7 +352,7 @@ public class RandomHistories
             return open is []
                 ? "nothing found"
                 : Take("confirm", Response.ConfirmFinding(Work(Person(_lead)), open[0].Finding.Id), () =>
-                    _confirmed.Add(open[0].Section!.Value)
+                    _confirmed.Add(open[0].SectionNumber!.Value)
                 );
         }
 

@@ -11,7 +11,7 @@ public class RefusingWorkOnAJointText
 {
     private static readonly Caller lead = Editor(Kbt);
     private static readonly Moment skippedHour = new(null, new DateTime(2026, 3, 29, 2, 30, 0));
-    private static readonly Refusal notATime = Oslo.InstantOf(skippedHour).Item2!;
+    private static readonly Refusal notATime = Oslo.InstantOrRefusalOf(skippedHour).Item2!;
     private static readonly ConsultationChange renaming = ConsultationChange.None with { Title = "Ny lov" };
     private static readonly Consultation ready = Signing.Signed(Kbt, Varres, Bikuben);
     private static readonly Consultation submitted = ready.After(ready.Submit());
@@ -86,7 +86,7 @@ public class RefusingWorkOnAJointText
             Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon, NothingMissing)
         );
         Refuses(
-            Stale(Signing.Revision),
+            StaleRevision(Signing.Revision),
             Signing.ChangeAndResumeSignOff(lead, 99, ConsultationChange.None, Noon, NothingMissing)
         );
         Refuses(IsClosed, closedByHand.ChangeAndResumeSignOff(lead, null, renaming, Noon, NothingMissing));
@@ -154,11 +154,15 @@ public class RefusingWorkOnAJointText
         Refuses(NotSigning, Begun.Judge(given, now: Deadline));
         Refuses(SignOffOver, Signing.Judge(given, "Ord", Deadline));
         Refuses(WordsOfNothing, Signing.Judge(given with { Read = [] }, "Ord"));
-        Refuses(SectionsNotRead("1, 2"), Signing.Judge(given with { Read = [] }));
+        Refuses(SectionHashesMissing("1, 2"), Signing.Judge(given with { Read = [] }));
         Refuses(TooManyFindings, Signing.Judge(given));
 
         static Decision<ConsultationEvent> WhileClosed(Caller by, CentreVerdict verdict) =>
-            submitted.Response.Judge(Work(by, submitted.EnforcedTimeLimits, notOpen: IsClosed), verdict, text: null);
+            submitted.Response.GiveVerdict(
+                Work(by, submitted.EnforcedTimeLimits, notOpen: IsClosed),
+                verdict,
+                text: null
+            );
     }
 
     [Fact]
@@ -229,8 +233,8 @@ public class RefusingWorkOnAJointText
         BothRefuse(CommonRefusals.NotAnEditor, submitted, Reader(Kbt));
         Refuses(NotOneLine, submitted.Response.ChangeSubmission(lead, 1, 2, wrong, wrong));
         Refuses(NoOutcome, submitted.Response.RecordOutcome(lead, 1, 2, [undecided]));
-        Refuses(Stale(2), submitted.Response.ChangeSubmission(lead, 1, 2, valid, valid));
-        Refuses(Stale(2), submitted.Response.RecordOutcome(lead, 1, 2, []));
+        Refuses(StaleRevision(2), submitted.Response.ChangeSubmission(lead, 1, 2, valid, valid));
+        Refuses(StaleRevision(2), submitted.Response.RecordOutcome(lead, 1, 2, []));
 
         void BothRefuse(Refusal expected, Consultation text, Caller by)
         {

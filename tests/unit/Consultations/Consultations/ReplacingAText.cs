@@ -34,10 +34,10 @@ public class ReplacingAText
     [Fact]
     public void the_task_ends_only_when_an_editor_of_the_replaced_organisation_marks_it_as_seen()
     {
-        Assert.Equal("role.editor_required", Word(replaced.Response.SeeReplaced(Editor(Kbt), Varres, 1)));
-        var seen = replaced.After(it => it.SeeReplaced(Editor(Varres), Varres, 1));
+        Assert.Equal("role.editor_required", Word(replaced.Response.AcknowledgeReplacedText(Editor(Kbt), Varres, 1)));
+        var seen = replaced.After(it => it.AcknowledgeReplacedText(Editor(Varres), Varres, 1));
         Assert.Empty(Steps(seen));
-        Assert.Empty(seen.Response.SeeReplaced(Editor(Varres), Varres, 1).Events);
+        Assert.Empty(seen.Response.AcknowledgeReplacedText(Editor(Varres), Varres, 1).Events);
     }
 
     [Fact]

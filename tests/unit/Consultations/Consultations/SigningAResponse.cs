@@ -11,16 +11,16 @@ public class SigningAResponse
         var verdict = Signing.Says(Varres);
         Assert.Equal(
             "role.leader_required",
-            Word(Signing.Response.Judge(Work(Editor(Varres), Signing.EnforcedTimeLimits), verdict, null))
+            Word(Signing.Response.GiveVerdict(Work(Editor(Varres), Signing.EnforcedTimeLimits), verdict, null))
         );
         Assert.Equal(
             "verdict.not_your_centre",
-            Word(Signing.Response.Judge(Work(Leader(Kbt), Signing.EnforcedTimeLimits), verdict, null))
+            Word(Signing.Response.GiveVerdict(Work(Leader(Kbt), Signing.EnforcedTimeLimits), verdict, null))
         );
         Assert.Equal(
             "response.not_found",
             Word(
-                Signing.Response.Judge(
+                Signing.Response.GiveVerdict(
                     Work(Leader(Sagatun), Signing.EnforcedTimeLimits),
                     verdict with
                     {
@@ -33,7 +33,7 @@ public class SigningAResponse
         Assert.Equal(
             "verdict.not_taking_part",
             Word(
-                Signing.Response.Judge(
+                Signing.Response.GiveVerdict(
                     Work(Caller.System, Signing.EnforcedTimeLimits),
                     verdict with
                     {
@@ -136,7 +136,7 @@ public class SigningAResponse
         Assert.Equal(
             "response.sign_off_over",
             Word(
-                over.Response.Judge(
+                over.Response.GiveVerdict(
                     Work(Caller.System, over.EnforcedTimeLimits),
                     over.Says(Varres, Verdict.NoComment),
                     null

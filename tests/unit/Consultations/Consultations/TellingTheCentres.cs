@@ -18,14 +18,14 @@ public partial class TellingTheCentres
         Signing
             .Signed(Kbt)
             .After(response =>
-                response.Judge(
+                response.GiveVerdict(
                     Work(Leader(Varres), Signing.EnforcedTimeLimits),
                     Signing.Says(Varres, Verdict.SignExcept, 2),
                     "Ikke den andre."
                 )
             )
             .After(response =>
-                response.Judge(
+                response.GiveVerdict(
                     Work(Leader(Bikuben), Signing.EnforcedTimeLimits),
                     Signing.Says(Bikuben, Verdict.Dissent),
                     "Vi er uenige."
@@ -69,10 +69,11 @@ public partial class TellingTheCentres
         new(
             "proposes",
             Begun,
-            it => it.Response.Propose(Work(Editor(Varres), it.EnforcedTimeLimits), new(0, 1, 1, 0, 2, "stored")),
+            it =>
+                it.Response.ProposeAmendment(Work(Editor(Varres), it.EnforcedTimeLimits), new(0, 1, 1, 0, 2, "stored")),
             ""
         ),
-        new("freezes", Begun, it => it.Response.Freeze(Work(Editor(Kbt))), $"response.frozen: {All}"),
+        new("freezes", Begun, it => it.Response.FreezeDraft(Work(Editor(Kbt))), $"response.frozen: {All}"),
         new(
             "freezes as planned",
             Begun,
@@ -147,7 +148,7 @@ public partial class TellingTheCentres
         new(
             "hands over",
             Begun,
-            it => it.Response.HandOver(Work(Editor(Kbt)), Varres, isCentre: true),
+            it => it.Response.HandOverLead(Work(Editor(Kbt)), Varres, isCentre: true),
             "response.lead_changed: varres kbt bikuben"
         ),
         new(

@@ -80,7 +80,7 @@ public class TellingTheLead
         var types = events.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         EventsSinceLeadActed since = new([.. types.Select((name, index) => ($"consultation.{name}", index + 9))]);
 
-        Assert.Equal(origin, since.WithOrigin(new ResponseStep(type, Deadline)).Origin);
+        Assert.Equal(origin, since.WithCauseOfStep(new ResponseStep(type, Deadline)).Origin);
     }
 
     private static Consultation Declined(Consultation text, OrganisationId party) =>

@@ -28,7 +28,7 @@ public class TellingThePartiesOfTheEnd
         Assert.All([Varres, Bikuben], party => Assert.Equal(type, TasksOf(party, ended).Single().Type));
         Assert.Empty(TasksOf(Kbt, ended));
         Assert.Equal(TasksOf(Varres, ended), TasksOf(Varres, ended.After(ended.ApplyDueSteps(dayAfter))));
-        Assert.Empty(TasksOf(Varres, ended.After(it => it.SeePartyChanges(Editor(Varres), Varres, 1))));
+        Assert.Empty(TasksOf(Varres, ended.After(it => it.AcknowledgePartyChanges(Editor(Varres), Varres, 1))));
     }
 
     [Fact]

@@ -146,7 +146,7 @@ public class WritingAHearingDown
     {
         NewResponse response = new(Kbt, [Varres, Bikuben], "nb", TwoOfThree, false, []);
         var empty = Opened.After(it => it.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon));
-        Assert.Equal("response.nothing_written", Word(empty.Response.Freeze(Work(Editor(Kbt)))));
+        Assert.Equal("response.nothing_written", Word(empty.Response.FreezeDraft(Work(Editor(Kbt)))));
         var planned = empty.After(empty.ApplyDueSteps(empty.EnforcedTimeLimits.DraftFreeze));
         Assert.Equal(
             "response.nothing_written",

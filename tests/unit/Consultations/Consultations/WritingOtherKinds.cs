@@ -186,7 +186,7 @@ public class WritingOtherKinds
         );
         Assert.Equal(
             "Uten tittel",
-            printed.After(removals.RepeatRemoval(printed, step, new("stream", Noon))).Profile.Title
+            printed.After(removals.DecideRepeatedRemoval(printed, step, new("stream", Noon))).Profile.Title
         );
     }
 

@@ -192,7 +192,7 @@ public class TheStatesOfAResponse
     ) =>
         step switch
         {
-            "freeze" => consultation.Response.Freeze(Work(by)),
+            "freeze" => consultation.Response.FreezeDraft(Work(by)),
             "sign" => consultation.Response.BeginSigning(Work(by, consultation.EnforcedTimeLimits)),
             "reopen" => consultation.Response.Reopen(Work(by, consultation.EnforcedTimeLimits), "Ny kunnskap", "hash"),
             _ => consultation.Response.Abandon(by, "Ble for sent", "hash"),

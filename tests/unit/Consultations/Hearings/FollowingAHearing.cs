@@ -11,16 +11,16 @@ public class FollowingAHearing
 
     private static readonly FoundHearing written = new(Page(1), "Budsjettet", Issuer, Reference, now.AddDays(13))
     {
-        HasOwnId = true,
+        IsFromStortinget = true,
     };
 
     private static readonly FoundHearing oral = written with
     {
-        Address = Page(2),
+        PageUrl = Page(2),
         IsOral = true,
         Deadline = now.AddDays(5),
         NotesDeadline = now.AddDays(7),
-        HeldAt = now.AddDays(14),
+        OralHearingStartsAt = now.AddDays(14),
     };
 
     [Theory]
@@ -76,10 +76,10 @@ public class FollowingAHearing
 
     private static Uri Page(int id) => new($"{HearingReader.Stortinget}{id}");
 
-    private static bool Matches(FoundHearing hearing, RegisteredHearing entry) =>
-        RegisteredHearing.FindMatch(hearing, [entry]) is not null;
+    private static bool Matches(FoundHearing hearing, CandidateConsultation entry) =>
+        CandidateConsultation.FindMatch(hearing, [entry]) is not null;
 
-    private static RegisteredHearing Entry(string issuer, params Uri[] links)
+    private static CandidateConsultation Entry(string issuer, params Uri[] links)
     {
         var documents = links.Select(it => new ConsultationDocument("Høringen", it.AbsoluteUri));
         ConsultationProfile profile = new("Budsjettet", issuer, Reference, [.. documents], []);

@@ -13,17 +13,17 @@ public class ReadingHearings
     [InlineData("<p>Høringsfristen er 1. mars 2027.</p>", 3, 1)]
     [InlineData("<p>Høyringsfrist:&nbsp;15. april 2027</p>", 4, 15)]
     public void the_deadline_is_read_from_a_consultation_page(string html, int month, int day) =>
-        Assert.Equal(new DateTime(2027, month, day, 23, 59, 0), HearingReader.DeadlineOf(html));
+        Assert.Equal(new DateTime(2027, month, day, 23, 59, 0), HearingReader.FindDeadlineInPage(html));
 
     [Theory]
     [InlineData("<p>Publisert 06.02.2027</p>")]
     [InlineData("<p>Høringsfrist: 31.02.2027</p>")]
     public void a_page_without_a_valid_deadline_gives_no_deadline(string html) =>
-        Assert.Null(HearingReader.DeadlineOf(html));
+        Assert.Null(HearingReader.FindDeadlineInPage(html));
 
     [Fact]
     public void the_case_number_is_read_from_a_consultation_page() =>
-        Assert.Equal("26/4711", HearingReader.CaseNumberOf("<b>Vår ref.:</b> 26/4711"));
+        Assert.Equal("26/4711", HearingReader.FindCaseNumberInPage("<b>Vår ref.:</b> 26/4711"));
 
     [Theory]
     [InlineData("Høring – endringer i psykisk helsevernloven", true)]
@@ -98,9 +98,9 @@ public class ReadingHearings
     public void the_parliaments_next_session_is_also_read_in_september(string list, string next)
     {
         HearingLists lists = new([new(list)]);
-        Assert.Equal([new(list), new(next)], lists.AddressesToRead(new(2027, 8, 31, 22, 0, 0, TimeSpan.Zero)));
-        Assert.Equal([new(list)], lists.AddressesToRead(new(2027, 8, 31, 21, 0, 0, TimeSpan.Zero)));
-        Assert.Equal([new(list)], lists.AddressesToRead(new(2027, 9, 30, 22, 0, 0, TimeSpan.Zero)));
+        Assert.Equal([new(list), new(next)], lists.ListUrlsToReadAt(new(2027, 8, 31, 22, 0, 0, TimeSpan.Zero)));
+        Assert.Equal([new(list)], lists.ListUrlsToReadAt(new(2027, 8, 31, 21, 0, 0, TimeSpan.Zero)));
+        Assert.Equal([new(list)], lists.ListUrlsToReadAt(new(2027, 9, 30, 22, 0, 0, TimeSpan.Zero)));
     }
 
     [Theory]
@@ -109,7 +109,7 @@ public class ReadingHearings
     public void a_list_with_a_fixed_session_or_from_another_source_is_read_as_configured(string list) =>
         Assert.Equal(
             [new(list)],
-            new HearingLists([new(list)]).AddressesToRead(new(2027, 9, 15, 12, 0, 0, TimeSpan.Zero))
+            new HearingLists([new(list)]).ListUrlsToReadAt(new(2027, 9, 15, 12, 0, 0, TimeSpan.Zero))
         );
 
     [Fact]
@@ -126,7 +126,7 @@ public class ReadingHearings
                 now
             )
             .Single();
-        Assert.Equal("https://www.regjeringen.no/no/id1/", hearing.Address.AbsoluteUri);
+        Assert.Equal("https://www.regjeringen.no/no/id1/", hearing.PageUrl.AbsoluteUri);
         Assert.True(HearingTopics.IsRelevant(hearing.SubjectText));
     }
 
@@ -144,7 +144,7 @@ public class ReadingHearings
         );
         Assert.Equal(
             ("Høring – rusreform", "https://www.regjeringen.no/no/dokumenter/rus/id1/"),
-            (found.Single().Title, found.Single().Address.AbsoluteUri)
+            (found.Single().Title, found.Single().PageUrl.AbsoluteUri)
         );
     }
 

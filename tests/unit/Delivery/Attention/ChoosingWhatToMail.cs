@@ -5,20 +5,20 @@ namespace NetworkBackend.Tests.Attention;
 
 public class ChoosingWhatToMail
 {
-    private static readonly MailedTasks staff = new(Keys: "", IsPublicAddress: false);
-    private static readonly MailedTasks publicAddress = new(Keys: "", IsPublicAddress: true);
+    private static readonly MailedTasks staff = new(KnownTaskKeys: "", IsPublicAddress: false);
+    private static readonly MailedTasks publicAddress = new(KnownTaskKeys: "", IsPublicAddress: true);
     private static readonly OrganisationId varden = new("varden");
     private static readonly WaitingTask request = AboutText(WaitingTypes.Signature);
 
     [Fact]
     public void a_public_address_gets_a_corrected_request_but_no_reminder_or_other_task()
     {
-        var told = publicAddress.WithAllKnown([request]);
+        var told = publicAddress.WithTasksMarkedAsMailed([request]);
 
-        Assert.Empty(told.NewAmong([request with { Change = 1 }]));
-        Assert.Single(told.NewAmong([request with { IsAskedAgain = true }]));
-        Assert.Single(told.WithAllKnown([]).NewAmong([request]));
-        Assert.Empty(publicAddress.NewAmong([request with { AskedBy = null }, AboutText(WaitingTypes.Untold)]));
+        Assert.Empty(told.FindTasksToMail([request with { Change = 1 }]));
+        Assert.Single(told.FindTasksToMail([request with { IsAskedAgain = true }]));
+        Assert.Single(told.WithTasksMarkedAsMailed([]).FindTasksToMail([request]));
+        Assert.Empty(publicAddress.FindTasksToMail([request with { AskedBy = null }, AboutText(WaitingTypes.Untold)]));
     }
 
     [Theory]
@@ -47,7 +47,7 @@ public class ChoosingWhatToMail
         Assert.Equal(toPublicAddress ? [later] : [], MailedEvents(publicAddress));
 
         TaskEvent[] MailedEvents(MailedTasks to) =>
-            [.. to.WithAllKnown([first]).NewAmong([both]).SelectMany(it => it.Events)];
+            [.. to.WithTasksMarkedAsMailed([first]).FindTasksToMail([both]).SelectMany(it => it.Events)];
     }
 
     [Theory, InlineData(WaitingTypes.Joined), InlineData(WaitingTypes.Section), InlineData(WaitingTypes.Reading)]
@@ -55,11 +55,13 @@ public class ChoosingWhatToMail
         Assert.All([staff, publicAddress], recipient =>
         {
             WaitingTask[] first = [AboutText(announcement) with { Change = 3 }];
-            Assert.Single(recipient.NewAmong(first));
+            Assert.Single(recipient.FindTasksToMail(first));
 
-            var later = recipient.WithAllKnown(first).WithAllKnown([AboutText(WaitingTypes.Discussion)]);
+            var later = recipient
+                .WithTasksMarkedAsMailed(first)
+                .WithTasksMarkedAsMailed([AboutText(WaitingTypes.Discussion)]);
 
-            Assert.Empty(later.NewAmong([AboutText(WaitingTypes.Reading)]));
+            Assert.Empty(later.FindTasksToMail([AboutText(WaitingTypes.Reading)]));
         });
 
     [Fact]
@@ -67,8 +69,10 @@ public class ChoosingWhatToMail
     {
         var own = AboutText(WaitingTypes.Finishing) with { AskedBy = null, Origin = TaskOrigin.OwnStep };
 
-        Assert.Empty(staff.NewAmong([own]));
-        Assert.Single(staff.WithAllKnown([own]).NewAmong([own with { Origin = TaskOrigin.Reminder }]));
+        Assert.Empty(staff.FindTasksToMail([own]));
+        Assert.Single(
+            staff.WithTasksMarkedAsMailed([own]).FindTasksToMail([own with { Origin = TaskOrigin.Reminder }])
+        );
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -76,10 +80,10 @@ public class ChoosingWhatToMail
     {
         var earlier = WaitingTypes.All.Select(AboutText).ToArray();
         var current = earlier.Select(it => it with { Events = [new(TaskEventKind.Declined, varden, 1)] }).ToArray();
-        MailedTasks stored = new(NameColumn.Join(earlier.Select(it => it.Name)), isPublicAddress);
+        MailedTasks stored = new(NameListColumn.Join(earlier.Select(it => it.Name)), isPublicAddress);
 
-        Assert.NotEmpty(stored.NewAmong(current));
-        Assert.Empty(stored.WithAllKnown(current).NewAmong(current));
+        Assert.NotEmpty(stored.FindTasksToMail(current));
+        Assert.Empty(stored.WithTasksMarkedAsMailed(current).FindTasksToMail(current));
     }
 
     [Fact]

@@ -101,7 +101,7 @@ public class DecidingOnSignInMail
         var second = Request(first, new(ReturnPath: null, IsFromSession: false, noon.AddSeconds(seconds))).Value!;
 
         Assert.Equal(first.LastRequestedLink, second.LastRequestedLink);
-        Assert.Equal(mails, second.CountedMails.Length);
+        Assert.Equal(mails, second.MailsCountedTowardsDailyLimit.Length);
     }
 
     [Theory, InlineData(true, 60), InlineData(false, 60), InlineData(false, 1)]
@@ -142,5 +142,5 @@ public class DecidingOnSignInMail
     }
 
     private static Outcome<SignInMailbox> Request(SignInMailbox before, SignInLinkRequest request) =>
-        request.Decide([before], [new KeyId($"key-{request.At.UtcTicks}")]).Select(it => it.Single());
+        request.DecideLinksForMailboxes([before], [new KeyId($"key-{request.At.UtcTicks}")]).Select(it => it.Single());
 }

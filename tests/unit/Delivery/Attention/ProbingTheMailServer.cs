@@ -13,7 +13,7 @@ public class ProbingTheMailServer
         RecordingPost post = new() { IsDown = true };
         SetClock clock = new(TestClock.Now);
         MailServerProbe probe = new(post, clock, NullLogger<MailServerProbe>.Instance);
-        Assert.False(probe.HasConnected);
+        Assert.False(probe.HasLastConnectionSucceeded);
 
         Assert.Equal(1, ProbesAfter(minutes: 0));
         Assert.Equal(2, ProbesAfter(minutes: 1));
@@ -24,7 +24,7 @@ public class ProbingTheMailServer
         post.IsDown = false;
         Assert.Equal(4, ProbesAfter(minutes: 15));
         Assert.Equal(4, ProbesAfter(minutes: 60));
-        Assert.True(probe.HasConnected);
+        Assert.True(probe.HasLastConnectionSucceeded);
         Assert.Null(probe.ConnectionTrouble);
 
         int ProbesAfter(int minutes)

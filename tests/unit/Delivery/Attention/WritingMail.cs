@@ -241,5 +241,5 @@ public class WritingMail
     }
 
     private static MailedSchedule On(ActivityView of, DateTimeOffset now) =>
-        new([.. ActivityOccurrences.Of(VenueLookup.None.Locate(of), now)], now);
+        new([.. ActivityOccurrences.Of(VenueLookup.None.ResolvePlace(of), now)], now);
 }

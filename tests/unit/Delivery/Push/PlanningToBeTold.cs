@@ -14,9 +14,9 @@ public class PlanningToBeTold
     [Fact]
     public void no_websub_subscription_is_requested_without_a_hub_or_a_callback_url()
     {
-        Assert.Null(plan.RecordForNextRequest(null, null, source, now));
-        Assert.Null(plan.RecordForNextRequest(Asked(), null, source, now));
-        Assert.Null(Plan(null).RecordForNextRequest(null, offer, source, now));
+        Assert.Null(plan.SubscriptionForNextRequest(null, null, source, now));
+        Assert.Null(plan.SubscriptionForNextRequest(Asked(), null, source, now));
+        Assert.Null(Plan(null).SubscriptionForNextRequest(null, offer, source, now));
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public class PlanningToBeTold
             }
         )
         {
-            var next = plan.RecordForNextRequest(asked, other, source, now.AddMinutes(1))!;
+            var next = plan.SubscriptionForNextRequest(asked, other, source, now.AddMinutes(1))!;
             Assert.Equal((other, now.AddMinutes(1)), (next.Offer, next.Asked));
             Assert.NotEqual(asked.Token, next.Token);
         }
@@ -67,28 +67,28 @@ public class PlanningToBeTold
     [Fact]
     public void a_subscription_is_renewed_after_four_fifths_of_its_lease()
     {
-        var told = PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromDays(10), now);
-        Assert.Equal(told, plan.RecordForNextRequest(told, offer, source, now.AddDays(8).AddSeconds(-1)));
-        var renewed = plan.RecordForNextRequest(told, offer, source, now.AddDays(8))!;
+        var told = PushPlan.SubscriptionAfterConfirmation(Asked(), TimeSpan.FromDays(10), now);
+        Assert.Equal(told, plan.SubscriptionForNextRequest(told, offer, source, now.AddDays(8).AddSeconds(-1)));
+        var renewed = plan.SubscriptionForNextRequest(told, offer, source, now.AddDays(8))!;
         Assert.Equal(
             (told.Token, told.Secret, now.AddDays(8), now.AddDays(10)),
             (renewed.Token, renewed.Secret, renewed.Asked, renewed.Until)
         );
-        Assert.Null(plan.RecordForNextRequest(told, offer, source, now.AddDays(11))!.Until);
+        Assert.Null(plan.SubscriptionForNextRequest(told, offer, source, now.AddDays(11))!.Until);
     }
 
     [Fact]
     public void a_subscription_is_retried_an_hour_after_no_answer_and_a_day_after_a_denial()
     {
-        Assert.Equal(now, plan.RecordForNextRequest(Asked(), offer, source, now.AddMinutes(59))!.Asked);
-        Assert.Equal(now.AddHours(1), plan.RecordForNextRequest(Asked(), offer, source, now.AddHours(1))!.Asked);
-        var denied = PushPlan.RecordAfterDenial(
-            PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromDays(10), now),
+        Assert.Equal(now, plan.SubscriptionForNextRequest(Asked(), offer, source, now.AddMinutes(59))!.Asked);
+        Assert.Equal(now.AddHours(1), plan.SubscriptionForNextRequest(Asked(), offer, source, now.AddHours(1))!.Asked);
+        var denied = PushPlan.SubscriptionAfterDenial(
+            PushPlan.SubscriptionAfterConfirmation(Asked(), TimeSpan.FromDays(10), now),
             now
         );
         Assert.Null(denied.Until);
-        Assert.Equal(now, plan.RecordForNextRequest(denied, offer, source, now.AddHours(23))!.Asked);
-        Assert.Equal(now.AddDays(1), plan.RecordForNextRequest(denied, offer, source, now.AddDays(1))!.Asked);
+        Assert.Equal(now, plan.SubscriptionForNextRequest(denied, offer, source, now.AddHours(23))!.Asked);
+        Assert.Equal(now.AddDays(1), plan.SubscriptionForNextRequest(denied, offer, source, now.AddDays(1))!.Asked);
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public class PlanningToBeTold
     {
         var asked = Asked() with { Secret = "AAAA" };
         Assert.Null(plan.DecryptSecret(source, asked));
-        var next = plan.RecordForNextRequest(asked, offer, source, now)!;
+        var next = plan.SubscriptionForNextRequest(asked, offer, source, now)!;
         Assert.NotEqual(asked.Token, next.Token);
         Assert.NotNull(plan.DecryptSecret(source, next));
     }
@@ -106,8 +106,8 @@ public class PlanningToBeTold
     {
         var asked = Asked();
         HubQuestion question = new(TokenOf(asked), "subscribe", offer.Topic, TimeSpan.FromDays(1));
-        Assert.Equal(now.AddDays(1), plan.RecordAfterHubRequest(source, asked, question, now)!.Until);
-        Assert.Null(plan.RecordAfterHubRequest(source, asked, question with { Mode = "denied" }, now)!.Until);
+        Assert.Equal(now.AddDays(1), plan.SubscriptionAfterHubCallback(source, asked, question, now)!.Until);
+        Assert.Null(plan.SubscriptionAfterHubCallback(source, asked, question with { Mode = "denied" }, now)!.Until);
         foreach (
             var other in new[]
             {
@@ -130,17 +130,17 @@ public class PlanningToBeTold
             }
         )
         {
-            Assert.Null(plan.RecordAfterHubRequest(source, asked, other, now));
+            Assert.Null(plan.SubscriptionAfterHubCallback(source, asked, other, now));
         }
 
-        Assert.Null(plan.RecordAfterHubRequest(source, null, question, now));
+        Assert.Null(plan.SubscriptionAfterHubCallback(source, null, question, now));
     }
 
     [Fact]
     public void polling_slows_down_only_after_a_confirmed_hub_has_pushed()
     {
         var usual = now.AddMinutes(20);
-        var told = PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromDays(10), now);
+        var told = PushPlan.SubscriptionAfterConfirmation(Asked(), TimeSpan.FromDays(10), now);
         Assert.Equal(usual, PushPlan.NextPollTime(usual, null, now));
         Assert.Equal(usual, PushPlan.NextPollTime(usual, told, now));
         Assert.Equal(usual, PushPlan.NextPollTime(usual, Asked() with { IsProven = true }, now));
@@ -152,14 +152,14 @@ public class PlanningToBeTold
     [Fact]
     public void the_next_poll_comes_in_time_to_renew_the_lease()
     {
-        var told = PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromHours(2), now) with { IsProven = true };
+        var told = PushPlan.SubscriptionAfterConfirmation(Asked(), TimeSpan.FromHours(2), now) with { IsProven = true };
         Assert.Equal(now.AddHours(1.6), PushPlan.NextPollTime(now.AddMinutes(20), told, now));
         Assert.Equal(now.AddDays(2), PushPlan.NextPollTime(now.AddDays(2), told, now.AddDays(1))); // it has ended
     }
 
     private static string TokenOf(HubSubscriptionRecord push) => plan.CallbackUrlOf(source, push).Split('/')[^1];
 
-    private static HubSubscriptionRecord Asked() => plan.RecordForNextRequest(null, offer, source, now)!;
+    private static HubSubscriptionRecord Asked() => plan.SubscriptionForNextRequest(null, offer, source, now)!;
 
     private static PushPlan Plan(Uri? address) =>
         new(new(new Key()), new OutboundOptions { InstallationUrl = address });

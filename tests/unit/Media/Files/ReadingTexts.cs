@@ -65,7 +65,7 @@ public class ReadingTexts
     {
         var damaged = Papers.Zip("word/document.xml", "<w:p xmlns:w='w'><w:t>Hele</w:t><w:t>setni");
         using StringWriter text = new();
-        Assert.False(FileTextProgram.WriteText(Word, damaged, text));
+        Assert.False(FileTextChildProcess.WriteTextAndReportComplete(Word, damaged, text));
         Assert.StartsWith("Hele", text.ToString(), StringComparison.Ordinal);
     }
 
@@ -73,7 +73,13 @@ public class ReadingTexts
     public void reading_stops_at_the_maximum_text_length()
     {
         using StringWriter text = new();
-        Assert.False(FileTextProgram.WriteText(Word, Papers.Word(new string('a', FileText.Longest), "slutt"), text));
+        Assert.False(
+            FileTextChildProcess.WriteTextAndReportComplete(
+                Word,
+                Papers.Word(new string('a', FileText.Longest), "slutt"),
+                text
+            )
+        );
         Assert.Equal(FileText.Longest, text.ToString().Length);
     }
 
@@ -89,7 +95,7 @@ public class ReadingTexts
     private static string Text(string mediaType, byte[] file)
     {
         using StringWriter text = new() { NewLine = "\n" };
-        Assert.True(FileTextProgram.WriteText(mediaType, file, text));
+        Assert.True(FileTextChildProcess.WriteTextAndReportComplete(mediaType, file, text));
         return text.ToString();
     }
 }

@@ -86,7 +86,9 @@ public class SeeingWhatReadersSee
         Assert.Equal(
             isFound,
             PersonalDataCheck
-                .FindPassages(Read(Office, Papers.Zip("xl/worksheets/sheet1.xml", $"<c><v>{value}</v></c>")).Unsearched)
+                .FindPersonalDataPassages(
+                    Read(Office, Papers.Zip("xl/worksheets/sheet1.xml", $"<c><v>{value}</v></c>")).Unsearched
+                )
                 .Any()
         );
 
@@ -181,7 +183,7 @@ public class SeeingWhatReadersSee
 
     private static void AssertChecked(FileText text, bool isSearched)
     {
-        Assert.Contains(PersonalDataCheck.FindPassages($"{text.Text}\n{text.Unsearched}"), it =>
+        Assert.Contains(PersonalDataCheck.FindPersonalDataPassages($"{text.Text}\n{text.Unsearched}"), it =>
             it.What == $"{FindingKind.IdentityNumber}\n{Number}"
         );
         Assert.Equal(
@@ -193,7 +195,7 @@ public class SeeingWhatReadersSee
     private static FileText Read(string mediaType, byte[] file)
     {
         using StringWriter written = new();
-        var isWhole = FileTextProgram.WriteText(mediaType, file, written);
+        var isWhole = FileTextChildProcess.WriteTextAndReportComplete(mediaType, file, written);
         return FileTextOutput.Parse(written.ToString(), isWhole);
     }
 }

@@ -41,7 +41,7 @@ public class ShowingAFile
         ImmutableArray<FileId> files = [report];
         var said = Update.None.Hashes with { Audience = audience, Files = files };
         var after = Update.None with { State = state, HadFiles = true, Hashes = said };
-        var rows = UpdateMedia.FileRows(
+        var rows = UpdateMedia.FileUseStatements(
             new AppliedEvent<Update, UpdateEvent>("upd-1", new UpdatePublished(now), Update.None, after, 1, now)
         );
         return (PictureAudience)ValuesOf(rows, "INSERT INTO file_use").OfType<long>().Single();

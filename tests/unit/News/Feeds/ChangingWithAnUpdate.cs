@@ -130,7 +130,11 @@ public class ChangingWithAnUpdate
     [Fact]
     public void feed_events_are_recorded_together_with_the_publishing_decision()
     {
-        var decision = FeedChanges.AddToDecision(id, Inviting, Inviting.Publish(Editor(Kbt), NothingMissing, Noon));
+        var decision = FeedChanges.AddFeedEventsToDecision(
+            id,
+            Inviting,
+            Inviting.Publish(Editor(Kbt), NothingMissing, Noon)
+        );
         var shared = decision.SharedEvents!(Version, Noon);
         Assert.Equal(
             ["feed/f:all", "feed/f:centres/kbt", "feed/f:networks/knutepunkt", "feed/f:topics/hope"],
@@ -145,10 +149,14 @@ public class ChangingWithAnUpdate
     public void a_refused_or_repeated_publication_records_no_feed_events()
     {
         Assert.Null(
-            FeedChanges.AddToDecision(id, Published, Published.Publish(Editor(Kbt), NothingMissing, Noon)).SharedEvents
+            FeedChanges
+                .AddFeedEventsToDecision(id, Published, Published.Publish(Editor(Kbt), NothingMissing, Noon))
+                .SharedEvents
         );
         Assert.Null(
-            FeedChanges.AddToDecision(id, Inviting, Inviting.Publish(Editor(Varres), NothingMissing, Noon)).SharedEvents
+            FeedChanges
+                .AddFeedEventsToDecision(id, Inviting, Inviting.Publish(Editor(Varres), NothingMissing, Noon))
+                .SharedEvents
         );
     }
 }

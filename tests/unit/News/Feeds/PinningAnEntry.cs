@@ -14,7 +14,7 @@ public class PinningAnEntry
     private static readonly FeedId network = FeedId.OfNetwork(new NetworkId("knutepunkt"));
     private static readonly FeedId members = FeedId.OfMembers(new NetworkId("knutepunkt"));
     private static readonly Moment tomorrow = new(noon.AddDays(1), null);
-    private static readonly KnownEntry there = new(3, true);
+    private static readonly EntryPresence there = new(3, true);
     private static readonly PinContext editor = new(
         TestCaller.Editor(kbt),
         centre,
@@ -78,7 +78,7 @@ public class PinningAnEntry
             Feed.Empty.Pin(
                 editor,
                 update,
-                present is { } isPresent ? new KnownEntry(3, isPresent) : null,
+                present is { } isPresent ? new EntryPresence(3, isPresent) : null,
                 tomorrow,
                 noon
             ).Refusal

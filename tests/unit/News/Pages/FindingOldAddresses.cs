@@ -49,10 +49,13 @@ public class FindingOldAddresses
     [Fact]
     public void a_path_of_this_site_redirects_only_if_the_requested_host_had_that_path()
     {
-        Assert.Null(OldAddresses.ChooseTarget("/kurs", "b.example", isOnlyOfHost: true, known));
-        Assert.Equal("/sider/b-kontakt", OldAddresses.ChooseTarget("/kontakt", "b.example", isOnlyOfHost: true, known));
+        Assert.Null(LegacyUrlRedirects.ChooseTarget("/kurs", "b.example", isOnlyOfHost: true, known));
+        Assert.Equal(
+            "/sider/b-kontakt",
+            LegacyUrlRedirects.ChooseTarget("/kontakt", "b.example", isOnlyOfHost: true, known)
+        );
     }
 
     private static string? Choose(string address, string host) =>
-        OldAddresses.ChooseTarget(address, host, isOnlyOfHost: false, known);
+        LegacyUrlRedirects.ChooseTarget(address, host, isOnlyOfHost: false, known);
 }

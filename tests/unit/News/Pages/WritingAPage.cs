@@ -33,7 +33,7 @@ public class WritingAPage
     {
         OrganisationId centre = new("kbt");
         var brought = written.With(
-            Assert.Single(written.Write(editor, Page(texts) with { Centre = centre }, now).Events)
+            Assert.Single(written.Write(editor, Page(texts) with { NewOwnerCentre = centre }, now).Events)
         );
         Assert.True(brought.IsCentreEditor(TestCaller.Editor(centre)));
         Assert.False(brought.IsCentreEditor(TestCaller.Leader(new("sagatun"))));
@@ -46,13 +46,15 @@ public class WritingAPage
     {
         ImmutableArray<FileId> report = [new("fil-aaaaaaaaaaaa")];
         var withFile = written.With(
-            Assert.Single(written.Write(editor, Page(texts) with { Files = report }, now).Events)
+            Assert.Single(written.Write(editor, Page(texts) with { ReplacementFiles = report }, now).Events)
         );
         Assert.Equal(report, withFile.Files);
-        Assert.Empty(withFile.Write(editor, Page(texts) with { Files = report }, now).Events);
+        Assert.Empty(withFile.Write(editor, Page(texts) with { ReplacementFiles = report }, now).Events);
         Assert.Equal(report, withFile.With(Assert.Single(withFile.Write(editor, Page([texts[0]]), now).Events)).Files);
         Assert.Empty(
-            withFile.With(Assert.Single(withFile.Write(editor, Page(texts) with { Files = [] }, now).Events)).Files
+            withFile
+                .With(Assert.Single(withFile.Write(editor, Page(texts) with { ReplacementFiles = [] }, now).Events))
+                .Files
         );
         Assert.Empty(withFile.With(new PageRemoved()).Files);
     }
@@ -83,8 +85,8 @@ public class WritingAPage
     [InlineData("kbt-styret", null, true, false)]
     public void an_open_centre_creates_only_its_own_pages(string id, string? centre, bool isOpen, bool isCreated)
     {
-        PageContext context = new(TestCaller.Editor(new("kbt")), MayEditAllPages: false) { IsForOpenCentre = isOpen };
-        var requested = Page(texts) with { Centre = centre is null ? null : new(centre) };
+        PageContext context = new(TestCaller.Editor(new("kbt")), MayEditAllPages: false) { IsForActiveCentre = isOpen };
+        var requested = Page(texts) with { NewOwnerCentre = centre is null ? null : new(centre) };
 
         var decision = EditablePage.None.Create(context, new(id), requested, now);
 
@@ -95,6 +97,6 @@ public class WritingAPage
     public void a_new_page_cannot_replace_a_built_in_one() =>
         Assert.Equal(PageRefusals.IdTaken, EditablePage.None.Create(editor, new("om"), Page(texts), now).Refusal);
 
-    private static RequestedPage Page(ImmutableArray<TextHash> hashes) =>
+    private static RequestedPageContent Page(ImmutableArray<TextHash> hashes) =>
         new([.. hashes.Select(it => new UpdateText(it.Language, "Om oss", "Tekst."))], hashes);
 }

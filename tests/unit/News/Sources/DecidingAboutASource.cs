@@ -17,7 +17,7 @@ public class DecidingAboutASource
         IsHeld: null,
         IsStopped: null
     );
-    private static readonly PollAttempt well = new(
+    private static readonly PollOutcome well = new(
         FailureCode: null,
         ConsecutiveFailures: 0,
         IsGone: false,
@@ -200,7 +200,7 @@ public class DecidingAboutASource
     public void poll_results_for_a_stopped_or_removed_source_are_ignored() =>
         Assert.All([stopped, removed, Source.None], it => Assert.Empty(it.RecordPollResult(Failed(9)).Events));
 
-    private static PollAttempt Failed(int times) =>
+    private static PollOutcome Failed(int times) =>
         new(
             FailureCode: "source.timed_out",
             ConsecutiveFailures: times,

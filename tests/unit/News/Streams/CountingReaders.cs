@@ -43,10 +43,10 @@ public class CountingReaders
         var one = From("192.0.2.1");
         var other = From("192.0.2.2");
         using CancellationTokenSource over = new();
-        await readers.WaitForHistoryQuota(one, TestClock.Provider, over.Token);
-        await readers.WaitForHistoryQuota(one, TestClock.Provider, over.Token);
-        var third = readers.WaitForHistoryQuota(one, TestClock.Provider, over.Token);
-        Assert.True(readers.WaitForHistoryQuota(other, TestClock.Provider, over.Token).IsCompletedSuccessfully);
+        await readers.AcquireHistoryQuotaAndSlot(one, TestClock.Provider, over.Token);
+        await readers.AcquireHistoryQuotaAndSlot(one, TestClock.Provider, over.Token);
+        var third = readers.AcquireHistoryQuotaAndSlot(one, TestClock.Provider, over.Token);
+        Assert.True(readers.AcquireHistoryQuotaAndSlot(other, TestClock.Provider, over.Token).IsCompletedSuccessfully);
         Assert.False(third.IsCompleted);
         await over.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => third);

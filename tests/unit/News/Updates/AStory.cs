@@ -122,7 +122,7 @@ public class AStory
     {
         private long _version;
 
-        public KnownEntry? Known { get; private set; }
+        public EntryPresence? Known { get; private set; }
 
         public Shown? Entry { get; private set; }
 
@@ -134,14 +134,14 @@ public class AStory
             (Known, Entry) = change switch
             {
                 EntryJoined joined => (
-                    new KnownEntry(joined.Source, true),
+                    new EntryPresence(joined.Source, true),
                     new Shown(_version, _version, joined.Revision)
                 ),
                 EntryChanged changed => (
-                    new KnownEntry(changed.Source, true),
+                    new EntryPresence(changed.Source, true),
                     new Shown(Entry!.Place, _version, changed.Revision)
                 ),
-                EntryLeft left => (new KnownEntry(left.Source, false), null),
+                EntryLeft left => (new EntryPresence(left.Source, false), null),
                 _ => (Known, Entry),
             };
             Joined ??= at;

@@ -73,7 +73,7 @@ public class AcceptingNewContent
         var accepted = corrected.After(corrected.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 2));
         Assert.Equal([Varres], accepted.AcceptedCentres);
         Assert.Equal([new(Varres, 2) { Writing = 2 }], accepted.Unconfirmed.ToArray());
-        Assert.Contains(Varres, accepted.CentresWithUnread.ToArray());
+        Assert.Contains(Varres, accepted.CentresWithUnreadChanges.ToArray());
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public class AcceptingNewContent
             .Written("Nytt sted.", UpdateChangeKind.Automatic);
         Assert.Equal([Varres], followed.AcceptedCentres);
         Assert.Empty(followed.Unconfirmed);
-        Assert.Empty(followed.CentresWithUnread);
+        Assert.Empty(followed.CentresWithUnreadChanges);
     }
 
     [Fact]
@@ -116,12 +116,12 @@ public class AcceptingNewContent
     public void an_answer_is_unread_for_the_owner_until_marked_as_read()
     {
         var answered = Published.Answered(ConsentAnswer.Decline);
-        Assert.Equal([Kbt], answered.CentresWithUnread.ToArray());
+        Assert.Equal([Kbt], answered.CentresWithUnreadChanges.ToArray());
         Assert.Equal(UpdateRefusals.NotYourCentre, answered.Read(Editor(Varres), Kbt).Refusal);
 
         var read = answered.After(answered.Read(Editor(Kbt), Kbt));
 
-        Assert.Empty(read.CentresWithUnread);
+        Assert.Empty(read.CentresWithUnreadChanges);
         Assert.Equal("so", Word(read.Read(Editor(Kbt), Kbt)));
     }
 
@@ -131,10 +131,13 @@ public class AcceptingNewContent
         var corrected = Accepted
             .After(Accepted.Read(Editor(Kbt), Kbt))
             .Written("Velkommen.", UpdateChangeKind.Correction);
-        Assert.Equal([Varres], corrected.CentresWithUnread.ToArray());
+        Assert.Equal([Varres], corrected.CentresWithUnreadChanges.ToArray());
         var read = corrected.After(corrected.Read(Editor(Varres), Varres));
-        Assert.Empty(read.CentresWithUnread);
-        Assert.Equal([Varres], read.Written("Velkommen hit.", UpdateChangeKind.Correction).CentresWithUnread.ToArray());
+        Assert.Empty(read.CentresWithUnreadChanges);
+        Assert.Equal(
+            [Varres],
+            read.Written("Velkommen hit.", UpdateChangeKind.Correction).CentresWithUnreadChanges.ToArray()
+        );
     }
 
     [Fact]

@@ -41,7 +41,7 @@ public class CheckingContent
 
     [Fact]
     public void a_file_that_the_owner_lacks_is_refused() =>
-        Assert.Equal("update.no_such_file", Decide(Content, NothingMissing with { LacksFile = true }));
+        Assert.Equal("update.no_such_file", Decide(Content, NothingMissing with { IsRequestedFileMissing = true }));
 
     [Fact]
     public void a_member_organisation_must_name_a_network()
@@ -53,7 +53,10 @@ public class CheckingContent
 
     [Fact]
     public void invalid_content_is_refused_before_a_missing_file() =>
-        Assert.Equal("update.no_text", Decide(Content with { Texts = [] }, NothingMissing with { LacksFile = true }));
+        Assert.Equal(
+            "update.no_text",
+            Decide(Content with { Texts = [] }, NothingMissing with { IsRequestedFileMissing = true })
+        );
 
     private static string Decide(UpdateContent content, UpdateContext? context = null) =>
         Word(

@@ -170,7 +170,13 @@ public class DraftingAnUpdate
     public void a_draft_for_a_network_that_the_owner_is_not_in_is_refused() =>
         Assert.Equal(
             "update.not_a_member",
-            Decide(Written, facts: NothingMissing with { ForeignNetworks = [new("knutepunkt")] }).Refusal?.Code
+            Decide(
+                Written,
+                facts: NothingMissing with
+                {
+                    NetworksOwnerHasNotJoined = [new("knutepunkt")],
+                }
+            ).Refusal?.Code
         );
 
     [Fact]

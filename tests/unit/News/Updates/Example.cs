@@ -91,7 +91,12 @@ internal static class Example
         ConsentAnswer answer,
         int? read = null,
         string? comment = null
-    ) => update.Answer(who, new InvitationAnswer(centre, answer), new ConsentContext(read, comment, ClosedCentres: []));
+    ) =>
+        update.Answer(
+            who,
+            new InvitationAnswer(centre, answer),
+            new ConsentContext(read, comment, AnsweringCentreIfClosedDown: [])
+        );
 
     public static Decision<UpdateEvent> Redact(
         this Update update,

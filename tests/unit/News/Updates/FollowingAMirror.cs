@@ -36,6 +36,6 @@ public class FollowingAMirror
         var stored = Content with { Media = [sound with { Url = "https://senteret.example/2.mp3" }, sound] };
         PostRevision second = new(first.History, stored, PostWriter.Mirror);
 
-        Assert.Equal(sound, Assert.Single(second.MergeWithOthersParts(bare with { Media = [] }).Media!.Value));
+        Assert.Equal(sound, Assert.Single(second.MergeWithOtherWritersParts(bare with { Media = [] }).Media!.Value));
     }
 }

@@ -121,7 +121,7 @@ public class FollowingASource
     }
 
     private static TextHash HashOf(Announcement wanted) =>
-        new("nb", WrittenText.Hash(wanted.Text.Title, wanted.Text.Body));
+        new("nb", StoredTextFactory.Hash(wanted.Text.Title, wanted.Text.Body));
 
     /// <summary>Also checks that a repetition changes nothing.</summary>
     private static Update Follow(Update update, Announcement wanted)

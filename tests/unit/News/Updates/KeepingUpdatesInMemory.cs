@@ -16,7 +16,7 @@ public class KeepingUpdatesInMemory
             Activate(i);
         }
 
-        active.MarkUsed(first);
+        active.MarkUsedAndEvictOldest(first);
         Assert.Empty(deactivated);
 
         Activate(-1);
@@ -40,7 +40,7 @@ public class KeepingUpdatesInMemory
     private LinkedListNode<Action> Activate(int number)
     {
         LinkedListNode<Action> node = new(() => deactivated.Add(number));
-        active.MarkUsed(node);
+        active.MarkUsedAndEvictOldest(node);
         return node;
     }
 }

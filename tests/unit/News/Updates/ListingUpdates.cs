@@ -44,9 +44,18 @@ public class ListingUpdates
     [Fact]
     public void a_state_filter_never_widens_the_callers_access()
     {
-        Assert.True(Query(Caller.Public, anything with { State = UpdateState.Draft }).IsEmpty);
+        Assert.True(Query(Caller.Public, anything with { State = UpdateState.Draft }).HasNothingVisible);
         Assert.True(
-            Query(Reader(Varres) with { Role = Role.None }, anything with { State = UpdateState.Draft }).IsEmpty
+            Query(
+                Reader(Varres) with
+                {
+                    Role = Role.None,
+                },
+                anything with
+                {
+                    State = UpdateState.Draft,
+                }
+            ).HasNothingVisible
         );
         Assert.Contains(
             "l.kind = 'party' AND l.value = @p0",

@@ -42,13 +42,13 @@ public class MergingAChange
     };
 
     [Fact]
-    public void an_empty_change_keeps_every_hash() => Assert.Equal(hashes, Merge(NoChange).ApplyTo(hashes));
+    public void an_empty_change_keeps_every_hash() => Assert.Equal(hashes, Merge(NoChange).ApplyChangeToHashes(hashes));
 
     [Fact]
     public void a_new_byline_keeps_the_files_and_links_that_are_stored_with_it()
     {
         var merged = Merge(changes["byline"]);
-        var text = Assert.Single(merged.TextsToStore, it => it.Hash == merged.ApplyTo(hashes).Attached);
+        var text = Assert.Single(merged.TextsToStore, it => it.Hash == merged.ApplyChangeToHashes(hashes).Attached);
         var attachments = Attachments.Of(text.Body);
 
         Assert.Equal(("Styret", stored.OriginalUrl), (attachments.Byline, attachments.OriginalUrl));
@@ -60,7 +60,7 @@ public class MergingAChange
     public void empty_values_remove_their_fields()
     {
         var change = NoChange with { Byline = "", OriginalUrl = "", Media = [], Files = [], HasNoOriginalDate = true };
-        var after = new MergedContent(stored, hashes, change, files: []).ApplyTo(hashes);
+        var after = new MergedContent(stored, hashes, change, files: []).ApplyChangeToHashes(hashes);
         Assert.Equal(hashes with { Attached = null, Files = null, OriginalDate = null }, after);
     }
 
@@ -77,13 +77,16 @@ public class MergingAChange
 
     [Fact]
     public void reordered_pictures_keep_the_hashes_of_their_captions() =>
-        Assert.Equal(hashes.CaptionHashes().Reverse(), Merge(changes["order"]).ApplyTo(hashes).CaptionHashes());
+        Assert.Equal(
+            hashes.CaptionHashes().Reverse(),
+            Merge(changes["order"]).ApplyChangeToHashes(hashes).CaptionHashes()
+        );
 
     [Fact]
     public void a_concurrent_change_of_another_field_is_kept()
     {
-        var current = Merge(changes["byline"]).ApplyTo(hashes);
-        Assert.Equal(current with { Tags = ["kurs"] }, Merge(changes["tags"]).ApplyTo(current));
+        var current = Merge(changes["byline"]).ApplyChangeToHashes(hashes);
+        Assert.Equal(current with { Tags = ["kurs"] }, Merge(changes["tags"]).ApplyChangeToHashes(current));
     }
 
     [Theory]
@@ -101,7 +104,7 @@ public class MergingAChange
     )
     {
         var before = Draft with { Hashes = hashes };
-        var current = before.With(new UpdateEdited(Merge(changes[first]).ApplyTo(hashes)));
+        var current = before.With(new UpdateEdited(Merge(changes[first]).ApplyChangeToHashes(hashes)));
         RevisionDecision revision = new(before, Merge(changes[second]), NothingMissing);
 
         Assert.Equal(outcome, Word(revision.Decide(current, Editor(Kbt), Noon)));

@@ -36,11 +36,20 @@ public class PublishingAnUpdate
     public void publishing_to_a_closed_or_foreign_network_is_refused_except_for_the_operator()
     {
         UpdateContext closed = NothingMissing with { ClosedNetworks = [new("knutepunkt")] },
-            foreign = NothingMissing with { ForeignNetworks = [new("knutepunkt")] };
+            foreign = NothingMissing with { NetworksOwnerHasNotJoined = [new("knutepunkt")] };
         Assert.Equal("network.closed", Draft.Publish(Editor(Kbt), closed, Noon).Refusal?.Code);
         Assert.Equal("update.not_a_member", Draft.Publish(Editor(Kbt), foreign, Noon).Refusal?.Code);
         Assert.Null(
-            Draft.Publish(As("operator"), closed with { ForeignNetworks = foreign.ForeignNetworks }, Noon).Refusal
+            Draft
+                .Publish(
+                    As("operator"),
+                    closed with
+                    {
+                        NetworksOwnerHasNotJoined = foreign.NetworksOwnerHasNotJoined,
+                    },
+                    Noon
+                )
+                .Refusal
         );
     }
 

@@ -33,7 +33,7 @@ public class RestoringAMirroredUpdate
         foreach (var step in steps)
         {
             var events = removals
-                .RepeatRemoval(restored, step, new RemovalContext("update/u:upd-aaaaaaaa", noon))
+                .DecideRepeatedRemoval(restored, step, new RemovalContext("update/u:upd-aaaaaaaa", noon))
                 .Events;
             restored = events.IsDefaultOrEmpty ? restored : restored.With(events);
         }

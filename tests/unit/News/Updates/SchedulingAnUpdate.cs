@@ -113,20 +113,29 @@ public class SchedulingAnUpdate
     [Fact]
     public void a_scheduled_update_is_published_once_at_its_time()
     {
-        Assert.Equal("so", Word(Scheduled.PublishAsScheduled(NothingMissing, Noon.AddHours(6).AddTicks(-1))));
-        var published = Scheduled.After(Scheduled.PublishAsScheduled(NothingMissing, Noon.AddHours(6)));
+        Assert.Equal(
+            "so",
+            Word(Scheduled.PublishIfScheduledTimeReached(NothingMissing, Noon.AddHours(6).AddTicks(-1)))
+        );
+        var published = Scheduled.After(Scheduled.PublishIfScheduledTimeReached(NothingMissing, Noon.AddHours(6)));
         Assert.Equal((UpdateState.Published, Noon.AddHours(6)), (published.State, published.Published));
-        Assert.Equal("so", Word(published.PublishAsScheduled(NothingMissing, Noon.AddHours(7))));
+        Assert.Equal("so", Word(published.PublishIfScheduledTimeReached(NothingMissing, Noon.AddHours(7))));
     }
 
     [Fact]
     public void a_scheduled_update_stays_a_draft_with_the_reason_if_its_network_has_closed()
     {
         var missed = Scheduled.After(
-            Scheduled.PublishAsScheduled(NothingMissing with { ClosedNetworks = [new("knutepunkt")] }, Noon.AddHours(6))
+            Scheduled.PublishIfScheduledTimeReached(
+                NothingMissing with
+                {
+                    ClosedNetworks = [new("knutepunkt")],
+                },
+                Noon.AddHours(6)
+            )
         );
         Assert.Equal((UpdateState.Draft, null, "network.closed"), (missed.State, missed.PublishAt, missed.Missed));
-        Assert.Equal("so", Word(missed.PublishAsScheduled(NothingMissing, Noon.AddDays(1))));
+        Assert.Equal("so", Word(missed.PublishIfScheduledTimeReached(NothingMissing, Noon.AddDays(1))));
         Assert.Null(
             missed
                 .After(missed.Schedule(Editor(Kbt), new(Noon.AddDays(2), null), NothingMissing, Noon.AddDays(1)))

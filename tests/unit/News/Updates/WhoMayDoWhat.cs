@@ -441,9 +441,9 @@ public class WhoMayDoWhat
     [InlineData("other editor", false)]
     [InlineData("public", false)]
     public void only_the_owner_invited_centres_and_operators_see_non_public_details(string caller, bool expected) =>
-        Assert.Equal(expected, Published.IsInvolved(As(caller)));
+        Assert.Equal(expected, Published.HasInsiderAccess(As(caller)));
 
     [Fact]
     public void an_unknown_update_has_no_details_even_for_the_operator() =>
-        Assert.False(Update.None.IsInvolved(As("operator")));
+        Assert.False(Update.None.HasInsiderAccess(As("operator")));
 }

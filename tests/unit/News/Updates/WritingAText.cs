@@ -9,19 +9,19 @@ public class WritingAText
     public void the_hash_of_a_title_and_body_has_the_known_value() =>
         Assert.Equal(
             "11f3d4a3bc802e8384068f7910ad33bb3f32d2e9d423cf5c0c3480a29dfe75ec",
-            WrittenText.Hash("Tittel", "Tekst")
+            StoredTextFactory.Hash("Tittel", "Tekst")
         );
 
     [Fact]
     public void composed_and_decomposed_letters_give_different_hashes() =>
-        Assert.NotEqual(WrittenText.Hash("\u00c5pen", ""), WrittenText.Hash("A\u030apen", ""));
+        Assert.NotEqual(StoredTextFactory.Hash("\u00c5pen", ""), StoredTextFactory.Hash("A\u030apen", ""));
 
     [Fact]
     public void moving_the_boundary_between_title_and_body_changes_the_hash() =>
         Assert.Equal(
             4,
             new[] { ("", "a\nb\nc"), ("a", "\nb\nc"), ("a\nb", "c"), ("a\nb\nc", "") }
-                .Select(it => WrittenText.Hash(it.Item1, it.Item2))
+                .Select(it => StoredTextFactory.Hash(it.Item1, it.Item2))
                 .Distinct()
                 .Count()
         );
@@ -30,7 +30,10 @@ public class WritingAText
     public void the_title_and_body_keep_their_markdown_unchanged() =>
         Assert.Equal(
             ("*Tittel*", "**Tekst**"),
-            (WrittenText.ToStored("*Tittel*", "**Tekst**").Title, WrittenText.ToStored("*Tittel*", "**Tekst**").Body)
+            (
+                StoredTextFactory.ToStored("*Tittel*", "**Tekst**").Title,
+                StoredTextFactory.ToStored("*Tittel*", "**Tekst**").Body
+            )
         );
 
     [Theory]
@@ -48,27 +51,27 @@ public class WritingAText
     [InlineData("1 &lt; 2 &amp; 3", "1 < 2 & 3")]
     [InlineData("`kode`", "kode")]
     public void the_summary_is_the_body_as_plain_text(string body, string summary) =>
-        Assert.Equal(summary, WrittenText.Summarise(body));
+        Assert.Equal(summary, StoredTextFactory.Summarise(body));
 
     [Fact]
     public void a_summary_of_280_characters_is_not_cut() =>
-        Assert.Equal(280, WrittenText.Summarise(new string('a', 280)).Length);
+        Assert.Equal(280, StoredTextFactory.Summarise(new string('a', 280)).Length);
 
     [Fact]
     public void a_summary_above_280_characters_is_cut_with_an_ellipsis() =>
-        Assert.Equal(new string('a', 279) + "…", WrittenText.Summarise(new string('a', 281)));
+        Assert.Equal(new string('a', 279) + "…", StoredTextFactory.Summarise(new string('a', 281)));
 
     [Fact]
     public void a_long_summary_is_cut_between_words()
     {
-        var summary = WrittenText.Summarise(string.Join(' ', Enumerable.Repeat("senter", 100)));
+        var summary = StoredTextFactory.Summarise(string.Join(' ', Enumerable.Repeat("senter", 100)));
         Assert.EndsWith(" senter…", summary, StringComparison.Ordinal);
     }
 
     [Fact]
     public void a_summary_is_cut_inside_a_word_longer_than_half_the_limit()
     {
-        var summary = WrittenText.Summarise("kort " + new string('a', 400));
+        var summary = StoredTextFactory.Summarise("kort " + new string('a', 400));
         Assert.Equal(280, summary.Length);
     }
 
@@ -81,7 +84,7 @@ public class WritingAText
     {
         for (var before = 0; before < 12; before++)
         {
-            var summary = WrittenText.Summarise(
+            var summary = StoredTextFactory.Summarise(
                 new string('x', before) + string.Concat(Enumerable.Repeat(character, 300))
             );
             var characters = StringInfo.ParseCombiningCharacters(summary).Length;
@@ -94,7 +97,7 @@ public class WritingAText
     public void a_very_long_body_gets_a_summary_from_its_beginning() =>
         Assert.StartsWith(
             "ord ord",
-            WrittenText.Summarise(string.Concat(Enumerable.Repeat("ord ", 50_000))),
+            StoredTextFactory.Summarise(string.Concat(Enumerable.Repeat("ord ", 50_000))),
             StringComparison.Ordinal
         );
 
@@ -106,6 +109,7 @@ public class WritingAText
     [InlineData("<b>")]
     public void a_deeply_nested_body_still_gets_a_summary(string nesting) =>
         Assert.True(
-            WrittenText.ToStored("Tittel", string.Concat(Enumerable.Repeat(nesting, 20_000))).Summary.Length <= 280
+            StoredTextFactory.ToStored("Tittel", string.Concat(Enumerable.Repeat(nesting, 20_000))).Summary.Length
+                <= 280
         );
 }

@@ -100,7 +100,7 @@ public sealed class FindingUploads : IDisposable
         );
         Assert.Equal(
             [$"{Site}/rapport.pdf", "https://gammel.example/wp-content/uploads/a.docx"],
-            Uploads(null).LinkedIn(text, new(Site)).Select(it => it.Upload!.Url)
+            Uploads(null).UploadsLinkedInText(text, new(Site)).Select(it => it.Upload!.Url)
         );
     }
 

@@ -125,7 +125,7 @@ public sealed class KeepingTextsForMembers : IDisposable
     )
     {
         site.Add("En", content, "en", type: type);
-        Assert.Equal(plugin, AccessRestrictions.FindPlugin(Read().Items));
+        Assert.Equal(plugin, AccessRestrictions.FindRestrictionPlugin(Read().Items));
     }
 
     [Theory]

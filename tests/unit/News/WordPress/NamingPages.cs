@@ -57,12 +57,21 @@ public class NamingPages
         );
 
     private static string PathOf(WordPressItem of, params WordPressItem[] others) =>
-        new ImportedSite(new(new("https://a.example/nett"), null, [], [of, .. others]), null, []).NamingPathOf(of);
+        new ImportedSite(
+            new(new("https://a.example/nett"), null, [], [of, .. others]),
+            null,
+            []
+        ).PathToDerivePageIdFrom(of);
 
     private static string[] Names(string path, string? centre) =>
         [
             .. PageIds
-                .Candidates(page, path, centre is null ? null : new OrganisationId(centre), "abcdefabcdefabcdef")
+                .CandidateIdsBestFirst(
+                    page,
+                    path,
+                    centre is null ? null : new OrganisationId(centre),
+                    "abcdefabcdefabcdef"
+                )
                 .Select(it => it.Value),
         ];
 }

@@ -78,7 +78,7 @@ public sealed class ReadingAnExport : IDisposable
         var export = Read();
         Assert.Equal(
             ["/2022/12/bål", "/2022/12/ny", "/2022/12/tatt", "/2023/05/bål"],
-            new EarlierPaths(export).Of(export.Items[0]).Order(StringComparer.Ordinal)
+            new EarlierPaths(export).FormerPathsOf(export.Items[0]).Order(StringComparer.Ordinal)
         );
     }
 

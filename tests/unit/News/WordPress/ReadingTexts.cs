@@ -74,7 +74,7 @@ public class ReadingTexts
             "Skriv til oss:\n[contact-form-7 id=\"12\" title=\"Kontakt\"]\n[events_list limit=\"5\"]",
             _ => null
         );
-        Assert.Equal<string>(["contact-form-7", "events_list"], text.UnsupportedNames);
+        Assert.Equal<string>(["contact-form-7", "events_list"], text.UnsupportedShortcodesAndBlocks);
         Assert.DoesNotContain('[', text.Html);
     }
 
@@ -85,7 +85,7 @@ public class ReadingTexts
             "<!-- wp:latest-posts {\"postsToShow\":5} /-->\n<!-- wp:social-link {\"url\":\"https:\\/\\/a.example\\/b\",\"service\":\"x\"} /-->",
             _ => null
         );
-        Assert.Equal<string>(["latest-posts"], text.UnsupportedNames);
+        Assert.Equal<string>(["latest-posts"], text.UnsupportedShortcodesAndBlocks);
         Assert.Equal("<https://a.example/b>", Markdown(text));
     }
 

@@ -10,7 +10,7 @@ public class ClosingACentre
     private static readonly ClosingContext quiet = new(
         HasUpcomingItems: false,
         HasNewsSources: false,
-        IsSuccessorOpen: true
+        IsSuccessorActiveOrAbsent: true
     );
     private static readonly Centre centre = Centre.None.With(
         new CentreCreated(
@@ -62,7 +62,10 @@ public class ClosingACentre
     public void the_successor_cannot_be_the_centre_itself_or_a_closed_centre()
     {
         Assert.Equal(CentreRefusals.NoSuccessor, Close(quiet, id).Refusal);
-        Assert.Equal(CentreRefusals.NoSuccessor, Close(quiet with { IsSuccessorOpen = false }, right).Refusal);
+        Assert.Equal(
+            CentreRefusals.NoSuccessor,
+            Close(quiet with { IsSuccessorActiveOrAbsent = false }, right).Refusal
+        );
     }
 
     [Fact]

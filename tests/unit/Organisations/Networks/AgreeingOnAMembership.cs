@@ -190,7 +190,7 @@ public class AgreeingOnAMembership
 
     [Fact]
     public void an_invitation_is_accepted_for_every_known_role() =>
-        Assert.All(Membership.Roles, it => Assert.Null(none.Invite(coordinator, it).Refusal));
+        Assert.All(Membership.AllowedRoles, it => Assert.Null(none.Invite(coordinator, it).Refusal));
 
     [Fact]
     public void inviting_or_applying_with_an_unknown_role_is_refused()
@@ -269,7 +269,7 @@ public class AgreeingOnAMembership
         )
         {
             restored = removals
-                .RepeatRemoval(restored, step, context)
+                .DecideRepeatedRemoval(restored, step, context)
                 .Events.Aggregate(restored, (it, change) => it.With(change));
         }
 

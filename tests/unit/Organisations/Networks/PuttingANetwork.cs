@@ -41,7 +41,7 @@ public class PuttingANetwork
     [Fact]
     public void only_the_operator_can_change_the_kind_a_national_networks_period_or_reopen_a_network()
     {
-        NetworkContext lastDay = new(profile.To!.Value, LeadsCoordinator: true, IsNameTaken: true);
+        NetworkContext lastDay = new(profile.To!.Value, IsCallerLeaderOfCoordinator: true, IsNameTaken: true);
         var longer = profile with { To = new(2019, 1, 1) };
         var national = Network.None.With(new NetworkCreated(profile with { Kind = NetworkKind.National }));
 

@@ -126,7 +126,7 @@ public class RandomMemberships
             var isClosed = random.Next(20) == 0;
             string[] commands = ["invite", "apply", "accept", "leave", "sync"];
             var command = commands[random.Next(commands.Length)];
-            var role = Membership.Roles[random.Next(Membership.Roles.Length)];
+            var role = Membership.AllowedRoles[random.Next(Membership.AllowedRoles.Length)];
             var isOperator = caller == -2;
             HashSet<Side> sides = isOperator ? [Side.Network, Side.Member] : [];
             if (caller >= 0 && isLeader)

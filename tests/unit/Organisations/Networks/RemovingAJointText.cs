@@ -43,9 +43,11 @@ public class RemovingAJointText
             removals.RemovalsIn(new(shown, events, shown.With(events), Caller.System, DateOnly.MinValue))
         );
 
-        var restored = shown.With(removals.RepeatRemoval(shown, step, new(Stream, DateTimeOffset.UnixEpoch)).Events);
+        var restored = shown.With(
+            removals.DecideRepeatedRemoval(shown, step, new(Stream, DateTimeOffset.UnixEpoch)).Events
+        );
 
         Assert.Null(restored.Profile.Network);
-        Assert.Empty(removals.RepeatRemoval(restored, step, new(Stream, DateTimeOffset.UnixEpoch)).Events);
+        Assert.Empty(removals.DecideRepeatedRemoval(restored, step, new(Stream, DateTimeOffset.UnixEpoch)).Events);
     }
 }

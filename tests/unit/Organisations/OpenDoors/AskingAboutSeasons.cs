@@ -25,24 +25,27 @@ public class AskingAboutSeasons
         int month,
         int day,
         Season? season
-    ) => Assert.Equal(season, Seasons.UnansweredQuestion(hours, new(year, month, day))?.Season);
+    ) => Assert.Equal(season, Seasons.FindUnansweredSeasonQuestion(hours, new(year, month, day))?.Season);
 
     [Fact]
     public void the_question_ends_when_every_day_of_the_season_is_answered()
     {
         DateOnly today = new(2026, 12, 10);
-        Assert.NotNull(Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), null, [])), today)); // 31 December is open
-        Assert.Null(Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), new(2027, 1, 1), [])), today));
+        Assert.NotNull(Seasons.FindUnansweredSeasonQuestion(With(new(new(2026, 12, 24), null, [])), today)); // 31 December is open
+        Assert.Null(Seasons.FindUnansweredSeasonQuestion(With(new(new(2026, 12, 24), new(2027, 1, 1), [])), today));
         Assert.Null(
-            Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), new(2027, 1, 1), [], AsUsual: true)), today)
+            Seasons.FindUnansweredSeasonQuestion(
+                With(new(new(2026, 12, 24), new(2027, 1, 1), [], AsUsual: true)),
+                today
+            )
         );
     }
 
     [Fact]
     public void a_centre_without_hours_or_visits_is_not_asked()
     {
-        Assert.Null(Seasons.UnansweredQuestion(hours with { Week = WeeklyTimes.None }, new(2026, 12, 10)));
-        Assert.Null(Seasons.UnansweredQuestion(hours with { Visits = Visits.NoVisits }, new(2026, 12, 10)));
+        Assert.Null(Seasons.FindUnansweredSeasonQuestion(hours with { Week = WeeklyTimes.None }, new(2026, 12, 10)));
+        Assert.Null(Seasons.FindUnansweredSeasonQuestion(hours with { Visits = Visits.NoVisits }, new(2026, 12, 10)));
     }
 
     private static CentreHours With(WeeklyException answer) => hours with { Week = hours.Week.With(answer) };

@@ -100,7 +100,7 @@ public class FindingAPlace
     [Fact]
     public void centres_are_sorted_by_distance_with_unknown_locations_last()
     {
-        var doors = new OpenCentres(houses, now).ByDistanceFrom(PlaceNames.FindByNameOrPostcode("Elverum")[0]);
+        var doors = new OpenCentres(houses, now).StatusesByDistanceFrom(PlaceNames.FindByNameOrPostcode("Elverum")[0]);
         Assert.Equal(
             ["sagatun", "midtpunktet", "example", "varres", "bikuben", "nowhere"],
             doors.Select(it => it.Centre.Value)
@@ -121,9 +121,9 @@ public class FindingAPlace
 
         Assert.Equal(
             new(new("sagatun"), "62 50 97 55"),
-            new OpenCentres(all, now).InDisplayOrder.Single(it => it.Centre.Value == "midtpunktet").Instead
+            new OpenCentres(all, now).StatusesInDisplayOrder.Single(it => it.Centre.Value == "midtpunktet").Instead
         );
-        Assert.All(new OpenCentres(all, now.AddHours(9)).InDisplayOrder, it => Assert.Null(it.Instead));
+        Assert.All(new OpenCentres(all, now.AddHours(9)).StatusesInDisplayOrder, it => Assert.Null(it.Instead));
     }
 
     private static CentreWithHours Centre(string id, string place, string? region, string? telephone = null) =>

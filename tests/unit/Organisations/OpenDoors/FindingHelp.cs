@@ -45,7 +45,10 @@ public class FindingHelp
     ]
     [InlineData("someone to talk to", "116 123"), InlineData("hearing voices", "116 117")]
     public void a_help_word_gives_its_help_line_or_page_first(string typed, string target) =>
-        Assert.Equal(target, HelpWordMatches.FindTargets(typed, DefaultHelpWords.All).FirstOrDefault()?.Target);
+        Assert.Equal(
+            target,
+            HelpWordMatches.FindHelpForSearchText(typed, DefaultHelpWords.All).FirstOrDefault()?.Target
+        );
 
     [Theory]
     [InlineData("årsmøte")]
@@ -56,14 +59,14 @@ public class FindingHelp
     [InlineData("")]
     [InlineData("*")]
     public void an_ordinary_search_gives_no_help_results(string typed) =>
-        Assert.Empty(HelpWordMatches.FindTargets(typed, DefaultHelpWords.All));
+        Assert.Empty(HelpWordMatches.FindHelpForSearchText(typed, DefaultHelpWords.All));
 
     [Fact]
     public void a_custom_list_of_help_words_replaces_the_default_list()
     {
         HelpEntry own = new(["kaffe"], [new(HelpKind.Centre, "sagatun", "")]);
-        Assert.Equal("sagatun", Assert.Single(HelpWordMatches.FindTargets("kaffe", [own])).Target);
-        Assert.Empty(HelpWordMatches.FindTargets("alkohol", [own]));
+        Assert.Equal("sagatun", Assert.Single(HelpWordMatches.FindHelpForSearchText("kaffe", [own])).Target);
+        Assert.Empty(HelpWordMatches.FindHelpForSearchText("alkohol", [own]));
     }
 
     /// <summary>Nobody can take the help numbers away from somebody in a crisis, not by mistake either.</summary>
@@ -71,7 +74,7 @@ public class FindingHelp
     public void crisis_words_give_the_emergency_numbers_even_with_an_empty_list() =>
         Assert.Equal(
             ["113", "116 117", "116 123"],
-            HelpWordMatches.FindTargets("selvmord", []).Select(it => it.Target)
+            HelpWordMatches.FindHelpForSearchText("selvmord", []).Select(it => it.Target)
         );
 
     [Fact]

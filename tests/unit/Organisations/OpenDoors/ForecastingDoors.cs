@@ -31,10 +31,10 @@ public class ForecastingDoors
         )
         {
             OpenCentres street = new(houses, now);
-            Assert.Equal(street.InDisplayOrder.AsEnumerable(), copy.CentreStatusesAt(now));
+            Assert.Equal(street.StatusesInDisplayOrder.AsEnumerable(), copy.CentreStatusesAt(now));
             Assert.Equal(
                 street
-                    .ByDistanceFrom(NetworkBackend.Places.PlaceNames.FindByNameOrPostcode("Elverum")[0])
+                    .StatusesByDistanceFrom(NetworkBackend.Places.PlaceNames.FindByNameOrPostcode("Elverum")[0])
                     .AsEnumerable(),
                 copy.CentresNear("elverum", now)!.Doors
             );
@@ -74,11 +74,16 @@ public class ForecastingDoors
     public void the_forecast_is_outdated_after_a_change_or_an_hour(long change, int minutes, bool isCurrent) =>
         Assert.Equal(
             isCurrent,
-            Copy([], TestClock.OrdinaryDay).IsCurrent(change, TestClock.OrdinaryDay.AddMinutes(minutes))
+            Copy([], TestClock.OrdinaryDay).IsUpToDateWithDatabase(change, TestClock.OrdinaryDay.AddMinutes(minutes))
         );
 
     private static OpeningHoursSnapshot Copy(CentreWithHours[] houses, DateTimeOffset now) =>
-        new(new SiteContext(SiteWords.Bokmal, "", "/", now), OpeningForecasts.Compute(houses, now), LastChange: 7, now);
+        new(
+            new SiteContext(SiteWords.Bokmal, "", "/", now),
+            OpeningForecasts.Compute(houses, now),
+            LastChangeNumber: 7,
+            now
+        );
 
     private static CentreWithHours[] Houses(DateOnly today)
     {

@@ -138,7 +138,7 @@ public class SayingWhetherADoorIsOpen
         };
         Assert.Equal(
             ["Kort dag", null, null],
-            OpeningDays.WeekFrom(shorter, new(2027, 1, 8)).Take(3).Select(it => it.Reason)
+            OpeningDays.HoursForSevenDaysFrom(shorter, new(2027, 1, 8)).Take(3).Select(it => it.Reason)
         );
     }
 

@@ -194,7 +194,7 @@ public class TypingAPlace
         string typed,
         string name,
         int? wrong
-    ) => Assert.Equal(wrong, NearSpellings.DistanceIfClose(typed, name));
+    ) => Assert.Equal(wrong, NearSpellings.EditDistanceIfClose(typed, name));
 
     [Fact]
     public void a_text_without_a_place_finds_nothing() =>
@@ -232,14 +232,17 @@ public class TypingAPlace
     [InlineData(true, 61, null)]
     [InlineData(false, null, null)]
     public void a_place_is_far_if_the_nearest_centre_is_more_than_60_km_away(bool isFar, int? first, int? second) =>
-        Assert.Equal(isFar, PlaceLocator.FindSoughtPlace("Alta")!.WithCentres([DoorAt(first), DoorAt(second)]).IsFar);
+        Assert.Equal(
+            isFar,
+            PlaceLocator.FindSoughtPlace("Alta")!.ToNearestCentresResult([DoorAt(first), DoorAt(second)]).IsFar
+        );
 
     [Fact]
     public void a_nearby_centre_without_visits_does_not_count_as_near() =>
         Assert.True(
             PlaceLocator
                 .FindSoughtPlace("Alta")!
-                .WithCentres([DoorAt(0) with { State = DoorState.NoVisits }, DoorAt(300)])
+                .ToNearestCentresResult([DoorAt(0) with { State = DoorState.NoVisits }, DoorAt(300)])
                 .IsFar
         );
 

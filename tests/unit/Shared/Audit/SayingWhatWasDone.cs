@@ -71,7 +71,7 @@ public class SayingWhatWasDone
         string? organisation,
         string? person,
         string who
-    ) => Assert.Equal(who, Actor.Describe(new(1, 1, "t.t", "{}", person, organisation, role, noon)));
+    ) => Assert.Equal(who, AuditActorText.Describe(new(1, 1, "t.t", "{}", person, organisation, role, noon)));
 
     [Fact]
     public void an_invitation_event_gives_a_complete_audit_sentence() =>

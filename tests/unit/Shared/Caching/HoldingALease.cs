@@ -32,7 +32,7 @@ public sealed class HoldingALease : IDisposable
     {
         lease = new(grains: null!, new(), lifetime: null!, clock, NullLogger<CacheLease>.Instance);
         cache = new(lease, limiter, limits: null!, clock);
-        holding = lease.HoldLease(grain, stopping.Token);
+        holding = lease.RenewLeaseUntilStopped(grain, stopping.Token);
     }
 
     [Fact]

@@ -73,7 +73,7 @@ public class StoringResponses
 
     private static CacheKey KeyOf(int number) => new(IsHttps: true, "example.org", $"/?q={number}");
 
-    private bool Has(int number, DateTimeOffset at) => store.Find(KeyOf(number), at) is not null;
+    private bool Has(int number, DateTimeOffset at) => store.FindAndCountRead(KeyOf(number), at) is not null;
 
     private void Read(int number, int times)
     {

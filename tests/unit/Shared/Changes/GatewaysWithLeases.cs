@@ -19,7 +19,7 @@ public class GatewaysWithLeases
 
     [Fact]
     public void a_change_does_not_wait_when_no_gateway_holds_a_lease() =>
-        Assert.True(followers.WaitUntilAllServe(5).IsCompletedSuccessfully);
+        Assert.True(followers.WaitUntilGatewaysServeVersion(5).IsCompletedSuccessfully);
 
     [Fact]
     public void a_change_waits_until_every_gateway_has_seen_the_new_version()
@@ -29,7 +29,7 @@ public class GatewaysWithLeases
         {
             followers.Renew("a", 4);
             followers.Renew("b", 4);
-            seen = followers.WaitUntilAllServe(5);
+            seen = followers.WaitUntilGatewaysServeVersion(5);
         });
         At(1, () => followers.Renew("a", 5));
         At(2, () => Assert.False(seen!.IsCompleted));
@@ -45,7 +45,7 @@ public class GatewaysWithLeases
         place.Do(() =>
         {
             followers.Renew("a", 4);
-            seen = followers.WaitUntilAllServe(5);
+            seen = followers.WaitUntilGatewaysServeVersion(5);
         });
         At(1, () => followers.Release("a"));
         turns.Run(() => seen is not { IsCompleted: true }, TimeSpan.FromMinutes(1).Ticks, 0);
@@ -57,7 +57,7 @@ public class GatewaysWithLeases
     {
         Task? seen = null;
         place.Do(() => followers.Renew("a", 4));
-        At(1, () => seen = followers.WaitUntilAllServe(5));
+        At(1, () => seen = followers.WaitUntilGatewaysServeVersion(5));
         turns.Run(() => seen is not { IsCompleted: true }, TimeSpan.FromMinutes(1).Ticks, 0);
         Assert.Equal((true, IFeedGrain.Lease), (seen!.IsCompletedSuccessfully, TimeSpan.FromTicks(turns.Now)));
         Assert.True(followers.IsEmpty);

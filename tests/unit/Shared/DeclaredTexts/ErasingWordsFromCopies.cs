@@ -36,12 +36,12 @@ public class ErasingWordsFromCopies
         string remaining,
         string typed,
         string expected
-    ) => Assert.Equal(expected, new ErasedWords([erased], [remaining]).RemoveFrom(typed));
+    ) => Assert.Equal(expected, new ErasedWordRemover([erased], [remaining]).RemoveFrom(typed));
 
     [Theory, InlineData(true, "lenke"), InlineData(false, "[…]")]
     public void a_choice_field_keeps_a_value_that_equals_an_erased_word(bool isChoice, string expected)
     {
-        ErasedWords words = new(["Tur med Kari Lenke"], ["Tur"]);
+        ErasedWordRemover words = new(["Tur med Kari Lenke"], ["Tur"]);
         Assert.Equal(expected, words.RemoveFromField(new("synlig", ["lenke"], Before: null, isChoice)).Values[0]);
     }
 }

@@ -126,7 +126,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [InlineData("https://e.example/ ~~x~~ ==y==")]
     public void names_with_markdown_characters_are_shown_literally(string name)
     {
-        var shown = PlainText.CleanName(name);
+        var shown = PlainText.ToCleanSingleLine(name);
         var page = Page(
             MarkdownExport.Render(
                 AResponse.Rich with

@@ -25,7 +25,7 @@ public class LayingOutALetter
             ("Signert av", expected),
             ResponseDocumentModel.OfOralHearing(letter, heldAt: null, speakers: []).HeaderFacts
         );
-        var withoutLead = ResponseDocumentModel.Of(letter with { LeadCentreName = "", AreSignersSenders = true });
+        var withoutLead = ResponseDocumentModel.Of(letter with { LeadCentreName = "", NamesSignersAsSenders = true });
         Assert.Equal("Avsender", Assert.Single(withoutLead.HeaderFacts, it => it.Value == expected).Name);
     }
 

@@ -71,7 +71,7 @@ public class BeginningAStream
                 decide ?? (it => it.Take(who)),
                 AppendExtras.None with
                 {
-                    BeginsStream = true,
+                    IsLikelyFirstAppend = true,
                 },
                 CancellationToken.None
             )

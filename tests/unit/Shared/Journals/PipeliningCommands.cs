@@ -194,7 +194,7 @@ public class PipeliningCommands
 
     private async Task<long> Look()
     {
-        await _grain.Journal.WaitUntilSettled(CancellationToken.None);
+        await _grain.Journal.WaitForCommitsInFlight(CancellationToken.None);
         return _grain.Journal.LastCommit.Version;
     }
 }

@@ -13,7 +13,7 @@ public class RetryingAnOutdatedWrite
     public async Task a_write_gets_at_most_five_attempts(int conflicts, int attempts, bool succeeds)
     {
         var outcome = await Retry(() =>
-            Result(_attempts <= conflicts ? conflict : null).OutdatedIfRefusedWith(conflict)
+            Result(_attempts <= conflicts ? conflict : null).ToAttemptOutdatedOnConflict(conflict)
         );
         Assert.Equal((attempts, succeeds), (_attempts, outcome.Succeeded));
     }
@@ -21,7 +21,7 @@ public class RetryingAnOutdatedWrite
     [Fact]
     public async Task another_refusal_is_returned_at_once()
     {
-        var outcome = await Retry(() => Result(CommonRefusals.NotAnEditor).OutdatedIfRefusedWith(conflict));
+        var outcome = await Retry(() => Result(CommonRefusals.NotAnEditor).ToAttemptOutdatedOnConflict(conflict));
         Assert.Equal((1, CommonRefusals.NotAnEditor), (_attempts, outcome.Refusal));
     }
 

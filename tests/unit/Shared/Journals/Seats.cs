@@ -32,7 +32,7 @@ internal sealed class SeatsConcept(int form = 1) : IAggregateDefinition<Seats, S
 
     public Seats InitialState { get; } = new([]);
 
-    public ImmutableArray<string> Tables => [];
+    public ImmutableArray<string> ReadModelTableNames => [];
 
     public int SnapshotFormatVersion => form;
 

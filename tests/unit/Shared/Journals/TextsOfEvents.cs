@@ -8,7 +8,7 @@ public class TextsOfEvents
     private const string Payload =
         """{"owner":"kbt","facts":{"title":"Fredag","place":"Oslo","programme":[{"at":"09:00","title":"Åpning"},{"at":"10:00","title":"","by":[{"role":"Vert","of":"kbt"}]}]},"tags":["a","b"],"count":3}""";
 
-    private static readonly EventTexts texts = EventTexts.AtPaths(
+    private static readonly EventTexts texts = EventTexts.FromJsonPaths(
         "facts.title",
         "facts.programme.title",
         "facts.programme.by.role",
@@ -26,8 +26,8 @@ public class TextsOfEvents
         );
         Assert.Contains("\"place\":\"Oslo\"", payload, StringComparison.Ordinal);
         Assert.Equal(taken!.Hash, EventTexts.TextsHashOf(payload));
-        Assert.Equal(WrittenText.Hash(taken.Title, taken.Body), taken.Hash);
-        var whole = JsonNode.Parse(EventTexts.WithTexts(payload, taken.Body))!.AsObject();
+        Assert.Equal(StoredTextFactory.Hash(taken.Title, taken.Body), taken.Hash);
+        var whole = JsonNode.Parse(EventTexts.PayloadWithTextsInserted(payload, taken.Body))!.AsObject();
         Assert.True(whole.Remove("textsHash"));
         Assert.Equal(Payload, whole.ToJsonString(JournalJson.Options));
     }
@@ -37,7 +37,7 @@ public class TextsOfEvents
     {
         var (payload, _) = texts.ExtractTexts(Payload);
 
-        var erased = EventTexts.WithTexts(payload, null);
+        var erased = EventTexts.PayloadWithTextsInserted(payload, null);
 
         Assert.Equal(
             """{"owner":"kbt","facts":{"title":"","place":"Oslo","programme":[{"at":"09:00","title":""},{"at":"10:00","title":"","by":[{"role":"","of":"kbt"}]}]},"tags":["",""],"count":3}""",
@@ -53,7 +53,7 @@ public class TextsOfEvents
     public void a_payload_without_texts_is_unchanged(string payload)
     {
         Assert.Equal((payload, null), texts.ExtractTexts(payload));
-        Assert.Equal(payload, EventTexts.WithTexts(payload, null));
+        Assert.Equal(payload, EventTexts.PayloadWithTextsInserted(payload, null));
     }
 
     /// <summary>Otherwise a list of names would tell what was erased.</summary>

@@ -93,7 +93,7 @@ public class TakingATextApart
         var count = Trials.Size(8_000, 40_000, 40_000);
         var words = string.Join(' ', Enumerable.Range(0, count).Select(i => $"中{i:x}文字"));
         Assert.InRange(
-            SearchTerms.Of("Tittel", words).Split(' ').Distinct().Sum(it => it.Length + 8),
+            SearchTerms.TermsOfTitleAndText("Tittel", words).Split(' ').Distinct().Sum(it => it.Length + 8),
             100_000,
             180_100
         );

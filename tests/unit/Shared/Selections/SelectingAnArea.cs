@@ -61,7 +61,7 @@ public sealed class SelectingAnArea
     [InlineData("Os, Innlandet", false)]
     [InlineData("Evje og Hornnes", false)]
     public void a_redundant_or_unknown_name_in_an_area_is_detected(string text, bool hasFewer) =>
-        Assert.Equal(hasFewer, SelectedArea.FromText(text)!.OmitsPartOf(text));
+        Assert.Equal(hasFewer, SelectedArea.FromText(text)!.OmitsNamesListedIn(text));
 
     [Fact]
     public void every_place_has_a_county_and_every_county_has_a_place() =>

@@ -19,7 +19,7 @@ public class KeepingNumbersApart
     public void superscript_and_subscript_digits_are_kept_in_texts_titles_and_summaries(string html, string expected)
     {
         AssertReads(expected, html);
-        Assert.Equal(expected, FeedHeading.FromHtml(html));
+        Assert.Equal(expected, FeedTitleText.HtmlToPlainLine(html));
     }
 
     [Theory]

@@ -23,7 +23,7 @@ public class MergingAList
         {
             var saved = Saved(before, edits.Mine, edits.Theirs);
             var conflict = Amendment.MergeThreeWay(before, edits.Mine, edits.Theirs).Conflict;
-            Assert.Equal(edits, (saved.WithMine, saved.WithTheirs));
+            Assert.Equal(edits, (saved.TextPreferringMine, saved.TextPreferringTheirs));
             Assert.Contains("ikke", conflict?.CurrentText, StringComparison.Ordinal);
         });
     }
@@ -39,7 +39,7 @@ public class MergingAList
         var (before, one, other) = Edits(marked);
         var both = Written(marked, " ikke", " ikke");
 
-        Assert.Equal(both, Saved(before, one, other).WithBoth);
+        Assert.Equal(both, Saved(before, one, other).TextWithBothVersions);
         Assert.Equal(new(both, Conflict: null), Amendment.MergeThreeWay(before, one, other));
     }
 

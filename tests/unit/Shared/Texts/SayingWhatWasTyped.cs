@@ -139,8 +139,8 @@ public class SayingWhatWasTyped
     private static IEnumerable<(string Path, string Shown)> Paths(string typed)
     {
         yield return ("page and feeds", ShownWords.OfHtml(HtmlSanitizer.RenderMarkdown(typed)));
-        yield return ("search result", WrittenText.ToPlainText(typed));
-        var summary = WrittenText.Summarise(typed);
+        yield return ("search result", StoredTextFactory.ToPlainText(typed));
+        var summary = StoredTextFactory.Summarise(typed);
         if (!summary.EndsWith('…'))
         {
             yield return ("summary", summary);

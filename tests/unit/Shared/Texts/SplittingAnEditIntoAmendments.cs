@@ -109,7 +109,7 @@ public class SplittingAnEditIntoAmendments
     }
 
     private static ImmutableArray<Replacement> Split(string before, string after) =>
-        ParagraphAmendments.Between(before, NormalisedText.Normalise(after).Text!);
+        ParagraphAmendments.SplitEditIntoAmendments(before, NormalisedText.Normalise(after).Text!);
 
     private static string Text(string paragraphs) =>
         NormalisedText.Normalise(paragraphs.Replace("/", "\n\n", StringComparison.Ordinal)).Text!.Text;

@@ -49,18 +49,18 @@ public class ChangingASeries
     [Fact]
     public void applying_the_same_series_change_twice_changes_nothing()
     {
-        var once = wednesdays.AfterSeriesChange(before, Day(1));
-        Assert.Equal(once, wednesdays.AfterSeriesChange(once, Day(1)));
+        var once = wednesdays.WithOrphanedDatesDisabled(before, Day(1));
+        Assert.Equal(once, wednesdays.WithOrphanedDatesDisabled(once, Day(1)));
     }
 
     [Fact]
     public void returning_to_the_old_weekday_restores_the_changed_date()
     {
-        var moved = wednesdays.AfterSeriesChange(before, Day(1));
+        var moved = wednesdays.WithOrphanedDatesDisabled(before, Day(1));
         Assert.Equal(
             later,
             Assert.Single(
-                (moved with { Times = [tuesdays] }).AfterSeriesChange(moved, Day(1)).ScheduleOn(Day(16)).Times
+                (moved with { Times = [tuesdays] }).WithOrphanedDatesDisabled(moved, Day(1)).ScheduleOn(Day(16)).Times
             )
         );
     }
@@ -88,7 +88,7 @@ public class ChangingASeries
     private static int[] OwnDates(WeeklyTimes changed) =>
         [
             .. changed
-                .AfterSeriesChange(before, Day(1))
+                .WithOrphanedDatesDisabled(before, Day(1))
                 .ScheduledDaysBetween(Day(1), Day(28))
                 .Where(it => it.Times[0] == later)
                 .Select(it => it.Date.Day),

@@ -31,7 +31,7 @@ internal abstract class Mistaken<TState, TEvent>(IJournal<TState, TEvent> journa
     public Task MarkDelivered(long version, CancellationToken cancellation) =>
         journal.MarkDelivered(version, cancellation);
 
-    public Task WaitUntilSettled(CancellationToken cancellation) => journal.WaitUntilSettled(cancellation);
+    public Task WaitForCommitsInFlight(CancellationToken cancellation) => journal.WaitForCommitsInFlight(cancellation);
 
     public Task Load(CancellationToken cancellation) => journal.Load(cancellation);
 

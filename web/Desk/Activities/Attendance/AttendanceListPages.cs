@@ -48,7 +48,7 @@ public sealed record AttendanceListModel(
         && (SelectedCourseDay is not { } day || (!who.Days.IsDefault && who.Days.Contains(day)));
 
     /// <summary>Those who are expected in person, by name.</summary>
-    public IEnumerable<RegistrationView> OnPrintedList =>
+    public IEnumerable<RegistrationView> ExpectedInPerson =>
         SeatedOrAttended
             .Concat(WaitingList)
             .Where(it => it.Mode == AttendanceMode.Physical || Activity.Format == ActivityFormat.Digital)
@@ -61,19 +61,24 @@ public sealed record AttendanceListModel(
     public bool IsPostponedOrCancelled => Activity.State is ActivityState.Postponed or ActivityState.Cancelled;
 
     /// <summary>Those with a seat, and those who wait if it was changed.</summary>
-    private IEnumerable<RegistrationView> ToNotify =>
+    private IEnumerable<RegistrationView> ParticipantsToNotify =>
         SeatedOrAttended.Concat(WaitingList.Where(it => IsPostponedOrCancelled || it.ChooseUntil is not null));
 
     /// <summary>Those of them whom a message does not reach.</summary>
-    public IEnumerable<RegistrationView> ToCall =>
-        ToNotify.Where(it =>
+    public IEnumerable<RegistrationView> ParticipantsToCall =>
+        ParticipantsToNotify.Where(it =>
             !it.IsFromBefore
             && (it.Details?.Email is null || MailTroubleByRegistration.GetValueOrDefault(it.Id) == MailTrouble.Failed)
         );
 
     /// <summary>Their e-mail addresses, for organisers who write in their own mail program.</summary>
     public ImmutableArray<string> RecipientAddresses =>
-        [.. ToNotify.Select(it => it.Details?.Email).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase)];
+        [
+            .. ParticipantsToNotify
+                .Select(it => it.Details?.Email)
+                .OfType<string>()
+                .Distinct(StringComparer.OrdinalIgnoreCase),
+        ];
 
     /// <summary>
     /// Opens a message to all of them in a mail program. As blind copies, because nobody should learn who else comes.
@@ -92,7 +97,7 @@ public sealed record AttendanceListModel(
     }
 
     /// <summary>How many have not answered since the activity was changed.</summary>
-    public int UnconfirmedCount => SeatedOrAttended.Concat(WaitingList).Count(it => it.ChooseUntil is not null);
+    public int UnansweredChangeCount => SeatedOrAttended.Concat(WaitingList).Count(it => it.ChooseUntil is not null);
 
     /// <summary>The door link for volunteers; null if there is none.</summary>
     public DoorLink? CheckInLink { get; init; }
@@ -126,13 +131,13 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         new("attendanceSheet", "GET", ActivityLinks.Route.AttendanceCsv, Role.Editor, DownloadCsv) { NeedsRecentSignIn = true },
         new("participantCertificate", "GET", ActivityLinks.Route.Certificate(new RegistrationId("{hvem}")), Role.Editor, DownloadCertificate)
             { NeedsRecentSignIn = true },
-        new("changeDoorList", "POST", ActivityLinks.Route.AttendanceList, Role.Editor, Resolving<ActivityId>(ChangeAttendance))
+        new("changeDoorList", "POST", ActivityLinks.Route.AttendanceList, Role.Editor, WithRouteItemOrRedirect<ActivityId>(ApplyAttendanceListButton))
         {
             NeedsRecentSignIn = true,
-            HasPersonalData = true,
+            DropsFormFromHistory = true,
             AllowedButtonValues = AttendanceButtons.All,
         },
-        new("allCertificates", "GET", ActivityLinks.Route.Certificates, Role.Editor, Resolving<ActivityId>(PrintAllCertificates))
+        new("allCertificates", "GET", ActivityLinks.Route.Certificates, Role.Editor, WithRouteItemOrRedirect<ActivityId>(PrintAllCertificates))
             { NeedsRecentSignIn = true },
     ];
 
@@ -169,7 +174,8 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             [.. all.Value.Where(who => who.State is RegistrationState.Waitlisted or RegistrationState.Offered)],
             [
                 .. all.Value.Where(who =>
-                    who.State == RegistrationState.Cancelled && (who.Details is not null || who.Repeats.Any(IsLeftOver))
+                    who.State == RegistrationState.Cancelled
+                    && (who.Details is not null || who.Repeats.Any(OutlivesFirstSignUp))
                 ),
             ]
         )
@@ -187,7 +193,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             FollowUps = await grains.Activity(id).FollowUps(request.By, door.CanSendMail, cancellation),
         };
         return await renderer.RenderDeskPage<AttendanceListPage>(
-            SaveResult.CompleteSuccessMessage(request).Context,
+            ActivitySaveFeedback.WithFullSuccessMessage(request).Context,
             door
         );
     }
@@ -197,7 +203,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         && !activity.Days.IsEmpty
         && !activity.Days.Contains(DateOnly.FromDateTime(NorwegianDates.ToLocal(now)));
 
-    private static bool IsLeftOver(RepeatedSignUp again) => again.LeftOver is not null;
+    private static bool OutlivesFirstSignUp(RepeatedSignUp again) => again.LeftOver is not null;
 
     private async Task<DeskResponse> DownloadCsv(DeskRequest request, CancellationToken cancellation)
     {
@@ -249,7 +255,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             : DeskResponse.PrintablePage(sheets, list, request.Context.Words);
     }
 
-    private async Task<DeskResponse> ChangeAttendance(
+    private async Task<DeskResponse> ApplyAttendanceListButton(
         DeskRequest request,
         ActivityId id,
         CancellationToken cancellation
@@ -262,7 +268,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             && RegistrationId.TryFrom(request.ReadText("hvem"), out var whose)
         )
         {
-            return await ShowPrivateLink(request, activity, whose, cancellation);
+            return await ShowOrReplacePrivateLink(request, activity, whose, cancellation);
         }
 
         var hasImpossibleEmail =
@@ -392,7 +398,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             var button => button,
         };
 
-    private async Task<DeskResponse> ShowPrivateLink(
+    private async Task<DeskResponse> ShowOrReplacePrivateLink(
         DeskRequest request,
         IActivityGrain activity,
         RegistrationId whose,

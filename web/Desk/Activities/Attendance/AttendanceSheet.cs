@@ -72,7 +72,7 @@ internal static class AttendanceSheet
             new[] { registration.Details?.Note }
                 .Concat(
                     registration.SeatlessRepeats.SelectMany(again =>
-                        new[] { words.SignedUpAgain(again, registration.Party), again.Note }
+                        new[] { words.RepeatedSignUpNotice(again, registration.Party), again.Note }
                     )
                 )
                 .OfType<string>()

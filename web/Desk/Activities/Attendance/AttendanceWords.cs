@@ -20,7 +20,7 @@ internal static class AttendanceWords
         public string IsHere => words["Har møtt", "Har møtt", "Arrived"];
         public string TickOff => words["Kryss av", "Kryss av", "Check in"];
         public string Days => words["Dager", "Dagar", "Days"];
-        public string AttendedDays(int there, int all) => words[
+        public string AttendedDaysText(int there, int all) => words[
             $"Har vært med {there} av {all} dager.",
             $"Har vore med {there} av {all} dagar.",
             $"Attended {there} of {all} days."];
@@ -79,7 +79,7 @@ internal static class AttendanceWords
         public string AboutTheAppointment => words[
             "Beskjed om avtalen", "Beskjed om avtala", "A message about your appointment"];
         public string TheirCertificate => words["Last ned beviset", "Last ned beviset", "Download certificate"];
-        public string HaveNotConfirmed(int people) => people == 1
+        public string UnansweredChangeText(int people) => people == 1
             ? words[
                 "1 har ikke svart på endringen ennå.",
                 "1 har ikkje svara på endringa enno.",
@@ -102,21 +102,21 @@ internal static class AttendanceWords
             "Last ned lista til Excel", "Last ned lista til Excel", "Download for Excel"];
         public string ChangeTheSeats => words[
             "Slipp dem til dem som venter", "Slepp dei til dei som ventar", "Release them to the waiting list"];
-        public string SeatsAreHeld(int number) => number == 1 ? words[
+        public string ReservedSeatsLeadIn(int number) => number == 1 ? words[
             "1 ledig plass er holdt av til folk fra",
             "1 ledig plass er halden av til folk frå",
             "1 remaining place is reserved for people from"]
             : $"{number} {words["ledige plasser er holdt av til folk fra", "ledige plassar er haldne av til folk frå", "remaining places are reserved for people from"]}";
 
         /// <summary>What organisers read about somebody who signed up again.</summary>
-        public string SignedUpAgain(RepeatedSignUp again, int party) => again switch
+        public string RepeatedSignUpNotice(RepeatedSignUp again, int party) => again switch
         {
             { IsCancelled: true } => words[
                 "Meldte seg på en gang til, og av igjen. Spør om plassen skal bli ledig.",
                 "Melde seg på ein gong til, og av igjen. Spør om plassen skal bli ledig.",
                 "Signed up twice and cancelled the second time. Ask whether they still want their place."],
             _ when again.Party != party => words["Meldte seg på en gang til, da for", "Melde seg på ein gong til, då for", "Signed up again, this time for"]
-                + $" {words.PeopleCount(again.Party)}.",
+                + $" {words.PeopleCountLabel(again.Party)}.",
             _ => words[
                 "Meldte seg på en gang til, og har én plass.",
                 "Melde seg på ein gong til, og har éin plass.",
@@ -140,7 +140,7 @@ internal static class AttendanceWords
             "Disse har ikke fått e-post:", "Desse har ikkje fått e-post:", "E-mail did not reach:"];
 
         /// <summary>What the organisers do about an e-mail that a participant may not have.</summary>
-        public string MailNotArrived(string address, MailTrouble trouble, bool hasPhone) => (trouble, hasPhone) switch
+        public string UndeliveredMailAdvice(string address, MailTrouble trouble, bool hasPhone) => (trouble, hasPhone) switch
         {
             (MailTrouble.Delayed, true) => words[
                 $"E-posten til {address} har ikke kommet fram ennå. Vi prøver igjen. Ring hvis det haster.",

@@ -15,7 +15,7 @@ internal static class RegistrationReader
     )
     {
         Refusal? refusal = null;
-        var all = await AllPages.ReadAll<RegistrationView>(
+        var all = await PaginatedLists.ReadAll<RegistrationView>(
             async (last, limit) =>
             {
                 var page = await activity.Registrations(by, null, last?.Id, limit, cancellation);

@@ -15,11 +15,11 @@ public sealed record ChangePreview(
 )
 {
     /// <summary>The participants who would lose their seats.</summary>
-    public ImmutableArray<ShapeConsequence> LosingSeats => [.. DryRunOutcome.Consequences.Where(LosesSeat)];
+    public ImmutableArray<ShapeConsequence> SeatLosses => [.. DryRunOutcome.Consequences.Where(LosesSeat)];
 
     /// <summary>The same people, as far as the caller may see them just now.</summary>
     public IEnumerable<RegistrationView> VisiblePeopleLosingSeats =>
-        LosingSeats.Join(
+        SeatLosses.Join(
             PeopleToNotify.ToEmail.Concat(PeopleToNotify.ToCall),
             it => it.Id,
             it => it.Id,
@@ -30,7 +30,7 @@ public sealed record ChangePreview(
     public int MustChooseAgainCount => DryRunOutcome.Consequences.Count(it => it.HasToChoose && !LosesSeat(it));
 
     /// <summary>How many of the rest get each state.</summary>
-    public IEnumerable<KeyValuePair<RegistrationState, int>> OtherStateCounts =>
+    public IEnumerable<KeyValuePair<RegistrationState, int>> RemainingPeopleCountByState =>
         DryRunOutcome.Consequences.Where(it => !it.HasToChoose && !LosesSeat(it)).CountBy(it => it.State);
 
     private static bool LosesSeat(ShapeConsequence change) =>

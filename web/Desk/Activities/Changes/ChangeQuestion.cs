@@ -22,24 +22,24 @@ public sealed record ChangeQuestion(string FormPath, ImmutableArray<AffectedPeop
             .Aggregate(ScheduleAspects.None, (all, it) => all | it.Aspects);
 
     /// <summary>False if the form has the answer, or has conflicts, which come first.</summary>
-    internal static bool MustAsk(DeskRequest request) =>
+    internal static bool NeedsAnswer(DeskRequest request) =>
         !request.HasField(Answer) && request.Context.MergeConflicts.IsEmpty;
 
-    internal static bool IsCorrection(DeskRequest request) => request.ReadText(Answer) == Correction;
+    internal static bool IsAnsweredAsCorrection(DeskRequest request) => request.ReadText(Answer) == Correction;
 
     /// <summary>An answer has the number of the form, so that saving also ends the text kept meanwhile.</summary>
     internal static DeskContext ContextWithFormNonce(DeskRequest request) =>
         request.HasFormNonce ? request.Context with { FormNonce = request.ReadLine("nr", 100) } : request.Context;
 
     /// <summary>The page with the question about a centre or an offering; null if there is nothing to ask.</summary>
-    internal static async Task<DeskResponse?> AskIfNeeded(
+    internal static async Task<DeskResponse?> RenderQuestionIfNeeded(
         PageRenderer renderer,
         DeskRequest request,
         PlannedChange planned,
         CancellationToken cancellation
     )
     {
-        if (!MustAsk(request))
+        if (!NeedsAnswer(request))
         {
             return null;
         }

@@ -25,8 +25,8 @@ internal static class FormatChangeWords
             "Kva vil du avlyse?",
             "What do you want to cancel?"];
         public string WholeCourse => words["Hele kurset", "Heile kurset", "The whole course"];
-        public string OnlyTheDay(string day) => words[$"Bare {day}", $"Berre {day}", $"Only {day}"];
-        public string DayIsCancelled(string day) => words[
+        public string OnlyOneDayLabel(string day) => words[$"Bare {day}", $"Berre {day}", $"Only {day}"];
+        public string CancelOneDayText(string day) => words[
             $"Én dag blir avlyst: {day}",
             $"Éin dag blir avlyst: {day}",
             $"Cancel one day: {day}"];

@@ -12,7 +12,7 @@ internal static class NotifyingWords
             "Endret etter påmeldingen:",
             "Endra etter påmeldinga:",
             "Changed since sign-up:"];
-        public string LastChangedOn(string day) => words[
+        public string LastChangedNotice(string day) => words[
             $"Sist endret {day}. Dette gjelder nå:",
             $"Sist endra {day}. Dette gjeld no:",
             $"Last changed on {day}. The current details are:"];
@@ -74,7 +74,7 @@ internal static class NotifyingWords
             "A technical fault lost a recent change. Enter both the time and the location, even if one of them is unchanged."];
 
         /// <summary>For example "4 får e-post. 2 må ringes."; empty for nobody.</summary>
-        public string MailsAndCalls(int mails, int calls)
+        public string MailAndCallCountsText(int mails, int calls)
         {
             var byMail = words[$"{mails} får e-post.", $"{mails} får e-post.", $"{mails} will get an e-mail."];
             var byPhone = words[$"{calls} må ringes.", $"{calls} må ringjast.", $"{calls} will need a call."];

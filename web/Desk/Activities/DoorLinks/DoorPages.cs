@@ -35,7 +35,7 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
                 "POST",
                 ActivityPaths.DoorLinkPath(new ActivityId("{id}"), "{kode}"),
                 Role.None,
-                CheckInParticipant
+                CheckInOrUndo
             )
             {
                 AllowedButtonValues = CheckInButtons.All,
@@ -50,16 +50,16 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
             && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
             ? await renderer.RenderDeskPage<DoorPage>(
                 request.Context,
-                new CheckInModel(door, code) { IsListOpened = request.HasOpenedPage }
+                new CheckInModel(door, code) { IsListOpened = request.HasPressedOpenPageButton }
             )
             : (await renderer.RenderDeskPage<DoorLinkEndedPage>(request.Context)) with
             {
                 StatusCode = StatusCodes.Status404NotFound,
-                CountsAsGuess = true,
+                CountsTowardsGuessLimit = true,
             };
     }
 
-    private async Task<DeskResponse> CheckInParticipant(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> CheckInOrUndo(DeskRequest request, CancellationToken cancellation)
     {
         var button = request.PressedButton;
         if (
@@ -68,9 +68,9 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
             || !RegistrationId.TryFrom(request.ReadText("hvem"), out var who)
         )
         {
-            return DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(request.Path)) with
+            return DeskResponse.Redirect(request.Context.UrlWithCurrentLanguage(request.Path)) with
             {
-                MarksPageOpened = button == CheckInButtons.Open,
+                RemembersPageOpenedInBrowser = button == CheckInButtons.Open,
             };
         }
 
@@ -85,7 +85,7 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
             );
         if (refusal is null)
         {
-            return DeskResponse.Redirect($"{request.Context.PublicUrlWithLanguage(request.Path)}#{who}");
+            return DeskResponse.Redirect($"{request.Context.UrlWithCurrentLanguage(request.Path)}#{who}");
         }
 
         // The script shows the page only if the status says that nothing was recorded.

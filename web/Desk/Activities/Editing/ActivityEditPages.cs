@@ -41,7 +41,7 @@ public sealed record ActivityFormModel(
     public ImmutableArray<Occurrence> Days { get; init; } = [];
 
     /// <summary>The form of its report; null until that is due.</summary>
-    public Form<PartText>? Report { get; init; }
+    public Form<PartText>? ReportFormIfDue { get; init; }
 }
 
 /// <summary>Creates and edits activities, and changes their format or schedule.</summary>
@@ -72,36 +72,36 @@ internal sealed class ActivityEditPages(
         new("unclearPage", "GET", DeskLinks.Routes.UnclearActivities, Role.Reader, ShowUnclearActivities),
         new("activityPage", "GET", ActivityLinks.Route, Role.Reader, Show),
         new("saveActivity", "POST", ActivityLinks.Route, Role.Editor, Save) { AllowedButtonValues = buttons },
-        new("moveActivity", "POST", ActivityLinks.Route.ChangeState, Role.Editor, TakeStep) { AllowedButtonValues = ActivityButtons.StepButtons },
-        new("startAgain", "POST", ActivityLinks.Route.ProposeAgain, Role.Editor, Resolving(FindOwnActivity, ProposeAgain)),
-        new("changeDates", "POST", ActivityLinks.Route.DatePoll, Role.Editor, Resolving(FindOwnActivity, ChangeDatePoll))
+        new("moveActivity", "POST", ActivityLinks.Route.ChangeStatePath, Role.Editor, SaveReportOrChangeState) { AllowedButtonValues = ActivityButtons.StateChangeButtons },
+        new("startAgain", "POST", ActivityLinks.Route.ProposeAgainPath, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, ProposeAgain)),
+        new("changeDates", "POST", ActivityLinks.Route.DatePoll, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, ChangeDatePoll))
             { AllowedButtonValues = [ActivityButtons.ProposeDate, ActivityButtons.AnswerDates] },
 
         // Earlier releases had a page of its own for changes.
-        new("shapePage", "GET", ActivityLinks.Route.LegacyEdit, Role.Editor, Resolving(FindOwnActivity, RedirectToForm)),
-        new("changeShape", "POST", ActivityLinks.Route.LegacyEdit, Role.Editor, ShowFormMovedNotice)
+        new("shapePage", "GET", ActivityLinks.Route.LegacyEditPath, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, RedirectToForm)),
+        new("changeShape", "POST", ActivityLinks.Route.LegacyEditPath, Role.Editor, ShowFormMovedNotice)
             { AllowedButtonValues = [ActivityButtons.LegacyApply] },
     ];
 
     private DeskHandler Show =>
         (request, cancellation) =>
-            renderer.ShowHandler<PlanningPage, ActivityFormModel>(LoadFormModel)(
-                SaveResult.CompleteSuccessMessage(request),
+            renderer.CreateShowPageHandler<PlanningPage, ActivityFormModel>(LoadFormModel)(
+                ActivitySaveFeedback.WithFullSuccessMessage(request),
                 cancellation
             );
 
     private DeskHandler Save =>
         (request, cancellation) =>
-            editor.SaveHandler<PlanningPage, ActivityFormModel>(LoadFormModel, writer.ValidateAndSave)(
-                PendingStep.ApplyTo(request),
+            editor.CreateMergeAndSaveHandler<PlanningPage, ActivityFormModel>(LoadFormModel, writer.ValidateAndSave)(
+                PendingStep.ResolveIntendedButton(request),
                 cancellation
             );
 
-    private Task<DeskResponse> TakeStep(DeskRequest request, CancellationToken cancellation)
+    private Task<DeskResponse> SaveReportOrChangeState(DeskRequest request, CancellationToken cancellation)
     {
-        var handler = ReportForm.IsSentWith(request)
-            ? editor.SaveHandler<ReportFormPage, ReportFormModel>(LoadReportModel, reports.Save)
-            : Resolving(FindOwnActivity, ChangeState);
+        var handler = ReportForm.IsReportSubmittedIn(request)
+            ? editor.CreateMergeAndSaveHandler<ReportFormPage, ReportFormModel>(LoadReportModel, reports.Save)
+            : WithRouteItemOrRedirect(FindOwnActivity, ChangeStateOrOverruleClosing);
         return handler(request, cancellation);
     }
 
@@ -113,8 +113,8 @@ internal sealed class ActivityEditPages(
             return null;
         }
 
-        var form = page.Report ?? await ReportForm.Load(request, activity, cancellation);
-        return new(page with { Report = form }, form);
+        var form = page.ReportFormIfDue ?? await ReportForm.Load(request, activity, cancellation);
+        return new(page with { ReportFormIfDue = form }, form);
     }
 
     /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
@@ -136,7 +136,7 @@ internal sealed class ActivityEditPages(
         var open = activity is null
             ? await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)
             : await grains.Activity(activity.Id).OpenNetworks(request.By, cancellation);
-        var networks = await NetworkChoice.LoadAmong(request, open, stored, cancellation);
+        var networks = await NetworkChoice.LoadFromAllowedNetworks(request, open, stored, cancellation);
         if (activity is null && request.RouteValues.ContainsKey("id"))
         {
             return null;
@@ -158,12 +158,12 @@ internal sealed class ActivityEditPages(
             IsOpenedFromTask = request.Query.ContainsKey("rett"),
             NetworkOptions = networks,
             Days = days,
-            Report = hasReport ? await ReportForm.Load(request, activity!, cancellation) : null,
+            ReportFormIfDue = hasReport ? await ReportForm.Load(request, activity!, cancellation) : null,
         };
     }
 
     private static Task<DeskResponse> RedirectToForm(DeskRequest request, ActivityView activity, CancellationToken _) =>
-        Task.FromResult(DeskResponse.Redirect(request.Context.Links.Activity(activity.Id).Edit));
+        Task.FromResult(DeskResponse.Redirect(request.Context.Links.Activity(activity.Id).EditFormPath));
 
     private Task<DeskResponse> ShowFormMovedNotice(DeskRequest request, CancellationToken cancellation) =>
         Show(request.WithError(request.Context.Words.FormHasMoved), cancellation);
@@ -172,7 +172,7 @@ internal sealed class ActivityEditPages(
         request.PressedButton == ActivityButtons.Open ? ActivityStep.Open : ActivityStep.Confirm;
 
     /// <summary>Confirms the activity, opens registration, or overrules a closing.</summary>
-    private async Task<DeskResponse> ChangeState(
+    private async Task<DeskResponse> ChangeStateOrOverruleClosing(
         DeskRequest request,
         ActivityView activity,
         CancellationToken cancellation
@@ -180,7 +180,7 @@ internal sealed class ActivityEditPages(
     {
         if (
             request.PressedButton == ActivityButtons.GoAhead
-            && await AskIfHostAgreed(request, activity.Id, cancellation) is { } question
+            && await RenderHostQuestionIfNeeded(request, activity.Id, cancellation) is { } question
         )
         {
             return question;
@@ -219,7 +219,7 @@ internal sealed class ActivityEditPages(
             : await Show(request.WithError(moved.Refusal), cancellation);
     }
 
-    private async Task<DeskResponse?> AskIfHostAgreed(
+    private async Task<DeskResponse?> RenderHostQuestionIfNeeded(
         DeskRequest request,
         ActivityId id,
         CancellationToken cancellation
@@ -227,7 +227,7 @@ internal sealed class ActivityEditPages(
     {
         var days = (await grains.AgendaQueries.OfActivity(id, cancellation)).OrEmpty();
         var house = days.LastOrDefault()?.Place.House;
-        return await HostQuestion.AskIfNeeded(renderer, request, house, request.Context.Links.Activity(id));
+        return await HostQuestion.RenderQuestionIfNeeded(renderer, request, house, request.Context.Links.Activity(id));
     }
 
     private Task<DeskResponse> ProposeAgain(
@@ -269,7 +269,11 @@ internal sealed class ActivityEditPages(
             {
                 return await grain.AddDate(
                     request.CreateCommand(),
-                    new ActivityTime(request.ReadTime("dato-fra"), request.ReadTime("dato-til"), null),
+                    new ActivityTime(
+                        request.ReadLocalDateTime("dato-fra"),
+                        request.ReadLocalDateTime("dato-til"),
+                        null
+                    ),
                     cancellation
                 );
             }

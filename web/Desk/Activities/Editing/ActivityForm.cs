@@ -45,19 +45,19 @@ internal static class ActivityForm
             EventStreamKey = ("activity", $"{activity?.Id}"),
             VersionHistoryKey = new(ActivityVersions.Name, $"{activity?.Id}"),
             IsPublic = !isDraft,
-            IsPublicAfter = it => !isDraft || IsPublishRequest(it),
+            IsPublicAfterRequest = it => !isDraft || IsPublishRequest(it),
         };
         form.AddText(ActivityProfileFields.Title, words.Title, "tittel")
             .AddText(ActivityProfileFields.Summary, request.Context.Site.Words.WhatHappens, "om")
             .Add(Field.Hidden("tilbud", profile.Offering?.Value), WithOfferingFromForm)
             .Add(
-                SourceTexts.HiddenDigestField(
+                OriginalTextDigests.HiddenDigestField(
                     activity?.Programme.SelectMany(it => ShownSessionFields.All.Values(it)) ?? []
                 )
             )
             .BeginFold(Form.Unplaced)
             .AddFields(new ScheduleFields(request, activity).Fields)
-            .Add(Field.For(ShapeChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
+            .Add(Field.ForDeclaredText(ShapeChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
             .Add(networks?.SingleChoiceField(request.Context, profile.Network), (activityProfile, typed) =>
                 activityProfile with
                 {
@@ -96,7 +96,7 @@ internal static class ActivityForm
                 }
             )
             .Add(Field.Radios(words.CanPeopleJoinOnline, "format", formats, format))
-            .Add(Field.For(NewActivityFields.Meeting, words.MeetingLink, "mote", activity?.Meeting));
+            .Add(Field.ForDeclaredText(NewActivityFields.Meeting, words.MeetingLink, "mote", activity?.Meeting));
 
         ActivityProfile WithLocation(ActivityProfile profile, DeskRequest typed) =>
             profile with
@@ -142,17 +142,17 @@ internal static class ActivityForm
             .Concat(activity?.Organisers ?? []);
         var others = at.OtherOrganisationOptions.ExceptBy(asked.Select(it => it.Id.Value), it => it.Value);
         form.Add(Field.OrganisationCheckboxes(at.Words.WithWhom, "spor", others.Except(partners)))
-            .Add(NamedOnlyCheckboxes(request))
+            .Add(PartnerOnlyCheckboxes(request))
             .Add(Field.Checkboxes(at.Words.WhoContributes, "partner", partners, stored), WithPartnersFromForm);
     }
 
     /// <summary>A box for each chosen member. Without a script, one box stands for those yet to be chosen.</summary>
-    private static Field NamedOnlyCheckboxes(DeskRequest request)
+    private static Field PartnerOnlyCheckboxes(DeskRequest request)
     {
         var at = request.Context;
         var boxes = request
             .TickedMembers("spor")
-            .Select(it => (it.Value, at.Words.NameOnlyLabel(at.Site.NameOf(it))))
+            .Select(it => (it.Value, at.Words.PartnerOnlyLabel(at.Site.NameOf(it))))
             .ToList();
         if (
             boxes.Count == 0
@@ -183,14 +183,14 @@ internal static class ActivityForm
             };
         }
 
-        var reason = Field.For(ShapeChangeFields.Reason, words.LastReason, "siste-grunn", activity?.Reason);
+        var reason = Field.ForDeclaredText(ShapeChangeFields.Reason, words.LastReason, "siste-grunn", activity?.Reason);
         var kinds = Field.EnumOptions<ActivityKind>(at.Site.Words.DisplayName);
         var shares =
             from centre in activity is { Organisers.Length: > 1 } ? activity.Organisers : []
             let held = activity!.Pools[0].Shares.FirstOrDefault(it => it.Centre == centre.Id)?.Seats
             select Field.Number(at.Site.NameOf(centre.Id), $"holdt-{centre.Id}", held, min: 0);
         form.AddText(ActivityProfileFields.Price, at.Site.Words.Price, "pris")
-            .Add(Field.For(NewActivityFields.Welcome, words.WhoMeetsPeople, "mottak", activity?.Welcome))
+            .Add(Field.ForDeclaredText(NewActivityFields.Welcome, words.WhoMeetsPeople, "mottak", activity?.Welcome))
             .Add(programme)
             .Add(activity?.Reason is null ? null : reason)
             .Add(

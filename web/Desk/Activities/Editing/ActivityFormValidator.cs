@@ -14,7 +14,7 @@ namespace NetworkBackend.Web.Desk.Activities.Editing;
 /// <summary>The model of the question whether something unusual is meant.</summary>
 /// <param name="WarningText">What is unusual.</param>
 /// <param name="CanSkipHolidays">True if leaving out the holidays is an answer.</param>
-public sealed record UnusualInput(string WarningText, bool CanSkipHolidays);
+public sealed record UnusualInputQuestion(string WarningText, bool CanSkipHolidays);
 
 /// <summary>
 /// What is missing or contradictory in the form of an activity. A draft may be incomplete,
@@ -31,8 +31,8 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
 
     private bool IsPublishing => typed.IsDraft && Request.PressedButton == ActivityButtons.Publish;
 
-    private bool DropsSignUpInUse =>
-        ChangesPublishedInput("adgang")
+    private bool RemovesSignUpWithParticipants =>
+        ChangesInputOfPublishedActivity("adgang")
         && typed.StoredActivity
             is { Profile.Access: OfferingAccess.SignUp, State: ActivityState.Open or ActivityState.Full }
         && typed.StoredActivity.Pools.Any(it => it.Taken + it.Offered + it.Waiting > 0);
@@ -49,17 +49,17 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
             [
                 .. computed
                     .Where(CourseDates.IsHolidayOrEve)
-                    .Select(it => CourseDates.DescribeDay(it, Request.Context.Site)),
+                    .Select(it => CourseDates.DescribeDayWithHoliday(it, Request.Context.Site)),
             ];
         }
     }
 
-    public async Task<PlaceDoubt> FindPlaceDoubt(CancellationToken cancellation)
+    public async Task<PlaceDoubt> FindPlaceProblem(CancellationToken cancellation)
     {
         var isDue =
             ActivityForm.IsPublishRequest(Request)
-            || ChangesPublishedInput(LocationField.Name)
-            || ChangesPublishedInput("sted");
+            || ChangesInputOfPublishedActivity(LocationField.Name)
+            || ChangesInputOfPublishedActivity("sted");
         if (!isDue || typed.Format == ActivityFormat.Digital || LocationField.Read(Request) is not { } location)
         {
             return PlaceDoubt.None;
@@ -82,15 +82,15 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
         [
             IsPublishing && typed.StartsInPast ? Words.TimeIsOver : null,
             HolidaysAmongComputedDates.Length > 0
-                ? Words.MeetsOnHolidays(Words.JoinWithAnd([.. HolidaysAmongComputedDates]))
+                ? Words.MeetsOnHolidaysWarning(Words.JoinWithAnd([.. HolidaysAmongComputedDates]))
                 : null,
-            place == PlaceDoubt.UnknownTown ? Words.TownIsUnknown(typed.Profile.Place!) : null,
-            DropsSignUpInUse ? Words.SignUpStaysOpen : null,
+            place == PlaceDoubt.UnknownTown ? Words.UnknownTownWarning(typed.Profile.Place!) : null,
+            RemovesSignUpWithParticipants ? Words.SignUpStaysOpen : null,
         ];
         return string.Join(' ', all.OfType<string>());
     }
 
-    private bool ChangesPublishedInput(string input) => !typed.IsDraft && typed.IsInputChanged(input);
+    private bool ChangesInputOfPublishedActivity(string input) => !typed.IsDraft && typed.IsInputChanged(input);
 
     private string? TimeError() =>
         typed.Schedule switch
@@ -112,20 +112,20 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
             PlaceDoubt.NoTown => Words.SayTown,
             PlaceDoubt.OutsideHouse => Words.PlaceIsOutsideHouse,
             _ when typed.Format == ActivityFormat.Digital || LocationField.Read(Request) is not null => null,
-            _ when IsPublishing || ChangesPublishedInput(LocationField.Name) => Words.SayWhere,
+            _ when IsPublishing || ChangesInputOfPublishedActivity(LocationField.Name) => Words.SayWhere,
             _ => null,
         };
 
     private string? AccessError()
     {
-        var isDue = IsPublishing || ChangesPublishedInput("adgang");
+        var isDue = IsPublishing || ChangesInputOfPublishedActivity("adgang");
         var isOnline = typed.Format == ActivityFormat.Digital;
         var hasSignUp = typed.Profile.SignUpUrl is not null || typed.SignUpUntil is not null;
         var hasSeats = Request.ReadNumber("plasser") > 0;
         return typed.Profile.Access switch
         {
             null when isDue => Words.SayHowToJoin,
-            OfferingAccess.WalkIn when isOnline && (isDue || ChangesPublishedInput(LocationField.Name)) =>
+            OfferingAccess.WalkIn when isOnline && (isDue || ChangesInputOfPublishedActivity(LocationField.Name)) =>
                 Words.OnlineNeedsLink,
             OfferingAccess.WalkIn when isDue && (hasSignUp || hasSeats) => Words.WalkInHasSignUp,
             _ => null,

@@ -34,7 +34,7 @@ internal static class ActivityFormWords
             $"Skal dagen utgå, så la den stå og trykk «{words.CallItOff}».",
             $"Skal dagen gå ut, så la han stå og trykk «{words.CallItOff}».",
             $"To cancel this day, leave it unchanged and press ‘{words.CallItOff}’."];
-        public string MeetsOnHolidays(string days) => words[
+        public string MeetsOnHolidaysWarning(string days) => words[
             $"Dere møtes når mange har fri eller holder stengt: {days}.",
             $"De møtest når mange har fri eller held stengt: {days}.",
             $"Some sessions fall on a holiday: {days}."];
@@ -79,7 +79,7 @@ internal static class ActivityFormWords
             "De som ikke er sentre, skal bare nevnes som samarbeidspartnere",
             "Dei som ikkje er senter, skal berre nemnast som samarbeidspartnarar",
             "List organisations that are not centres as partners only"];
-        public string NameOnlyLabel(string member) => words[
+        public string PartnerOnlyLabel(string member) => words[
             $"{member} skal bare nevnes som samarbeidspartner",
             $"{member} skal berre nemnast som samarbeidspartnar",
             $"List {member} as a partner only"];
@@ -130,7 +130,7 @@ internal static class ActivityFormWords
             "Starten har allerede vært, så ingen kan melde seg på.",
             "Starten har alt vore, så ingen kan melde seg på.",
             "The start time has already passed, so nobody can sign up."];
-        public string TownIsUnknown(string place) => words[
+        public string UnknownTownWarning(string place) => words[
             $"Vi kjenner ingen norsk by i «{place}». Folk som søker på sted, finner ikke aktiviteten.",
             $"Vi kjenner ingen norsk by i «{place}». Folk som søkjer på stad, finn ikkje aktiviteten.",
             $"We do not recognise a Norwegian town in ‘{place}’, so people who search by location will not find the activity."];

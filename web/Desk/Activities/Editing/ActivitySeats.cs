@@ -9,7 +9,11 @@ internal static class ActivitySeats
 {
     /// <summary>The seats of a new activity.</summary>
     public static SeatPlan ReadNewSeatPlan(DeskRequest request, ActivityFormat format) =>
-        PlanOf(format, new(ReadSeatLimit(request, "plasser"), []), new(ReadSeatLimit(request, "nettplasser"), []));
+        SeatPlanForFormat(
+            format,
+            new(ReadSeatLimit(request, "plasser"), []),
+            new(ReadSeatLimit(request, "nettplasser"), [])
+        );
 
     /// <summary>The seats after a change; null if they stay. Reserved seats follow into another format.</summary>
     public static SeatPlan? ReadChangedSeatPlan(DeskRequest request, ActivityView activity, ActivityFormat format)
@@ -24,8 +28,8 @@ internal static class ActivitySeats
         var wasHybrid = activity.Format == ActivityFormat.Hybrid;
         PoolPlan first = new(ReadSeatLimit(request, "plasser"), keepsShares ? stored[0].Shares : [.. shares]);
         PoolPlan online = new(ReadSeatLimit(request, "nettplasser"), wasHybrid ? stored[^1].Shares : []);
-        var plan = PlanOf(format, wasHybrid && format == ActivityFormat.Digital ? online : first, online);
-        if (plan.Equals(PlanOf(activity.Format, stored[0], stored[^1])))
+        var plan = SeatPlanForFormat(format, wasHybrid && format == ActivityFormat.Digital ? online : first, online);
+        if (plan.Equals(SeatPlanForFormat(activity.Format, stored[0], stored[^1])))
         {
             return null;
         }
@@ -38,7 +42,7 @@ internal static class ActivitySeats
     private static int? ReadSeatLimit(DeskRequest request, string field) =>
         request.ReadNumber(field) is > 0 and var seats ? seats : null;
 
-    private static SeatPlan PlanOf(ActivityFormat format, PoolPlan first, PoolPlan online) =>
+    private static SeatPlan SeatPlanForFormat(ActivityFormat format, PoolPlan first, PoolPlan online) =>
         format switch
         {
             ActivityFormat.Physical => new(first, Digital: null, SharesUntil: null),

@@ -60,7 +60,7 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IVersionedTextKin
 
         ActivityChange Back(ActivityVersion earlier) =>
             new(
-                form.RestoreTexts(earlier.Profile),
+                form.WithTextsOfVersion(earlier.Profile),
                 Time: null,
                 activity.Starts is { } starts
                     ? ProgrammeLines.ShiftSessions(earlier.Programme, earlier.Starts, starts)

@@ -23,22 +23,22 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
     )
     {
         SubmittedActivityForm typed = new(edit, model);
-        var saved = await AskOrSave(edit, model, typed, cancellation);
-        if (saved.Refusal?.Code != SessionOutside || typed.Schedule.FindLineOutsideTimes() is not { } line)
+        var saved = await SaveOrAskForConfirmation(edit, model, typed, cancellation);
+        if (saved.Refusal?.Code != SessionOutside || typed.Schedule.FindProgrammeLineOutsideTimes() is not { } line)
         {
             return saved;
         }
 
         var words = edit.MergedRequest.Context.Words;
         return DeskWords.InvalidInputRefusal(
-            $"{words.RefusalMessageFor(SessionOutside)} {words.LineOutsideActivity(line)}"
+            $"{words.RefusalMessageFor(SessionOutside)} {words.LineOutsideTimesHint(line)}"
         );
     }
 
     public static bool IsPostponedOrCancelled(ActivityView activity) =>
         activity.State is ActivityState.Postponed or ActivityState.Cancelled;
 
-    private async Task<Outcome<DeskResponse>> AskOrSave(
+    private async Task<Outcome<DeskResponse>> SaveOrAskForConfirmation(
         SubmittedEdit edit,
         ActivityFormModel model,
         SubmittedActivityForm typed,
@@ -47,7 +47,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
     {
         var request = edit.MergedRequest;
         ActivityFormValidator mistakes = new(typed);
-        var place = await mistakes.FindPlaceDoubt(cancellation);
+        var place = await mistakes.FindPlaceProblem(cancellation);
         if (mistakes.DescribeErrors(place) is { Length: > 0 } wrong)
         {
             return DeskWords.InvalidInputRefusal(wrong);
@@ -56,7 +56,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         var unusual = mistakes.DescribeWarnings(place);
         if (unusual.Length > 0 && !request.HasField(IsMeant) && request.Context.MergeConflicts.IsEmpty)
         {
-            UnusualInput question = new(unusual, mistakes.CanSkipHolidays);
+            UnusualInputQuestion question = new(unusual, mistakes.CanSkipHolidays);
             return await renderer.RenderDeskPage<IsItMeantPage>(ChangeQuestion.ContextWithFormNonce(request), question);
         }
 
@@ -65,7 +65,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
             var proposal = typed.ToProposal();
             var grain = grains.Activity(request.DeriveId<ActivityId>("act"));
             var saved = proposal.Refusal ?? await grain.Propose(request.CreateCommand(), proposal.Value!, cancellation);
-            return saved.Select(it => SaveResult.RedirectAfterSaving(request, it));
+            return saved.Select(it => ActivitySaveFeedback.RedirectAfterSaving(request, it));
         }
 
         var hasDays = typed.Schedule.IsCourse && !IsPostponedOrCancelled(activity);
@@ -88,15 +88,15 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
     {
         var request = edit.MergedRequest;
         var grain = grains.Activity(activity.Id);
-        var (change, shape) = typed.ToChange(activity);
+        var (change, shape) = typed.ToActivityAndShapeChanges(activity);
         var resumes =
             IsPostponedOrCancelled(activity) && shape.To is not (ActivityShape.Postponed or ActivityShape.Cancelled);
 
         // An answer must not undo a cancellation that a colleague made while the question was open.
         var isOutdated =
             request.Context.MergeConflicts.IsEmpty
-            && request.FormAsSubmitted?["versjon"].ToString() != $"{activity.Revision}";
-        if (ChangeQuestion.MustAsk(request) || (resumes && isOutdated))
+            && request.FieldsBeforeMerge?["versjon"].ToString() != $"{activity.Revision}";
+        if (ChangeQuestion.NeedsAnswer(request) || (resumes && isOutdated))
         {
             var preview = await grain.PreviewSave(request.By, change, shape, cancellation);
             var halts = request.PressedButton is ActivityButtons.Cancel or ActivityButtons.Postpone;
@@ -142,7 +142,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
     {
         if (saved.Told.IsEmpty && !request.HasField(ChangeQuestion.Answer))
         {
-            return SaveResult.RedirectAfterSaving(request, saved);
+            return ActivitySaveFeedback.RedirectAfterSaving(request, saved);
         }
 
         var told = await AffectedPeople.Load(request, activity: null, saved.Told, cancellation);
@@ -150,6 +150,6 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
 
         // The list asks an old session to sign in again, which would hide the result.
         var showsList = followUps.Any(it => it.Kind == FollowUpKind.Change) && !request.By.IsOldSession;
-        return SaveResult.RedirectAfterSaving(request, saved, told, showsList);
+        return ActivitySaveFeedback.RedirectAfterSaving(request, saved, told, showsList);
     }
 }

@@ -16,7 +16,7 @@ internal static class PendingStep
         DraftReason = "grunn-utkast";
 
     /// <summary>The request as staff mean it.</summary>
-    public static DeskRequest ApplyTo(DeskRequest request)
+    public static DeskRequest ResolveIntendedButton(DeskRequest request)
     {
         if (request.PressedButton == ActivityButtons.OnlySave)
         {

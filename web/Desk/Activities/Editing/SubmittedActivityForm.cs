@@ -97,7 +97,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
         get
         {
             var why = Request.ReadLine("grunn", ShapeChangeLimits.Reason);
-            if (why.Length > 0 && !ChangeQuestion.IsCorrection(Request))
+            if (why.Length > 0 && !ChangeQuestion.IsAnsweredAsCorrection(Request))
             {
                 return why;
             }
@@ -137,7 +137,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
         return CourseDates.RepeatOnDates(once, Request);
     }
 
-    public (ActivityChange Change, ShapeChange Shape) ToChange(ActivityView stored)
+    public (ActivityChange Change, ShapeChange Shape) ToActivityAndShapeChanges(ActivityView stored)
     {
         ShapeChange shape = new(
             RequestedShape,
@@ -165,7 +165,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
             RemovesReason = stored.Reason is not null && Request.ReadTextOrNull("siste-grunn") is null,
             SignUpUntil = IsInputChanged("frist") ? SignUpUntil : null,
             RemovesSignUpUntil = SignUpUntil is null,
-            IsPlaceCorrection = ChangeQuestion.IsCorrection(Request),
+            IsPlaceCorrection = ChangeQuestion.IsAnsweredAsCorrection(Request),
             PictureAlt = edit.PictureAltText,
             Welcome = Request.ReadLine("mottak", NewActivityLimits.Welcome),
             CertificateAfter = IsInputChanged("bevis") ? Request.ReadNumber("bevis") ?? 0 : null,
@@ -181,7 +181,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
         change = change with { Pools = ActivitySeats.ReadChangedSeatPlan(Request, stored, Format) };
         if (Schedule.AreTimesAnnounced || Schedule.IsCourse)
         {
-            return (change, Schedule.AddTimesTo(shape));
+            return (change, Schedule.ApplyNewTimesToChange(shape));
         }
 
         return (Schedule.IsChanged ? change with { Time = Schedule.TimeOrExpectedYear } : change, shape);
@@ -195,7 +195,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
         {
             Picture = edit.Picture,
             Network = profile.Network
-                ?? model.NetworkOptions.NetworkForJointItem(Request, Request.TickedCentres("spor")),
+                ?? model.NetworkOptions.NationalNetworkIfRequested(Request, Request.TickedCentres("spor")),
             Partners = profile.Partners.AddRange(named.Select(it => new ActivityPartner(it, PartnerRole.Supporter))),
         };
     }

@@ -44,28 +44,28 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
     public ImmutableArray<DeskPage> Pages =>
         [
             new("slipsPage", "GET", ActivityLinks.Route.Evaluation, Role.Editor, ShowOrganiserPage),
-            new("changeEvaluation", "POST", ActivityLinks.Route.Evaluation, Role.Editor, ChangeEvaluation)
+            new("changeEvaluation", "POST", ActivityLinks.Route.Evaluation, Role.Editor, ApplyEvaluationButton)
             {
                 AllowedButtonValues = [EvaluationButtons.MakeSlips, EvaluationButtons.Close, DeskButtons.Erase],
-                HasPersonalData = true,
+                DropsFormFromHistory = true,
             },
             new("reportFile", "GET", ActivityLinks.Route.ReportDocx, Role.Reader, DownloadReport),
             new(
                 "evaluationPage",
                 "GET",
-                ActivityPaths.EvaluationForm(new ActivityId("{id}")),
+                ActivityPaths.EvaluationFormPath(new ActivityId("{id}")),
                 Role.None,
                 ShowQuestions
             ),
             new(
                 "answerEvaluation",
                 "POST",
-                ActivityPaths.EvaluationForm(new ActivityId("{id}")),
+                ActivityPaths.EvaluationFormPath(new ActivityId("{id}")),
                 Role.None,
                 SubmitAnswers
             )
             {
-                HasPersonalData = true,
+                DropsFormFromHistory = true,
             },
         ];
 
@@ -77,7 +77,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
     /// <summary>
     /// Creates slips to hand out, closes the evaluation and shows its results, or erases an answer or words of it.
     /// </summary>
-    private async Task<DeskResponse> ChangeEvaluation(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ApplyEvaluationButton(DeskRequest request, CancellationToken cancellation)
     {
         if (await FindActivity(request, request.By, cancellation) is not { } activity)
         {
@@ -138,10 +138,12 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
 
         var slips = codes.Value.Select(code => new EvaluationSlip(
             code,
-            QrCodes.ToSvg($"{request.Context.Site.PublicOrigin}{ActivityPaths.EvaluationForm(activity.Id)}?kode={code}")
+            QrCodes.ToSvg(
+                $"{request.Context.Site.PublicOrigin}{ActivityPaths.EvaluationFormPath(activity.Id)}?kode={code}"
+            )
         ));
         var page = await RenderOrganiserPage(request, activity, [.. slips], cancellation);
-        return page with { HasSavedText = true };
+        return page with { ClearsUnsavedText = true };
     }
 
     private async Task<DeskResponse> ShowQuestions(DeskRequest request, CancellationToken cancellation) =>

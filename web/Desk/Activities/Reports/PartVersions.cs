@@ -16,7 +16,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
     /// <summary>Finds a text. For the organisers' editors.</summary>
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
-        var part = ProceedingsPages.ParseUrlName(request.RouteValues["del"]);
+        var part = ProceedingsPages.ParsePartIdFromUrl(request.RouteValues["del"]);
         var words = request.Context.Words;
         if (
             request.RouteId<ActivityId>() is not { } id
@@ -31,7 +31,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
         var texts = grains.Proceedings(id);
         return new(
             current.Title,
-            request.Context.Links.Activity(id).GroupNotes(ProceedingsPages.ToUrlName(part)),
+            request.Context.Links.Activity(id).GroupNotes(ProceedingsPages.FormatPartIdForUrl(part)),
             current.Version
         )
         {

@@ -36,13 +36,13 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         new("saveNotes", "POST", ActivityLinks.Route.GroupNotes("{del}"), Role.Editor, Save) { AllowedButtonValues = [ActivityButtons.DraftUpdate] },
     ];
 
-    private DeskHandler Show => renderer.ShowHandler<TextsPage, ProceedingsFormModel>(LoadFormModel);
+    private DeskHandler Show => renderer.CreateShowPageHandler<TextsPage, ProceedingsFormModel>(LoadFormModel);
 
     private DeskHandler Save =>
-        editor.SaveHandler<TextsPage, ProceedingsFormModel>(LoadFormModel, SaveAndOptionallyDraftNews);
+        editor.CreateMergeAndSaveHandler<TextsPage, ProceedingsFormModel>(LoadFormModel, SaveAndOptionallyDraftNews);
 
     /// <summary>Returns a text's name in URLs, e.g. <c>1-2</c> for the second table of the first question.</summary>
-    public static string ToUrlName(PartId part) =>
+    public static string FormatPartIdForUrl(PartId part) =>
         part switch
         {
             { Table: { } table, Question: { } question } => string.Create(
@@ -54,7 +54,7 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         };
 
     /// <summary>Returns the text with a name in a URL.</summary>
-    public static PartId ParseUrlName(string name)
+    public static PartId ParsePartIdFromUrl(string name)
     {
         if (name == Minutes)
         {
@@ -77,7 +77,7 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
             return null;
         }
 
-        var part = ParseUrlName(request.RouteValues.GetValueOrDefault("del") ?? Minutes);
+        var part = ParsePartIdFromUrl(request.RouteValues.GetValueOrDefault("del") ?? Minutes);
         var words = request.Context.Words;
         var text = (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value;
         var usualTitle = part switch
@@ -90,9 +90,9 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         {
             StoredVersion = text?.Part.Version ?? 0,
             VersionFieldName = "fra-versjon",
-            VersionHistoryKey = new(PartVersions.Name, id.Value, ToUrlName(part)),
+            VersionHistoryKey = new(PartVersions.Name, id.Value, FormatPartIdForUrl(part)),
             IsPublic = activity.State == ActivityState.Reported,
-            AsksAboutNames = true,
+            AsksAboutPersonNames = true,
         };
         form.AddText(PartTextFields.Title, usualTitle.Length > 0 ? words.Title : words.Question, "tittel-tekst")
             .AddText(PartTextFields.Text, words.Text, "tekst-tekst", it => it with { Type = InputType.Editor });

@@ -21,7 +21,7 @@ internal static class ReportForm
             _ => false,
         };
 
-    public static bool IsSentWith(DeskRequest request) =>
+    public static bool IsReportSubmittedIn(DeskRequest request) =>
         request.HasField(Text)
         || request.PressedButton
             is ActivityButtons.MarkHeld
@@ -43,18 +43,24 @@ internal static class ReportForm
         {
             StoredVersion = minutes?.Part.Version ?? 0,
             VersionFieldName = "fra-versjon",
-            VersionHistoryKey = new(PartVersions.Name, activity.Id.Value, ProceedingsPages.ToUrlName(PartId.Minutes)),
+            VersionHistoryKey = new(
+                PartVersions.Name,
+                activity.Id.Value,
+                ProceedingsPages.FormatPartIdForUrl(PartId.Minutes)
+            ),
             IsPublic = isPublic,
-            IsPublicAfter = _ => isPublic || publishes,
-            AsksAboutNames = true,
-            AlsoPublishedTexts = publishes ? await ReadOtherTexts(request, activity.Id, minutes, cancellation) : [],
+            IsPublicAfterRequest = _ => isPublic || publishes,
+            AsksAboutPersonNames = true,
+            AlsoPublishedTexts = publishes
+                ? await ReadTitleAndGroupWorkTexts(request, activity.Id, minutes, cancellation)
+                : [],
         };
         return form.AddFields(activity.Pools.Select(pool => HeadCountFields.ToField(activity, pool.Mode, words)))
             .AddText(PartTextFields.Text, words.WhatHappened, Text, it => it with { Type = InputType.Editor });
     }
 
     /// <summary>The title of the minutes and the group work, which have pages of their own.</summary>
-    private static async Task<ImmutableArray<PublicText>> ReadOtherTexts(
+    private static async Task<ImmutableArray<PublicText>> ReadTitleAndGroupWorkTexts(
         DeskRequest request,
         ActivityId id,
         PartView? minutes,
@@ -73,7 +79,7 @@ internal static class ReportForm
             .. parts.Select(it => new PublicText(
                 $"{it.Part.Title}\n\n{it.Text}",
                 it.Part.Title,
-                links.GroupNotes(ProceedingsPages.ToUrlName(it.Part.Id))
+                links.GroupNotes(ProceedingsPages.FormatPartIdForUrl(it.Part.Id))
             )),
         ];
     }

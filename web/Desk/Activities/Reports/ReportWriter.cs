@@ -9,7 +9,7 @@ using NetworkBackend.Web.Desk.Words;
 namespace NetworkBackend.Web.Desk.Activities.Reports;
 
 /// <summary>The organisers' page, when the form of its report is the one that was sent.</summary>
-public sealed record ReportFormModel(ActivityFormModel Page, Form<PartText> Form) : IFormModel<PartText>;
+public sealed record ReportFormModel(ActivityFormModel ActivityPageModel, Form<PartText> Form) : IFormModel<PartText>;
 
 /// <summary>Saves the minutes, marks the activity as held with its head count, and publishes the report.</summary>
 /// <remarks>
@@ -24,7 +24,7 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
     )
     {
         var request = edit.MergedRequest;
-        var activity = model.Page.Activity!;
+        var activity = model.ActivityPageModel.Activity!;
         if (!HeadCountFields.AreCountsValid(request))
         {
             return DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople);
@@ -62,7 +62,7 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
 
         var text = model.Form.ApplySubmittedChanges(request) with { ErasesEarlier = request.ErasesEarlierVersions };
         var written = await grains
-            .Proceedings(model.Page.Activity!.Id)
+            .Proceedings(model.ActivityPageModel.Activity!.Id)
             .Write(request.CreateCommand(), PartId.Minutes, (int)edit.ExpectedVersion, text, cancellation);
         return written.Refusal;
     }

@@ -85,7 +85,7 @@ internal static class CourseDates
     public static bool IsHolidayOrEve(DateOnly day) => HolidayOrEveOn(day) is not null;
 
     /// <summary>E.g. "torsdag 6. mai (Kristi himmelfartsdag)".</summary>
-    public static string DescribeDay(DateOnly day, SiteContext at)
+    public static string DescribeDayWithHoliday(DateOnly day, SiteContext at)
     {
         var date =
             $"{at.Words.NameOfWeekday(day.DayOfWeek)} {NorwegianDates.FormatDateRange(day, day, at.Words, at.Today)}";
@@ -112,7 +112,7 @@ internal static class CourseDates
     private static DateOnly[]? ReadTypedDates(DeskRequest request)
     {
         if (
-            request.ReadTime("fra")?.Local is not { Year: < 9990 } starts
+            request.ReadLocalDateTime("fra")?.Local is not { Year: < 9990 } starts
             || ReadRepeatCount(request) is not (>= 1 and <= MostWeeks)
         )
         {

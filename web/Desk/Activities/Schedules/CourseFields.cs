@@ -28,8 +28,8 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     {
         get
         {
-            var last = Rows[^1].Typed ?? TypedDay.Of(course.CourseDays[^1]);
-            if (DayFields.ExtraDay.Read(request, last) is not { } day)
+            var last = Rows[^1].SubmittedDay ?? TypedDay.Of(course.CourseDays[^1]);
+            if (DayFields.ExtraDayInputs.ReadTypedDay(request, last) is not { } day)
             {
                 return null;
             }
@@ -52,19 +52,19 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     }
 
     /// <summary>When the first day begins after the changes.</summary>
-    public DateTime? FirstDayStart => Rows.Min(it => it.Typed?.Starts);
+    public DateTime? FirstDayStart => Rows.Min(it => it.SubmittedDay?.Starts);
 
     /// <summary>What staff have to correct; null for nothing.</summary>
     public string? ValidationError
     {
         get
         {
-            if (Rows.FirstOrDefault(it => it.Typed is null && !IsRemovedFromDraft(it.StoredDay)) is { } row)
+            if (Rows.FirstOrDefault(it => it.SubmittedDay is null && !IsRemovedFromDraft(it.StoredDay)) is { } row)
             {
                 return $"{LabelOf(row.StoredDay)}: {Words.SayDateAndHours} {(IsDraft ? "" : Words.HowToCancelDay)}".Trim();
             }
 
-            if (AddedDay is null && !DayFields.ExtraDay.IsEmpty(request))
+            if (AddedDay is null && !DayFields.ExtraDayInputs.IsEmpty(request))
             {
                 return $"{Words.OneMoreDate}: {Words.SayDateAndHours}";
             }
@@ -85,7 +85,7 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     /// </summary>
     public static bool HasOutdatedInput(DeskRequest request, ActivityView activity)
     {
-        var bases = (request.FormAsSubmitted ?? request.SubmittedFields)[FormMerge.Base].ToString().Split(' ');
+        var bases = (request.FieldsBeforeMerge ?? request.SubmittedFields)[FormMerge.Base].ToString().Split(' ');
         var stored = activity
             .CourseDays.Select(it => DayFields.Of(it).ToField("", it, request.Context.Words))
             .ToArray();
@@ -114,7 +114,9 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     /// </summary>
     public IEnumerable<DateOnly> AutomaticallyComputedDates(bool publishes)
     {
-        var dates = Rows.Skip(1).Where(it => it.Typed is not null && !it.HasTypedDate).Select(it => it.Typed!.Date);
+        var dates = Rows.Skip(1)
+            .Where(it => it.SubmittedDay is not null && !it.HasTypedDate)
+            .Select(it => it.SubmittedDay!.Date);
         return publishes ? dates : dates.Except(course.CourseDays.Select(it => it.Day));
     }
 
@@ -126,13 +128,19 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
         {
             var inputs = DayFields.Of(day);
             var before = TypedDay.Of(day);
-            var typed = inputs.Read(request, before);
+            var typed = inputs.ReadTypedDay(request, before);
             var after = typed;
             if (typed is not null && request.HasField(LaterDaysFollow))
             {
-                var followed = example is var (from, to) ? before.WithSameChange(from, to) : before;
+                var followed = example is var (from, to) ? before.WithSameShiftAndHours(from, to) : before;
                 var date = typed.Date == before.Date ? followed.Date : typed.Date;
-                after = (followed with { Date = before.Date }).WithSameChange(before, typed with { Date = date });
+                after = (followed with { Date = before.Date }).WithSameShiftAndHours(
+                    before,
+                    typed with
+                    {
+                        Date = date,
+                    }
+                );
                 example = typed == before ? example : (before, after);
             }
 
@@ -154,14 +162,14 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
         && day == course.CourseDays.FirstOrDefault(it => it.Starts > request.Context.Site.Now, course.CourseDays[^1]);
 
     private string LabelOf(CourseDay day) =>
-        NorwegianDates.Capitalise(CourseDates.DescribeDay(day.Day, request.Context.Site));
+        NorwegianDates.Capitalise(CourseDates.DescribeDayWithHoliday(day.Day, request.Context.Site));
 
     /// <summary>A stored day and what the form makes of it, which is null if that cannot be read.</summary>
-    private sealed record DayRow(CourseDay StoredDay, TypedDay? Typed, bool IsChanged, bool HasTypedDate)
+    private sealed record DayRow(CourseDay StoredDay, TypedDay? SubmittedDay, bool IsChanged, bool HasTypedDate)
     {
         public DayMove ToMove() =>
-            Typed is null
+            SubmittedDay is null
                 ? new(StoredDay.Day, Starts: null)
-                : new(StoredDay.Day, new Moment(null, Typed.Starts)) { Ends = new(null, Typed.Ends) };
+                : new(StoredDay.Day, new Moment(null, SubmittedDay.Starts)) { Ends = new(null, SubmittedDay.Ends) };
     }
 }

@@ -32,7 +32,7 @@ internal sealed record TypedDay(DateOnly Date, TimeSpan StartSinceMidnight, Time
     }
 
     /// <summary>This day with the changes of another: it moves as many days, and gets the hours that are new.</summary>
-    public TypedDay WithSameChange(TypedDay before, TypedDay after) =>
+    public TypedDay WithSameShiftAndHours(TypedDay before, TypedDay after) =>
         new(
             Date.AddDays(after.Date.DayNumber - before.Date.DayNumber),
             after.StartSinceMidnight == before.StartSinceMidnight ? StartSinceMidnight : after.StartSinceMidnight,
@@ -49,7 +49,7 @@ internal sealed record DayFields(string InputNameSuffix)
     public const string Prefix = "dag-";
 
     /// <summary>The inputs for one more day.</summary>
-    public static DayFields ExtraDay { get; } = new("ny");
+    public static DayFields ExtraDayInputs { get; } = new("ny");
 
     public string DateInputName => Prefix + InputNameSuffix;
 
@@ -78,7 +78,7 @@ internal sealed record DayFields(string InputNameSuffix)
         !HasDate(request) && HoursForm.IsTimeRangeEmpty(request, StartInputName, EndInputName);
 
     /// <summary>What was typed, with the usual hours for empty inputs; null if something is no date or time.</summary>
-    public TypedDay? Read(DeskRequest request, TypedDay usual)
+    public TypedDay? ReadTypedDay(DeskRequest request, TypedDay usual)
     {
         if (
             HoursForm.ParseDate(request.ReadLine(DateInputName)) is not { Year: > 1900 and < 9000 } date
@@ -88,7 +88,7 @@ internal sealed record DayFields(string InputNameSuffix)
             return null;
         }
 
-        if (request.ReadTime(EndInputName)?.Local is { Year: > 1900 and < 9000 } ends)
+        if (request.ReadLocalDateTime(EndInputName)?.Local is { Year: > 1900 and < 9000 } ends)
         {
             var follows = ends == usual.Ends && from == usual.StartSinceMidnight;
             var length = follows ? usual.EndSinceMidnight : ends - date.ToDateTime(default);

@@ -83,9 +83,9 @@ internal static class ProgrammeLines
                 session.Item.Title
             )
             from line in lines.Index()
-            let rank = MatchRank(line.Item, was)
+            let rank = SessionMatchDistance(line.Item, was)
             where rank is not null
-            orderby rank, CountSharedLetters(line.Item.Title, was.Title) descending, (
+            orderby rank, CommonPrefixAndSuffixLength(line.Item.Title, was.Title) descending, (
                 line.Item.Starts - was.Starts
             ).Duration()
             select (Line: line.Index, Session: session.Index);
@@ -103,7 +103,7 @@ internal static class ProgrammeLines
     }
 
     /// <summary>The lower, the surer it is that a line means this session; null if it does not.</summary>
-    private static int? MatchRank(ProgrammeParser.Session line, ProgrammeParser.Session was) =>
+    private static int? SessionMatchDistance(ProgrammeParser.Session line, ProgrammeParser.Session was) =>
         (line.Title == was.Title) switch
         {
             true when line == was => 0,
@@ -115,7 +115,7 @@ internal static class ProgrammeLines
         };
 
     /// <summary>The length of the common beginning and end, which a correction leaves.</summary>
-    private static int CountSharedLetters(string one, string other) =>
+    private static int CommonPrefixAndSuffixLength(string one, string other) =>
         one.AsSpan().CommonPrefixLength(other)
         + one.Reverse().Zip(other.Reverse()).TakeWhile(it => it.First == it.Second).Count();
 

@@ -40,15 +40,15 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
             ),
         ];
 
-    public DateTime? Start => IsCourse ? CourseDayFields!.FirstDayStart : request.ReadTime("fra")?.Local;
+    public DateTime? Start => IsCourse ? CourseDayFields!.FirstDayStart : request.ReadLocalDateTime("fra")?.Local;
 
     public DateTime? End
     {
         get
         {
-            var typed = request.ReadTime("til")?.Local;
-            var follows = request.HasField(EndFollows) && typed == ToLocalMinute(ShownEnd) && !IsScheduleLost;
-            return follows ? EndAtSameDuration : typed;
+            var typed = request.ReadLocalDateTime("til")?.Local;
+            var follows = request.HasField(EndFollows) && typed == ToLocalMinute(ShownEnd) && !IsScheduleLostInRestore;
+            return follows ? EndKeepingStoredDuration : typed;
         }
     }
 
@@ -71,7 +71,7 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
         {
             if (request.ReadText("fra").Length > 0 || request.ReadText("til").Length > 0)
             {
-                return new(request.ReadTime("fra"), End is null ? null : new(null, End), Period: null);
+                return new(request.ReadLocalDateTime("fra"), End is null ? null : new(null, End), Period: null);
             }
 
             var year = NorwegianDates.ToLocal(request.Context.Site.Now.AddDays(31)).Year;
@@ -95,7 +95,7 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
         }
     }
 
-    private bool IsScheduleLost => activity is { Doubts.IsScheduleLost: true };
+    private bool IsScheduleLostInRestore => activity is { Doubts.IsScheduleLost: true };
 
     private string TypedProgrammeText => request.ReadText("program", LongestProgramme).Trim();
 
@@ -103,11 +103,11 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
         activity is null ? "" : ProgrammeLines.Format(activity, request.Context.Words).Trim();
 
     /// <summary>Nothing after a restore has lost a change.</summary>
-    private DateTimeOffset? ShownStart => IsScheduleLost ? null : activity?.Starts;
+    private DateTimeOffset? ShownStart => IsScheduleLostInRestore ? null : activity?.Starts;
 
-    private DateTimeOffset? ShownEnd => IsScheduleLost ? null : activity?.Ends;
+    private DateTimeOffset? ShownEnd => IsScheduleLostInRestore ? null : activity?.Ends;
 
-    private DateTime? EndAtSameDuration
+    private DateTime? EndKeepingStoredDuration
     {
         get
         {
@@ -117,17 +117,17 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     }
 
     /// <summary>Adds the new times. An end that only follows the start is left to the grain.</summary>
-    public ShapeChange AddTimesTo(ShapeChange shape)
+    public ShapeChange ApplyNewTimesToChange(ShapeChange shape)
     {
         if (CourseDayFields is not null)
         {
             return shape with { Days = DayMoves, AddedDay = CourseDayFields.AddedDay };
         }
 
-        var hasOwnEnd = End is not null && (IsScheduleLost || End != EndAtSameDuration);
+        var hasOwnEnd = End is not null && (IsScheduleLostInRestore || End != EndKeepingStoredDuration);
         return shape with
         {
-            Starts = HasChangedStart ? request.ReadTime("fra") : null,
+            Starts = HasChangedStart ? request.ReadLocalDateTime("fra") : null,
             Ends = hasOwnEnd ? new(null, End) : null,
             Days = DayMoves,
         };
@@ -147,7 +147,7 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
         if (
             !HasChangedProgramme
             && End is not null
-            && End == EndAtSameDuration
+            && End == EndKeepingStoredDuration
             && Start - ToLocalMinute(ShownStart) is { } later
         )
         {
@@ -165,7 +165,7 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     }
 
     /// <summary>The first line of the programme that is before the start or after the end; null for none.</summary>
-    public string? FindLineOutsideTimes()
+    public string? FindProgrammeLineOutsideTimes()
     {
         var sessions = ReadProgramme().Sessions ?? [];
         var outside = sessions.FirstOrDefault(it => it.Starts.Local < Start || it.Ends.Local > End);

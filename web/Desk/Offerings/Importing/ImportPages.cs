@@ -61,7 +61,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
                 await RenderPreview(request.Context with { SuccessMessage = request.Context.Words.ListIsStored }, list)
             ) with
             {
-                HasSavedText = true,
+                ClearsUnsavedText = true,
             };
         }
 
@@ -70,7 +70,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             return await RenderPreview(request.Context.WithError(request.Context.Words.NothingToSave), list);
         }
 
-        if (request.HasField("lest") && !list.WasPreviewed(request.ReadText("lest"), request.ReadText("vist")))
+        if (request.HasField("lest") && !list.MatchesShownPreview(request.ReadText("lest"), request.ReadText("vist")))
         {
             return await RenderPreview(request.Context.WithError(request.Context.Words.LookOnceMore), list);
         }
@@ -92,7 +92,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
                 },
             list
         );
-        return page with { HasSavedText = !list.Rows.Any(row => row.State == ImportedState.Asked) };
+        return page with { ClearsUnsavedText = !list.Rows.Any(row => row.State == ImportedState.Asked) };
     }
 
     /// <summary>Reads the file, or the text with its corrections.</summary>
@@ -225,7 +225,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
                 }
             )
             .Select(parts => string.Join("\n\n", parts.OfType<string>()));
-        return TextsToPublish.Of([], texts);
+        return TextsToPublish.FromFormTexts([], texts);
     }
 
     /// <summary>

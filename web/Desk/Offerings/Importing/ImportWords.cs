@@ -167,7 +167,7 @@ internal static class ImportWords
         /// <summary>
         /// Says the first and the last day, e.g. "Fra tirsdag 5. januar 2027"; null if there is neither.
         /// </summary>
-        public string? DescribePeriod(WeeklyTimes times, SiteWords site)
+        public string? DescribeFirstAndLastDay(WeeklyTimes times, SiteWords site)
         {
             string Day(DateOnly day) =>
                 string.Create(CultureInfo.InvariantCulture, $"{site.NameOfWeekday(day.DayOfWeek)} {NorwegianDates.FormatDateWithoutYear(day.ToDateTime(default), words)} {day.Year}");
@@ -184,7 +184,7 @@ internal static class ImportWords
                 var often = time.OfMonth switch
                 {
                     null => $"{(time.Every == 1 ? words["hver", "kvar", "every"] : words["annenhver", "annakvar", "every other"])} {named}",
-                    { } week => $"{words.OrdinalOf(week)} {named} {words["i måneden", "i månaden", "of the month"]}",
+                    { } week => $"{words.OrdinalWordOf(week)} {named} {words["i måneden", "i månaden", "of the month"]}",
                 };
                 var clocks = NorwegianDates.FormatTimeRange(time.Starts, time.Ends, words);
                 return time switch

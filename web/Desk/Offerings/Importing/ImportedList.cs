@@ -40,7 +40,7 @@ public sealed record ImportedList(string SourceText, ImmutableArray<ImportedRow>
     /// </summary>
     /// <param name="digest">The <see cref="SourceTextDigest"/> of that preview.</param>
     /// <param name="remarks">Its <see cref="RemarkDigests"/>.</param>
-    public bool WasPreviewed(string digest, string remarks) =>
+    public bool MatchesShownPreview(string digest, string remarks) =>
         digest == SourceTextDigest
         && !Rows.Where(it => it.State == ImportedState.Ready)
             .SelectMany(DigestsOfRemarks)

@@ -31,11 +31,11 @@ internal static class ListNoteWords
                 (words[
                     "Skjulte rader blir ikke tatt med:",
                     "Skjulte rader blir ikkje tekne med:",
-                    "Hidden rows skipped:"], unseen.RowNumbers.Select(FormatRowNumber), ""),
+                    "Hidden rows skipped:"], unseen.HiddenRowNumbers.Select(FormatRowNumber), ""),
                 (words[
                     "Skjulte kolonner blir ikke tatt med:",
                     "Skjulte kolonnar blir ikkje tekne med:",
-                    "Hidden columns skipped:"], unseen.ColumnIndexes.Select(ColumnLetters), ""),
+                    "Hidden columns skipped:"], unseen.HiddenColumnIndexes.Select(ColumnLetters), ""),
                 (words[
                     "Skjult tekst blir ikke tatt med. Den står i rad",
                     "Skjult tekst blir ikkje teken med. Han står i rad",

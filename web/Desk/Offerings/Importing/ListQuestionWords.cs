@@ -8,7 +8,7 @@ internal static class ListQuestionWords
 {
     extension(DeskWords words)
     {
-        public string DescribeRowQuestion(RowQuestion question)
+        public string QuestionTextOf(RowQuestion question)
         {
             var about = question.About;
             var choices = string.Join(words[" eller ", " eller ", " or "], about.Skip(1).Select(words.InQuotationMarks));

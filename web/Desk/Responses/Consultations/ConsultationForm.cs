@@ -59,7 +59,7 @@ internal static class ConsultationForm
         {
             form.AddText(ConsultationProfileFields.Reference, words.TheirReference, "saksnummer")
                 .Add(
-                    Field.For(
+                    Field.ForDeclaredText(
                         ConsultationDocumentFields.Url,
                         words.ConsultationAddress,
                         "adresse",
@@ -72,20 +72,20 @@ internal static class ConsultationForm
 
         return WithNetwork(form)
             .BeginFold(at.Site.Words.Topics)
-            .Add(LabelFields.TopicsField(at, profile), (it, typed) =>
+            .Add(NetworkAndTopicFields.TopicsField(at, profile), (it, typed) =>
                 it with
                 {
-                    Topics = LabelFields.ReadTopics(typed),
+                    Topics = NetworkAndTopicFields.ReadTopics(typed),
                 }
             );
 
         Form<ConsultationProfile> WithNetwork(Form<ConsultationProfile> others) =>
             others
                 .BeginFold(Form.Unplaced)
-                .Add(LabelFields.NetworkField(at, networks, profile), (consultationProfile, typed) =>
+                .Add(NetworkAndTopicFields.NetworkField(at, networks, profile), (consultationProfile, typed) =>
                     consultationProfile with
                     {
-                        Network = LabelFields.ReadNetwork(typed),
+                        Network = NetworkAndTopicFields.ReadNetwork(typed),
                     }
                 );
     }

@@ -29,7 +29,7 @@ public sealed record ConsultationListModel(
     public string? SearchText { get; init; }
 
     /// <summary>The parts of each listed text that contain all those words.</summary>
-    public IReadOnlyDictionary<ConsultationId, ImmutableArray<TextPart>> MatchingParts { get; init; } =
+    public IReadOnlyDictionary<ConsultationId, ImmutableArray<TextPart>> PartsMatchingSearch { get; init; } =
         ImmutableDictionary<ConsultationId, ImmutableArray<TextPart>>.Empty;
 }
 
@@ -47,10 +47,10 @@ public sealed record ConsultationFormModel(
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
 
     /// <summary>True if another title, issuer or reference would set answers aside.</summary>
-    public bool HasAnswers { get; init; }
+    public bool EditsInvalidateVerdicts { get; init; }
 
     /// <summary>True if the title, issuer and reference are in a file that waits to be sent.</summary>
-    public bool IsFileFixed { get; init; }
+    public bool AreDetailsInFinishedFile { get; init; }
 }
 
 /// <summary>The list of consultations, and the form that adds or edits one.</summary>
@@ -71,7 +71,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
     public ImmutableArray<DeskPage> Pages =>
     [
         new("hearingsPage", "GET", DeskLinks.Routes.Responses, Role.Reader, List),
-        new("searchJointTexts", "POST", DeskLinks.Routes.Responses, Role.Reader, List) { KeepsNoUnsavedText = true, HasPersonalData = true },
+        new("searchJointTexts", "POST", DeskLinks.Routes.Responses, Role.Reader, List) { SkipsKeepingUnsavedText = true, DropsFormFromHistory = true },
         new("newHearingPage", "GET", DeskLinks.Routes.NewConsultation, Role.Editor, ShowForm),
         new("addHearing", "POST", DeskLinks.Routes.NewConsultation, Role.Editor, SaveForm) { AllowedButtonValues = [ResponseButtons.AddAnyway] },
         new("newOpEdPage", "GET", DeskLinks.Routes.NewOpEd, Role.Editor, ShowForm),
@@ -82,10 +82,11 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         new("correctHearing", "POST", ResponseLinks.Route.Edit, Role.Editor, SaveForm),
     ];
 
-    private DeskHandler ShowForm => renderer.ShowHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel);
+    private DeskHandler ShowForm =>
+        renderer.CreateShowPageHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel);
 
     private DeskHandler SaveForm =>
-        editor.SaveHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel, SaveConsultation);
+        editor.CreateMergeAndSaveHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel, SaveConsultation);
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
@@ -171,7 +172,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         ConsultationListModel list = new([.. found], OtherOpenConsultations: [])
         {
             SearchText = words,
-            MatchingParts = parts,
+            PartsMatchingSearch = parts,
         };
         return await renderer.RenderDeskPage<ConsultationsPage>(request.Context, list);
     }
@@ -186,9 +187,9 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
                 .FirstOrDefault(candidate =>
                     request
                         .Path.TrimEnd('/')
-                        .EndsWith(DeskLinks.Relative.NewJointText(candidate), StringComparison.OrdinalIgnoreCase)
+                        .EndsWith(DeskLinks.RelativeToHome.NewJointText(candidate), StringComparison.OrdinalIgnoreCase)
                 );
-        var networks = await LabelFields.LoadNetworkChoice(request, consultation?.Profile, cancellation);
+        var networks = await NetworkAndTopicFields.LoadNetworkChoice(request, consultation?.Profile, cancellation);
         var form = ConsultationForm.Build(request.Context, consultation, kind, networks);
         ConsultationFormModel model = new(consultation, form, PossibleDuplicates: [])
         {
@@ -203,8 +204,8 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         var text = (await grains.Consultation(consultation.Id).Response(request.By, cancellation)).Value;
         return model with
         {
-            HasAnswers = text is not null && text.Verdicts.Any(it => it.HasAnswered),
-            IsFileFixed = text?.FixedFile is not null,
+            EditsInvalidateVerdicts = text is not null && text.Verdicts.Any(it => it.HasAnswered),
+            AreDetailsInFinishedFile = text?.FixedFile is not null,
         };
     }
 
@@ -228,13 +229,13 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         }
 
         var isOral = model.Kind == JointTextKind.OralHearing;
-        var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.ReadTime("tid") : null;
+        var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.ReadLocalDateTime("tid") : null;
         var notesDue = DeadlineFields.WrittenNotesDeadline.ReadDeadline(request, profile.NotesDue);
         Moment? settled = model.Consultation is { Response: ResponseState.Submitted } sent
             ? new(sent.Deadline, null)
             : null;
         var givenDeadline = DeadlineFields.MainDeadline.ReadDeadline(request, model.Consultation?.Deadline)
-            ?? (isOral ? request.ReadTime("tid") : settled);
+            ?? (isOral ? request.ReadLocalDateTime("tid") : settled);
         if (givenDeadline is not { } deadline)
         {
             return DeskWords.InvalidInputRefusal(
@@ -301,7 +302,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         var selection = centre is { } own
             ? new Selection { Centres = [own], Kinds = SelectionRules.Responses.Kinds }
             : Selection.All;
-        return AllPages.ReadAll<ConsultationView>(
+        return PaginatedLists.ReadAll<ConsultationView>(
             (last, limit) =>
                 grains.ConsultationQueries.Select(
                     request.By,

@@ -20,7 +20,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
                 "POST",
                 ResponseLinks.Route.Comment("{del}"),
                 Role.Editor,
-                Resolving<ConsultationId>(CommentOrResolveThread)
+                WithRouteItemOrRedirect<ConsultationId>(CommentOrResolveThread)
             )
             {
                 AllowedButtonValues = [DiscussionButtons.Resolve],
@@ -30,7 +30,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
                 "POST",
                 ResponseLinks.Route.Amendment("{endring}"),
                 Role.Editor,
-                Resolving<ConsultationId>(DecideAmendment)
+                WithRouteItemOrRedirect<ConsultationId>(DecideAmendment)
             )
             {
                 AllowedButtonValues = [DiscussionButtons.Accept, DiscussionButtons.Reject, DiscussionButtons.Renew],
@@ -71,7 +71,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
 
         return DeskResponse.Redirect(request.Context.Links.Response(id).Discussion) with
         {
-            HasSavedText = true,
+            ClearsUnsavedText = true,
         };
     }
 
@@ -111,10 +111,10 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
             request.PressedButton == DiscussionButtons.Renew
                 ? ResponseMessages.Suggested
                 : ResponseMessages.SuggestionRejected;
-        return await ReturnToParagraph(request, id, decided.Refusal, done, cancellation);
+        return await RespondWithParagraphAnchor(request, id, decided.Refusal, done, cancellation);
     }
 
-    private async Task<DeskResponse> ReturnToParagraph(
+    private async Task<DeskResponse> RespondWithParagraphAnchor(
         DeskRequest request,
         ConsultationId id,
         Refusal? refusal,
@@ -122,7 +122,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         CancellationToken cancellation
     )
     {
-        var response = await page.RespondAfterCommand(request, id, refusal, done, cancellation);
+        var response = await page.RedirectOrShowRefusal(request, id, refusal, done, cancellation);
         if (
             refusal is not null
             || request.ReadNumber("del") is not { } section
@@ -160,13 +160,13 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         );
         if (
             accepted.Refusal?.Code == "response.findings_open"
-            && await AskAboutAmendedText(request, text, amendment, cancellation) is { } question
+            && await AskAboutAmendmentPersonalData(request, text, amendment, cancellation) is { } question
         )
         {
             return question;
         }
 
-        return await ReturnToParagraph(
+        return await RespondWithParagraphAnchor(
             request,
             id,
             accepted.Refusal,
@@ -175,7 +175,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         );
     }
 
-    private async Task<DeskResponse?> AskAboutAmendedText(
+    private async Task<DeskResponse?> AskAboutAmendmentPersonalData(
         DeskRequest request,
         IConsultationGrain text,
         int amendment,
@@ -192,6 +192,6 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         var merged = string.Concat(shown.IfAccepted.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text));
         SectionText result = new(section.Title, merged, Contributors: null);
         var found = await text.FindingsInSection(request.By, section.Number, result, cancellation);
-        return await questions.AskAboutUnconfirmed(request, found);
+        return await questions.AskAboutUnconfirmedFindings(request, found);
     }
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Web.Desk.Responses.Discussions;
 
 /// <summary>An amendment with readable differences, and its place in the letter.</summary>
 /// <param name="Offset">Where it first changes or collides with the section's current text.</param>
-public sealed record PlacedAmendment(AmendmentShown Shown, int Offset)
+public sealed record PlacedAmendment(AmendmentShown AmendmentWithDifferences, int Offset)
 {
     /// <param name="amendment">Its differences must still be those of the Markdown.</param>
     internal static int FindOffset(AmendmentShown amendment)

@@ -13,7 +13,7 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
     public ImmutableArray<DeskPage> Pages =>
     [
         new(
-            "eraseInJointText", "POST", ResponseLinks.Route.ErasePart, Role.Editor, Resolving<ConsultationId>(EraseChosenPart))
+            "eraseInJointText", "POST", ResponseLinks.Route.ErasePart, Role.Editor, WithRouteItemOrRedirect<ConsultationId>(EraseChosenPart))
             { AllowedButtonValues = [DeskButtons.Erase] },
     ];
 
@@ -51,7 +51,7 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
         );
         var done =
             chosen.Kind == TextPartKind.Statement ? ResponseMessages.StatementErased : ResponseMessages.PartErased;
-        return await page.RespondAfterCommand(request, id, refusal, done, cancellation);
+        return await page.RedirectOrShowRefusal(request, id, refusal, done, cancellation);
     }
 
     /// <summary>

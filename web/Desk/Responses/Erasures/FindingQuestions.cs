@@ -18,7 +18,7 @@ internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
         ];
 
     /// <summary>Returns the page with the question; null if the form confirms all findings.</summary>
-    public async Task<DeskResponse?> AskAboutUnconfirmed(
+    public async Task<DeskResponse?> AskAboutUnconfirmedFindings(
         DeskRequest request,
         Outcome<ImmutableArray<FindingView>> found
     )
@@ -33,7 +33,7 @@ internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
         var ids = open.Select(it => it.Id.Value);
         PersonalDataQuestion question = new(request.Path, [.. request.SubmittedFields], [.. passages], [.. ids])
         {
-            IsIntermediateStep = true,
+            PrecedesNonPublishingStep = true,
             CanBeConfirmed = open.All(it => it.CanBeConfirmed),
         };
         var page = await renderer.RenderDeskPage<PersonalDataPage>(request.Context, question);

@@ -15,7 +15,7 @@ internal static class PartyButtons
     public static ImmutableArray<string> All { get; } = [Add, HandOver, ChooseSpeakers, Acknowledge, Leave, TakeOff];
 
     /// <summary>The message after a change was made.</summary>
-    public static DeskMessage ConfirmationOf(string? button) =>
+    public static DeskMessage SuccessMessageFor(string? button) =>
         button switch
         {
             Add => ResponseMessages.PartiesAdded,

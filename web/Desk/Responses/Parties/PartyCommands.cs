@@ -49,7 +49,7 @@ internal static class PartyCommands
         CancellationToken cancellation
     )
     {
-        var inNetworks = await WholeNetwork.LoadCentresOfTicked(request, cancellation);
+        var inNetworks = await InvitableNetwork.LoadCentresOfTicked(request, cancellation);
         NewParties parties = new([.. request.TickedOrganisations("ny-part").Union(inNetworks)]);
         if (parties.Organisations.IsEmpty)
         {

@@ -47,7 +47,7 @@ internal static class PartyWords
             "Da spør dere også sentrene som ikke er krysset av nedenfor.",
             "Då spør de òg sentera som ikkje er kryssa av nedanfor.",
             "This includes centres that are not ticked below."];
-        public string AskWholeNetwork(string network, int others) => words[
+        public string InviteWholeNetworkLabel(string network, int others) => words[
             $"Spør alle de andre sentrene i {network} ({others})",
             $"Spør alle dei andre sentera i {network} ({others})",
             $"Invite all other centres in {network} ({others})"];

@@ -109,7 +109,7 @@ internal sealed class SectionPages(
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("sectionPage", "GET", ResponseLinks.Route.Section("{del}"), Role.Reader, renderer.ShowHandler<SectionPage, SectionModel>(LoadModel)),
+        new("sectionPage", "GET", ResponseLinks.Route.Section("{del}"), Role.Reader, renderer.CreateShowPageHandler<SectionPage, SectionModel>(LoadModel)),
         new("saveSection", "POST", ResponseLinks.Route.Section("{del}"), Role.Editor, SubmitForm)
             { AllowedButtonValues = [SectionButtons.Acknowledge, SectionButtons.Suggest, DeskButtons.Erase] },
     ];
@@ -118,10 +118,10 @@ internal sealed class SectionPages(
         (
             request.PressedButton switch
             {
-                SectionButtons.Acknowledge => Resolving<SectionModel>(LoadModel, AcknowledgeReplacedText),
-                SectionButtons.Suggest => Resolving<SectionModel>(LoadModel, ProposeAmendment),
-                DeskButtons.Erase => Resolving<SectionModel>(LoadModel, EraseCommentOrEarlierVersions),
-                _ => editor.SaveHandler<SectionPage, SectionModel>(LoadModel, SaveSection),
+                SectionButtons.Acknowledge => WithRouteItemOrRedirect<SectionModel>(LoadModel, AcknowledgeReplacedText),
+                SectionButtons.Suggest => WithRouteItemOrRedirect<SectionModel>(LoadModel, ProposeAmendment),
+                DeskButtons.Erase => WithRouteItemOrRedirect<SectionModel>(LoadModel, EraseCommentOrEarlierVersions),
+                _ => editor.CreateMergeAndSaveHandler<SectionPage, SectionModel>(LoadModel, SaveSection),
             }
         )(request, cancellation);
 
@@ -136,7 +136,7 @@ internal sealed class SectionPages(
         var text = typed with
         {
             Text = typed.Text?.NormalizeLeniently() ?? "",
-            Replaces = FormMerge.KeepsOwnVersion(request, TextField),
+            Replaces = FormMerge.DiscardsOtherEditorsText(request, TextField),
             Confirmed = FindingQuestions.ReadConfirmedIds(request),
         };
         var grain = grains.Consultation(shown.Consultation.Id);
@@ -150,7 +150,7 @@ internal sealed class SectionPages(
         if (saved.Refusal?.Code == "response.findings_open")
         {
             var found = await grain.FindingsInSection(request.By, shown.SectionNumber, text, cancellation);
-            if (await questions.AskAboutUnconfirmed(request, found) is { } question)
+            if (await questions.AskAboutUnconfirmedFindings(request, found) is { } question)
             {
                 return question;
             }

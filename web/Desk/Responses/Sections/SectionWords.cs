@@ -42,7 +42,7 @@ internal static class SectionWords
         public string ReplyOrResolve => words["Svar eller avslutt", "Svar eller avslutt", "Reply or resolve"];
         public string YourReply => words["Svaret ditt", "Svaret ditt", "Your reply"];
         public string Settled => words["Ferdig snakket", "Ferdig snakka", "Resolved"];
-        public string EraseCommentOf(string time) => words[
+        public string EraseCommentLabel(string time) => words[
             $"Slett kommentaren fra {time}",
             $"Slett kommentaren frå {time}",
             $"Erase comment from {time}"];

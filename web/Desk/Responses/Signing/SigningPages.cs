@@ -13,7 +13,13 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
     public ImmutableArray<DeskPage> Pages =>
         [
             new("signingPage", "GET", ResponseLinks.Route.Sign, Role.Leader, page.Show),
-            new("sign", "POST", ResponseLinks.Route.Sign, Role.Leader, Resolving<ConsultationId>(RecordVerdict)),
+            new(
+                "sign",
+                "POST",
+                ResponseLinks.Route.Sign,
+                Role.Leader,
+                WithRouteItemOrRedirect<ConsultationId>(RecordVerdict)
+            ),
         ];
 
     private async Task<DeskResponse> RecordVerdict(
@@ -32,14 +38,14 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
         if (verdict.Text is { } statement)
         {
             var found = await text.FindingsInStatement(request.By, request.Organisation, statement, cancellation);
-            if (await questions.AskAboutUnconfirmed(request, found) is { } question)
+            if (await questions.AskAboutUnconfirmedFindings(request, found) is { } question)
             {
                 return question;
             }
         }
 
         var judged = await text.Judge(request.CreateCommand(), request.Organisation, verdict, cancellation);
-        return await page.RespondAfterCommand(request, id, judged.Refusal, ResponseMessages.Answered, cancellation);
+        return await page.RedirectOrShowRefusal(request, id, judged.Refusal, ResponseMessages.Answered, cancellation);
     }
 
     /// <summary>The verdict on the text that was read: the form has the hash of each section.</summary>

@@ -16,7 +16,7 @@ internal static class SigningWords
             "Dette er endret siden dere svarte",
             "Dette er endra sidan de svara",
             "Changes since you answered"];
-        public string DoesPartySign(string party) => words[
+        public string WillPartySignQuestion(string party) => words[
             $"Står {party} bak teksten?",
             $"Står {party} bak teksten?",
             $"Will {party} sign?"];

@@ -21,7 +21,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
                 "POST",
                 ResponseLinks.Route.Start,
                 Role.Editor,
-                Resolving<ConsultationId>(StartJointText)
+                WithRouteItemOrRedirect<ConsultationId>(StartJointText)
             )
             {
                 AllowedButtonValues = [ResponseButtons.AskAtOnce],
@@ -54,7 +54,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         if (response.Asks)
         {
             var found = await text.FindingsInSection(request.By, number: 1, response.Sections[0], cancellation);
-            if (await questions.AskAboutUnconfirmed(request, found) is { } question)
+            if (await questions.AskAboutUnconfirmedFindings(request, found) is { } question)
             {
                 return question;
             }
@@ -64,7 +64,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         var done = begun.Value is { IsAsking: true, Centres.Length: > 1 }
             ? ResponseMessages.Asked
             : ResponseMessages.Begun;
-        return await page.RespondAfterCommand(request, id, begun.Refusal, done, cancellation);
+        return await page.RedirectOrShowRefusal(request, id, begun.Refusal, done, cancellation);
     }
 
     private static async Task<NewResponse> ReadNewResponse(
@@ -73,16 +73,16 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         CancellationToken cancellation
     )
     {
-        var inNetworks = await WholeNetwork.LoadCentresOfTicked(request, cancellation);
+        var inNetworks = await InvitableNetwork.LoadCentresOfTicked(request, cancellation);
         ImmutableArray<OrganisationId> others = [.. request.TickedOrganisations("med").Union(inNetworks)];
         var language = request.ReadText("sprak") is "nn" or "en" ? request.ReadText("sprak") : "nb";
         var quorum = ReadQuorum(request, parties: others.Length + 1);
-        var networks = await LabelFields.LoadNetworkChoice(request, profile, cancellation);
+        var networks = await NetworkAndTopicFields.LoadNetworkChoice(request, profile, cancellation);
         var sections = ReadSections(request, profile, language);
         return new(request.Organisation, others, language, quorum, HidesVerdicts: false, sections)
         {
             OpensConsultation = true,
-            Change = LabelFields.ReadLabelChange(request, networks, others),
+            Change = NetworkAndTopicFields.ReadNetworkAndTopicChange(request, networks, others),
             LeadFinishes = true,
             IsLeadsDraft = sections is [{ Text.Length: > 0 }],
             Asks = request.PressedButton == ResponseButtons.AskAtOnce,

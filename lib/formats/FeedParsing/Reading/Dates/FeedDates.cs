@@ -21,7 +21,7 @@ internal static partial class FeedDates
     private const int LongestText = 200;
 
     /// <summary>The date; null if it is missing or implausible. The latter is recorded as a flaw.</summary>
-    public static FeedDate? ParsePlausibleDate(string? text, string? language, FeedParseContext reading)
+    public static FeedDate? ParseDateOrAddFlaw(string? text, string? language, FeedParseContext reading)
     {
         if (string.IsNullOrWhiteSpace(text))
         {
@@ -68,7 +68,7 @@ internal static partial class FeedDates
         var zone = "";
         for (var match = CommentPattern().Match(text); match.Success; match = CommentPattern().Match(text))
         {
-            zone = Zones.UtcOffsetOf(match.Groups[1].Value) is null ? zone : match.Groups[1].Value;
+            zone = FeedTimeZones.UtcOffsetOf(match.Groups[1].Value) is null ? zone : match.Groups[1].Value;
             text = $"{text[..match.Index]} {text[(match.Index + match.Length)..]}";
         }
 
@@ -169,7 +169,7 @@ internal static partial class FeedDates
     /// The zone at the beginning of a text, with preceding blanks; empty if another word begins there, such as a month.
     /// </summary>
     private static string LeadingZone(string text) =>
-        ZonePattern().Match(text) is { Success: true, Value: var zone } && Zones.IsKnown(zone) ? zone : "";
+        ZonePattern().Match(text) is { Success: true, Value: var zone } && FeedTimeZones.IsKnown(zone) ? zone : "";
 
     private static FeedDate? CreateDate(
         int? year,
@@ -197,7 +197,7 @@ internal static partial class FeedDates
         }
 
         local += clock?.SinceMidnight ?? TimeSpan.Zero;
-        if (Zones.UtcOffsetOf(zone, local) is { } offset)
+        if (FeedTimeZones.UtcOffsetOf(zone, local) is { } offset)
         {
             return new(new DateTimeOffset(local - offset, TimeSpan.Zero), clock is null);
         }

@@ -11,7 +11,7 @@ internal static class AtomParser
     {
         var space = feed.Namespace; // some feeds declare no namespace
         var language = FeedLanguages.PrimarySubtag(feed["xml:lang"]);
-        var at = Addresses.ResolveBase(feed["xml:base"], reading.FeedUrl);
+        var at = FeedUrls.ResolveBase(feed["xml:base"], reading.FeedUrl);
         var links = feed.ChildrenNamed(space, "link").ToArray();
         var home = LinkUrlsWithRelation(links, "alternate", at, reading).FirstOrDefault();
         Element[] entries = [.. feed.ChildrenNamed(space, "entry")];
@@ -30,12 +30,12 @@ internal static class AtomParser
             Title = ReadTitle(feed.FirstChildNamed(space, "title")),
             Language = language,
             HomePageUrl = home,
-            Generator = FeedHeading.FromHtml(feed.ChildText(space, "generator")),
+            Generator = FeedTitleText.HtmlToPlainLine(feed.ChildText(space, "generator")),
             SelfUrl = LinkUrlsWithRelation(links, "self", at, reading).FirstOrDefault(),
             WebSubHubUrls = LinkUrlsWithRelation(links, "hub", at, reading),
-            PollingRhythm = FeedRhythmParser.ReadFromChannel(feed),
+            PollingLimits = FeedRhythmParser.ReadPollingLimits(feed),
             GeneratedAt = FeedDates
-                .ParsePlausibleDate(
+                .ParseDateOrAddFlaw(
                     feed.ChildText(space, "updated") ?? feed.ChildText(space, "modified"),
                     language,
                     reading
@@ -60,23 +60,23 @@ internal static class AtomParser
         var language = FeedLanguages.PrimarySubtag(
             entry["xml:lang"] ?? entry.FirstChildNamed(space, "content")?["xml:lang"]
         ) ?? feedsLanguage;
-        var at = Addresses.ResolveBase(entry["xml:base"], feedsBase);
+        var at = FeedUrls.ResolveBase(entry["xml:base"], feedsBase);
         var content = entry.FirstChildNamed(space, "content");
         var address = LinkUrlsWithRelation([.. entry.ChildrenNamed(space, "link")], "alternate", at, reading)
             .FirstOrDefault()
-            ?? Addresses.ToAbsolute(content?["src"], at, reading.Flaws);
-        var within = Addresses.BaseForItemText(address, home, at, reading.FeedUrl);
+            ?? FeedUrls.ToAbsoluteWebUrl(content?["src"], at, reading.Flaws);
+        var within = FeedUrls.BaseForItemText(address, home, at, reading.FeedUrl);
         return new()
         {
             Id = entry.ChildText(space, "id"),
             Title = ReadTitle(entry.FirstChildNamed(space, "title"))
-                ?? FeedHeading.FromHtml(entry.ChildText("media", "title")),
+                ?? FeedTitleText.HtmlToPlainLine(entry.ChildText("media", "title")),
             Url = address,
             ContentHtml = ContentAsHtml(content),
             SummaryHtml = ContentAsHtml(entry.FirstChildNamed(space, "summary")),
-            BaseUrl = Addresses.ResolveBase(content?["xml:base"], within).AbsoluteUri,
+            BaseUrl = FeedUrls.ResolveBase(content?["xml:base"], within).AbsoluteUri,
             AuthorNames = AuthorNames.Extract(ReadAuthors(entry, space)),
-            Published = FeedDates.ParsePlausibleDate(
+            Published = FeedDates.ParseDateOrAddFlaw(
                 entry.ChildText(space, "published")
                     ?? entry.ChildText(space, "issued")
                     ?? entry.ChildText(space, "created")
@@ -84,7 +84,7 @@ internal static class AtomParser
                 language,
                 reading
             ),
-            Updated = FeedDates.ParsePlausibleDate(
+            Updated = FeedDates.ParseDateOrAddFlaw(
                 entry.ChildText(space, "updated") ?? entry.ChildText(space, "modified"),
                 language,
                 reading
@@ -94,7 +94,7 @@ internal static class AtomParser
             [
                 .. entry
                     .ChildrenNamed(space, "category")
-                    .Select(it => FeedHeading.CollapseWhiteSpace(it["label"] ?? it["term"]))
+                    .Select(it => FeedTitleText.CollapseWhiteSpace(it["label"] ?? it["term"]))
                     .OfType<string>()
                     .Distinct(StringComparer.OrdinalIgnoreCase),
             ],
@@ -138,8 +138,8 @@ internal static class AtomParser
         }
 
         return title.HasChildElements
-            ? FeedHeading.CollapseWhiteSpace(title.Text)
-            : FeedHeading.FromHtml(DecodeIfBase64(title));
+            ? FeedTitleText.CollapseWhiteSpace(title.Text)
+            : FeedTitleText.HtmlToPlainLine(DecodeIfBase64(title));
     }
 
     /// <summary>The content as HTML (RFC 4287, 4.1.3); null if it is not text.</summary>
@@ -168,12 +168,12 @@ internal static class AtomParser
             return null;
         }
 
-        if (type is "html" or "text/html" || FeedHeading.LooksLikeHtml(text))
+        if (type is "html" or "text/html" || FeedTitleText.LooksLikeHtml(text))
         {
             return text;
         }
 
-        return type is "text" or "text/plain" ? FeedHeading.PlainTextToHtml(text) : null;
+        return type is "text" or "text/plain" ? FeedTitleText.PlainTextToHtml(text) : null;
     }
 
     /// <summary>Decodes Base64, which Atom 0.3 allows for text (3.1.2); null if it is invalid.</summary>
@@ -187,7 +187,7 @@ internal static class AtomParser
         try
         {
             return CharacterReferences.RemoveForbiddenCharacters(
-                FeedText.Decode(Convert.FromBase64String(text.Text), null, new FlawList()),
+                FeedTextDecoder.Decode(Convert.FromBase64String(text.Text), null, new FlawList()),
                 new FlawList()
             );
         }
@@ -211,7 +211,7 @@ internal static class AtomParser
                 .Where(it => (it["rel"] ?? "alternate") == relation)
                 .OrderBy(it => it["type"] is null or "text/html" ? 0 : 1)
                 .Select(it =>
-                    Addresses.ToAbsolute(it["href"], Addresses.ResolveBase(it["xml:base"], at), reading.Flaws)
+                    FeedUrls.ToAbsoluteWebUrl(it["href"], FeedUrls.ResolveBase(it["xml:base"], at), reading.Flaws)
                 )
                 .OfType<string>(),
         ];

@@ -47,15 +47,19 @@ internal static class JsonFeedParser
             {
                 Format = SourceFormat.JsonFeed,
                 Version = feed.TextProperty("version")?.TrimEnd('/').Split('/')[^1],
-                Title = FeedHeading.CollapseWhiteSpace(feed.TextProperty("title")),
+                Title = FeedTitleText.CollapseWhiteSpace(feed.TextProperty("title")),
                 Language = language,
-                HomePageUrl = Addresses.ToAbsolute(feed.TextProperty("home_page_url"), reading.FeedUrl, reading.Flaws),
-                SelfUrl = Addresses.ToAbsolute(feed.TextProperty("feed_url"), reading.FeedUrl, reading.Flaws),
+                HomePageUrl = FeedUrls.ToAbsoluteWebUrl(
+                    feed.TextProperty("home_page_url"),
+                    reading.FeedUrl,
+                    reading.Flaws
+                ),
+                SelfUrl = FeedUrls.ToAbsoluteWebUrl(feed.TextProperty("feed_url"), reading.FeedUrl, reading.Flaws),
                 WebSubHubUrls =
                 [
                     .. feed.ObjectsInArray("hubs")
                         .Where(it => it.TextProperty("type")?.ToLowerInvariant() == "websub")
-                        .Select(it => Addresses.ToAbsolute(it.TextProperty("url"), reading.FeedUrl, reading.Flaws))
+                        .Select(it => FeedUrls.ToAbsoluteWebUrl(it.TextProperty("url"), reading.FeedUrl, reading.Flaws))
                         .OfType<string>(),
                 ],
                 Items =
@@ -103,7 +107,7 @@ internal static class JsonFeedParser
     )
     {
         var language = FeedLanguages.PrimarySubtag(item.TextProperty("language")) ?? feedsLanguage;
-        var address = Addresses.ToAbsolute(
+        var address = FeedUrls.ToAbsoluteWebUrl(
             item.TextProperty("url") ?? item.TextProperty("external_url"),
             reading.FeedUrl,
             reading.Flaws
@@ -111,20 +115,20 @@ internal static class JsonFeedParser
         return new()
         {
             Id = item.TextProperty("id"),
-            Title = FeedHeading.CollapseWhiteSpace(item.TextProperty("title")),
+            Title = FeedTitleText.CollapseWhiteSpace(item.TextProperty("title")),
             Url = address,
             ContentHtml = item.TextProperty("content_html")
-                ?? (item.TextProperty("content_text") is { } plain ? FeedHeading.PlainTextToHtml(plain) : null),
-            SummaryHtml = item.TextProperty("summary") is { } summary ? FeedHeading.PlainTextToHtml(summary) : null,
+                ?? (item.TextProperty("content_text") is { } plain ? FeedTitleText.PlainTextToHtml(plain) : null),
+            SummaryHtml = item.TextProperty("summary") is { } summary ? FeedTitleText.PlainTextToHtml(summary) : null,
             BaseUrl = address ?? reading.FeedUrl.AbsoluteUri,
             AuthorNames = AuthorNames.Extract(ReadAuthors(item) is { IsEmpty: false } own ? own : ReadAuthors(feed)),
-            Published = FeedDates.ParsePlausibleDate(item.TextProperty("date_published"), language, reading),
-            Updated = FeedDates.ParsePlausibleDate(item.TextProperty("date_modified"), language, reading),
+            Published = FeedDates.ParseDateOrAddFlaw(item.TextProperty("date_published"), language, reading),
+            Updated = FeedDates.ParseDateOrAddFlaw(item.TextProperty("date_modified"), language, reading),
             Language = language,
             Categories =
             [
                 .. item.StringsInArray("tags")
-                    .Select(FeedHeading.CollapseWhiteSpace)
+                    .Select(FeedTitleText.CollapseWhiteSpace)
                     .OfType<string>()
                     .Distinct(StringComparer.OrdinalIgnoreCase),
             ],
@@ -143,7 +147,7 @@ internal static class JsonFeedParser
     private static ImmutableArray<FeedMedia> ReadMedia(JsonElement item, FeedParseContext reading)
     {
         var pictures = new[] { item.TextProperty("image"), item.TextProperty("banner_image") }
-            .Select(it => Addresses.ToAbsolute(it, reading.FeedUrl, reading.Flaws))
+            .Select(it => FeedUrls.ToAbsoluteWebUrl(it, reading.FeedUrl, reading.Flaws))
             .OfType<string>()
             .Select(it => new FeedMedia(it, MediaType: null, Length: null, IsImage: true, Title: null));
         var files = item.ObjectsInArray("attachments").Select(it => ReadAttachment(it, reading));
@@ -152,7 +156,7 @@ internal static class JsonFeedParser
 
     private static FeedMedia? ReadAttachment(JsonElement json, FeedParseContext reading)
     {
-        if (Addresses.ToAbsolute(json.TextProperty("url"), reading.FeedUrl, reading.Flaws) is not { } address)
+        if (FeedUrls.ToAbsoluteWebUrl(json.TextProperty("url"), reading.FeedUrl, reading.Flaws) is not { } address)
         {
             return null;
         }
@@ -175,7 +179,7 @@ internal static class JsonFeedParser
             type,
             length,
             isImage,
-            FeedHeading.CollapseWhiteSpace(json.TextProperty("title")),
+            FeedTitleText.CollapseWhiteSpace(json.TextProperty("title")),
             duration
         );
     }

@@ -5,24 +5,24 @@ namespace NetworkBackend.Sources.Reading.Formats;
 /// <summary>Finds the feeds that an HTML page links to.</summary>
 internal static class LinkedFeeds
 {
-    public static ParsedFeed ReadFeedLinks(Element root, FeedParseContext reading)
+    public static ParsedFeed ReadPageAsFeedLinks(Element root, FeedParseContext reading)
     {
         reading.Flaws.Add(
             FlawCodes.IsAPage,
             "The document is a web page, not a feed. Use the URL of a feed; those that the page links to are listed."
         );
         var all = Descendants(root).ToList();
-        var at = Addresses.ResolveBase(all.FirstOrDefault(it => it.Name == "base")?["href"], reading.FeedUrl);
+        var at = FeedUrls.ResolveBase(all.FirstOrDefault(it => it.Name == "base")?["href"], reading.FeedUrl);
         return new()
         {
             Format = SourceFormat.Page,
-            Title = FeedHeading.FromHtml(all.FirstOrDefault(it => it.Name == "title")?.Text),
+            Title = FeedTitleText.HtmlToPlainLine(all.FirstOrDefault(it => it.Name == "title")?.Text),
             DiscoveredFeeds =
             [
                 .. all.Where(it => it.Name == "link" && IsFeedLink(it))
                     .Select(element =>
-                        Addresses.ToAbsolute(element["href"], at, reading.Flaws) is { } address
-                            ? new LinkedFeed(address, FeedHeading.FromHtml(element["title"]), element["type"]!)
+                        FeedUrls.ToAbsoluteWebUrl(element["href"], at, reading.Flaws) is { } address
+                            ? new LinkedFeed(address, FeedTitleText.HtmlToPlainLine(element["title"]), element["type"]!)
                             : null
                     )
                     .OfType<LinkedFeed>()

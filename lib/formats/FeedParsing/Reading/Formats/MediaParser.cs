@@ -52,7 +52,7 @@ internal static class MediaParser
         FeedParseContext reading
     )
     {
-        if (Addresses.ToAbsolute(address, at, reading.Flaws) is not { } whole)
+        if (FeedUrls.ToAbsoluteWebUrl(address, at, reading.Flaws) is not { } whole)
         {
             return null;
         }
@@ -66,7 +66,7 @@ internal static class MediaParser
             element["type"],
             long.TryParse(length, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes) ? bytes : null,
             isImage,
-            FeedHeading.FromHtml(element.ChildText("media", "title") ?? element["title"]),
+            FeedTitleText.HtmlToPlainLine(element.ChildText("media", "title") ?? element["title"]),
             ParseDurationSeconds(element["duration"]) ?? ParseDurationSeconds(item.ChildText("itunes", "duration"))
         );
     }
@@ -105,9 +105,9 @@ internal static class AuthorNames
     /// <summary>Handles <c>address (name)</c>, as in RSS, and <c>name &lt;address&gt;</c>.</summary>
     private static string? Extract(string? name)
     {
-        var plain = FeedHeading.CollapseWhiteSpace(
-            FeedHeading.LooksLikeHtml(name ?? "") && !(name ?? "").Contains('@', StringComparison.Ordinal)
-                ? FeedHeading.FromHtml(name)
+        var plain = FeedTitleText.CollapseWhiteSpace(
+            FeedTitleText.LooksLikeHtml(name ?? "") && !(name ?? "").Contains('@', StringComparison.Ordinal)
+                ? FeedTitleText.HtmlToPlainLine(name)
                 : name
         );
         if (plain is null || !plain.Contains('@', StringComparison.Ordinal))
@@ -123,6 +123,6 @@ internal static class AuthorNames
                 : string.Join(' ', plain.Split(' ').Where(it => !it.Contains('@', StringComparison.Ordinal)));
         return rest.Contains('@', StringComparison.Ordinal)
             ? null
-            : FeedHeading.CollapseWhiteSpace(rest.Trim('"', ' '));
+            : FeedTitleText.CollapseWhiteSpace(rest.Trim('"', ' '));
     }
 }

@@ -18,8 +18,8 @@ internal static class RssParser
         var language = FeedLanguages.PrimarySubtag(
             channel.ChildText(Rss, "language") ?? channel.ChildText("dc", "language") ?? root["xml:lang"]
         );
-        var at = Addresses.ResolveBase(channel.InheritedAttribute("xml:base"), reading.FeedUrl);
-        var written = FeedDates.ParsePlausibleDate(
+        var at = FeedUrls.ResolveBase(channel.InheritedAttribute("xml:base"), reading.FeedUrl);
+        var written = FeedDates.ParseDateOrAddFlaw(
             channel.ChildText(Rss, "lastbuilddate")
                 ?? channel.ChildText(Rss, "pubdate")
                 ?? channel.ChildText("dc", "date"),
@@ -42,18 +42,18 @@ internal static class RssParser
         }
 
         var links = channel.ChildrenNamed("atom", "link").ToArray();
-        var home = Addresses.ToAbsolute(channel.ChildText(Rss, "link"), at, reading.Flaws);
+        var home = FeedUrls.ToAbsoluteWebUrl(channel.ChildText(Rss, "link"), at, reading.Flaws);
         return new()
         {
             Format = format,
             Version = root["version"],
-            Title = FeedHeading.FromHtml(channel.ChildText(Rss, "title")),
+            Title = FeedTitleText.HtmlToPlainLine(channel.ChildText(Rss, "title")),
             Language = language,
             HomePageUrl = home,
-            Generator = FeedHeading.FromHtml(channel.ChildText(Rss, "generator")),
+            Generator = FeedTitleText.HtmlToPlainLine(channel.ChildText(Rss, "generator")),
             SelfUrl = LinkUrlsWithRelation(links, "self", at, reading).FirstOrDefault(),
             WebSubHubUrls = LinkUrlsWithRelation(links, "hub", at, reading),
-            PollingRhythm = FeedRhythmParser.ReadFromChannel(channel),
+            PollingLimits = FeedRhythmParser.ReadPollingLimits(channel),
             GeneratedAt = written?.Instant,
             Items = [.. items.Take(FeedReader.MostItems).Select(it => ReadItem(it, language, at, home, reading))],
         };
@@ -69,14 +69,14 @@ internal static class RssParser
     {
         var language = FeedLanguages.PrimarySubtag(item.ChildText("dc", "language") ?? item["xml:lang"])
             ?? feedsLanguage;
-        var at = Addresses.ResolveBase(item["xml:base"], feedsBase);
+        var at = FeedUrls.ResolveBase(item["xml:base"], feedsBase);
         var guid = item.FirstChildNamed(Rss, "guid");
         var id = guid?.Text.Trim() is { Length: > 0 } given ? given : item["rdf:about"];
         var isAddress =
             guid is not null
             && guid["ispermalink"] != "false"
             && id?.StartsWith("http", StringComparison.OrdinalIgnoreCase) == true;
-        var address = Addresses.ToAbsolute(
+        var address = FeedUrls.ToAbsoluteWebUrl(
             item.ChildText(Rss, "link")
                 ?? item.ChildrenNamed("atom", "link")
                     .Where(it => it["rel"] is null or "alternate")
@@ -86,11 +86,11 @@ internal static class RssParser
             at,
             reading.Flaws
         );
-        var within = Addresses.BaseForItemText(address, home, at, reading.FeedUrl);
+        var within = FeedUrls.BaseForItemText(address, home, at, reading.FeedUrl);
         return new()
         {
             Id = id,
-            Title = FeedHeading.FromHtml(
+            Title = FeedTitleText.HtmlToPlainLine(
                 item.ChildText(Rss, "title") ?? item.ChildText("dc", "title") ?? item.ChildText("media", "title")
             ),
             Url = address,
@@ -112,7 +112,7 @@ internal static class RssParser
                     .Concat(item.ChildrenNamed("itunes", "author"))
                     .Select(it => it.Text),
             ]),
-            Published = FeedDates.ParsePlausibleDate(
+            Published = FeedDates.ParseDateOrAddFlaw(
                 item.ChildText(Rss, "pubdate")
                     ?? item.ChildText("dc", "date")
                     ?? item.ChildText("atom", "published")
@@ -123,7 +123,7 @@ internal static class RssParser
                 language,
                 reading
             ),
-            Updated = FeedDates.ParsePlausibleDate(
+            Updated = FeedDates.ParseDateOrAddFlaw(
                 item.ChildText("atom", "updated") ?? item.ChildText("dcterms", "modified"),
                 language,
                 reading
@@ -133,13 +133,17 @@ internal static class RssParser
             [
                 .. item.ChildrenNamed(Rss, "category")
                     .Concat(item.ChildrenNamed("dc", "subject"))
-                    .Select(it => FeedHeading.FromHtml(it.Text))
+                    .Select(it => FeedTitleText.HtmlToPlainLine(it.Text))
                     .OfType<string>()
                     .Distinct(StringComparer.OrdinalIgnoreCase),
             ],
             Media = MediaParser.ReadItemMedia(item, within, reading),
             OriginFeed = item.FirstChildNamed(Rss, "source") is { } source
-                ? new(null, FeedHeading.FromHtml(source.Text), Addresses.ToAbsolute(source["url"], at, reading.Flaws))
+                ? new(
+                    null,
+                    FeedTitleText.HtmlToPlainLine(source.Text),
+                    FeedUrls.ToAbsoluteWebUrl(source["url"], at, reading.Flaws)
+                )
                 : null,
         };
     }
@@ -156,7 +160,7 @@ internal static class RssParser
         [
             .. links
                 .Where(it => it["rel"] == relation)
-                .Select(it => Addresses.ToAbsolute(it["href"], at, reading.Flaws))
+                .Select(it => FeedUrls.ToAbsoluteWebUrl(it["href"], at, reading.Flaws))
                 .OfType<string>(),
         ];
 }
@@ -164,7 +168,7 @@ internal static class RssParser
 /// <summary>Finds how often an RSS feed may be polled.</summary>
 internal static class FeedRhythmParser
 {
-    public static FeedRhythm ReadFromChannel(Element channel)
+    public static FeedPollingLimits ReadPollingLimits(Element channel)
     {
         var minutes = ParseNumber(channel.ChildText("", "ttl"));
         var period = channel.ChildText("sy", "updateperiod")?.ToLowerInvariant() switch

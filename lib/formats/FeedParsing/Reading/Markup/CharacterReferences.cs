@@ -32,7 +32,7 @@ internal static class CharacterReferences
             }
 
             text.Append(raw, at, next - at);
-            at = next + AppendReference(raw, next, text, flaws);
+            at = next + AppendResolvedReference(raw, next, text, flaws);
         }
 
         return RemoveForbiddenCharacters(text.ToString(), flaws);
@@ -70,7 +70,7 @@ internal static class CharacterReferences
         return allowed.ToString();
     }
 
-    private static int AppendReference(string raw, int at, StringBuilder text, FlawList flaws)
+    private static int AppendResolvedReference(string raw, int at, StringBuilder text, FlawList flaws)
     {
         var end = raw.IndexOf(';', at, Math.Min(LongestName, raw.Length - at));
         var name = end < 0 ? "" : raw[(at + 1)..end];

@@ -28,7 +28,7 @@ internal sealed class ElementTree(FlawList flaws)
         MarkupReader reader = new(text, flaws, asHtml: false);
         while (reader.ReadToken() is { } token)
         {
-            if (!tree.TryAddToken(token))
+            if (!tree.AddTokenWithinElementLimit(token))
             {
                 flaws.Add(
                     FlawCodes.TooManyElements,
@@ -41,7 +41,7 @@ internal sealed class ElementTree(FlawList flaws)
         return tree.FinishTree();
     }
 
-    private bool TryAddToken(MarkupToken token)
+    private bool AddTokenWithinElementLimit(MarkupToken token)
     {
         switch (token.Kind)
         {

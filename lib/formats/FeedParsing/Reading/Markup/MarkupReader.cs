@@ -78,7 +78,7 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         var end = text.IndexOf("]]>", start, StringComparison.Ordinal);
         if (end < 0)
         {
-            EndAsTruncated();
+            SkipToEndWithFlaw();
             return MarkupToken.ForText(CharacterReferences.RemoveForbiddenCharacters(text[start..], flaws));
         }
 
@@ -91,7 +91,7 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         var found = text.IndexOf(end, Math.Min(text.Length, _at + beginning), StringComparison.Ordinal);
         if (found < 0)
         {
-            EndAsTruncated();
+            SkipToEndWithFlaw();
         }
         else
         {
@@ -138,7 +138,7 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         _at++;
         var name = ReadName();
         List<KeyValuePair<string, string>> attributes = [];
-        var isEmpty = ReadAttributes(attributes);
+        var isEmpty = ReadAttributesAndDetectSelfClosing(attributes);
         if (asHtml && !isEmpty && RawElements.Contains(name))
         {
             SkipRawContent(name);
@@ -148,7 +148,7 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
     }
 
     /// <summary>Reads the rest of a tag. Returns true if the element has no content.</summary>
-    private bool ReadAttributes(List<KeyValuePair<string, string>> attributes)
+    private bool ReadAttributesAndDetectSelfClosing(List<KeyValuePair<string, string>> attributes)
     {
         while (_at < text.Length)
         {
@@ -173,7 +173,7 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
             }
         }
 
-        EndAsTruncated();
+        SkipToEndWithFlaw();
         return false;
     }
 
@@ -264,7 +264,7 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         }
     }
 
-    private void EndAsTruncated()
+    private void SkipToEndWithFlaw()
     {
         flaws.Add(FlawCodes.CutOff, "The feed ends before its end; what there is was read.");
         _at = text.Length;

@@ -153,7 +153,7 @@ public class TakingOutAName(RunningGateway gateway)
                 default
             );
         Assert.NotEmpty(events);
-        Assert.DoesNotContain(WrittenText.Hash("", Answer), string.Concat(events), StringComparison.Ordinal);
+        Assert.DoesNotContain(StoredTextFactory.Hash("", Answer), string.Concat(events), StringComparison.Ordinal);
     }
 
     private async Task<(string Centre, string Id)> Activity()

@@ -352,7 +352,7 @@ public class SigningInByMail(AgeingSessions gateway)
         Assert.True(await IsStored(kari.Inbox.Address));
 
         gateway.Clock.Now += TimeSpan.FromMinutes(16);
-        await gateway.Services.GetRequiredService<SignInMailer>().QueueMails(default);
+        await gateway.Services.GetRequiredService<SignInMailer>().QueueWarningsAndEraseExpired(default);
 
         Assert.False(await IsStored(kari.Inbox.Address));
     }

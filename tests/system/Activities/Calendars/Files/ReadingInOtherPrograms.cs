@@ -103,7 +103,7 @@ public class ReadingInOtherPrograms
         var said = await OtherReaders.KhalLists(
             CalendarFile.Write(
                 Example.Head,
-                OfferingCalendarEndpoints.EntriesOf(
+                OfferingCalendarEndpoints.CalendarEntriesOf(
                     CalendarSeries.BuildCalendar(new(offering, null), [], TestClock.OrdinaryDay),
                     SiteWords.Bokmal
                 )

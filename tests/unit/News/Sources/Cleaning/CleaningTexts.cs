@@ -241,7 +241,7 @@ public class CleaningTexts
             )
         );
         Assert.Empty(feed.Items);
-        Assert.Equal([DropCodes.Empty, DropCodes.Placeholder], feed.DroppedItems.Select(it => it.Code));
+        Assert.Equal([DropCodes.Empty, DropCodes.Placeholder], feed.DroppedItems.Select(it => it.DropCode));
     }
 
     [Fact]
@@ -264,7 +264,7 @@ public class CleaningTexts
             )
         );
         var two = GivenFeeds.Clean(GivenFeeds.Rss(GivenFeeds.Item("A", "En", date) + GivenFeeds.Item("B", "To", date)));
-        Assert.True(three.HasSharedDates);
+        Assert.True(three.AreAllItemDatesEqual);
         Assert.All(three.Items, it => Assert.Null(it.Published));
         Assert.All(two.Items, it => Assert.NotNull(it.Published));
     }

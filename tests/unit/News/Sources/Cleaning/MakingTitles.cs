@@ -34,7 +34,7 @@ public class MakingTitles
     public void a_generated_truncated_or_missing_title_is_rebuilt_from_the_text(string? given) =>
         Assert.Equal(
             "Suppa er varm fra klokka tolv, og døra er åpen for alle.",
-            Titles.ChooseTitle(given, Text, isMade: true)
+            FeedItemTitles.ChooseTitle(given, Text, isMade: true)
         );
 
     [Theory]
@@ -45,7 +45,7 @@ public class MakingTitles
         InlineData("Vi var live på radio da Video kom til byen")
     ]
     public void a_meaningful_title_in_a_generated_feed_is_kept(string given) =>
-        Assert.Equal(given, Titles.ChooseTitle(given, "Vi feirer.", isMade: true));
+        Assert.Equal(given, FeedItemTitles.ChooseTitle(given, "Vi feirer.", isMade: true));
 
     [Theory]
     [
@@ -62,13 +62,13 @@ public class MakingTitles
         InlineData("Vi var live")
     ]
     public void a_hand_written_title_is_kept_even_if_it_resembles_a_generated_one(string given) =>
-        Assert.Equal(given, Titles.ChooseTitle(given, Text, isMade: false));
+        Assert.Equal(given, FeedItemTitles.ChooseTitle(given, Text, isMade: false));
 
     [Fact]
     public void a_title_truncated_inside_a_word_is_completed_from_the_text() =>
         Assert.Equal(
             "Suppa er varm fra klokka tolv, og døra er åpen for alle.",
-            Titles.ChooseTitle("Suppa er varm fra klokka tolv, og dø…", Text, isMade: false)
+            FeedItemTitles.ChooseTitle("Suppa er varm fra klokka tolv, og dø…", Text, isMade: false)
         );
 
     [Theory]
@@ -77,19 +77,23 @@ public class MakingTitles
     [InlineData("🙂\nHei alle", "Hei alle")]
     [InlineData("En linje uten punktum\nEn til.", "En linje uten punktum")]
     public void a_derived_title_ends_with_the_first_sentence_or_line(string text, string title) =>
-        Assert.Equal(title, Titles.ChooseTitle(null, text, isMade: false));
+        Assert.Equal(title, FeedItemTitles.ChooseTitle(null, text, isMade: false));
 
     [Fact]
     public void a_long_title_is_cut_between_words_and_never_inside_an_emoji()
     {
-        var words = Titles.ChooseTitle(
+        var words = FeedItemTitles.ChooseTitle(
             null,
             string.Concat(Enumerable.Repeat("brukermedvirkning ", 20)),
             isMade: false
         )!;
-        var people = Titles.ChooseTitle(null, "A" + string.Concat(Enumerable.Repeat("👩‍⚕️", 60)), isMade: false)!;
+        var people = FeedItemTitles.ChooseTitle(
+            null,
+            "A" + string.Concat(Enumerable.Repeat("👩‍⚕️", 60)),
+            isMade: false
+        )!;
         Assert.Equal(string.Concat(Enumerable.Repeat("brukermedvirkning ", 6)).TrimEnd() + "…", words);
-        Assert.True(people.Length <= Titles.Longest);
+        Assert.True(people.Length <= FeedItemTitles.Longest);
         Assert.Equal(0, (people.Length - 2) % "👩‍⚕️".Length);
         Assert.Equal((people.Length - 2) / "👩‍⚕️".Length, StringInfo.ParseCombiningCharacters(people).Length - 2);
     }
@@ -101,5 +105,8 @@ public class MakingTitles
         InlineData("en", "Pictures from Bikuben, 29 November 2023")
     ]
     public void a_post_with_only_pictures_is_titled_with_the_centre_and_date(string language, string title) =>
-        Assert.Equal(title, Titles.TitleForPictures("Bikuben", new(2023, 11, 29, 12, 0, 0, TimeSpan.Zero), language));
+        Assert.Equal(
+            title,
+            FeedItemTitles.TitleForPictureOnlyItem("Bikuben", new(2023, 11, 29, 12, 0, 0, TimeSpan.Zero), language)
+        );
 }

@@ -373,7 +373,7 @@ public class ReadingAFeed
                     "<title>T</title><ttl>90</ttl><skipHours><hour>1</hour><hour>24</hour></skipHours><skipDays><day>Sunday</day></skipDays>"
                 )
             )
-            .PollingRhythm;
+            .PollingLimits;
         Assert.Equal(
             (TimeSpan.FromMinutes(90), 1, 0, DayOfWeek.Sunday),
             (rhythm.AtMostEvery, rhythm.SkipHours[0], rhythm.SkipHours[1], rhythm.SkipDays.Single())

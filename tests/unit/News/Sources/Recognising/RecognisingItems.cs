@@ -118,7 +118,7 @@ public class RecognisingItems
         Assert.Equal(0, TextSimilarity.RareWordOverlap(one, other));
 
     private static CleanItem Item(string? link, string? id = null, string text = Text) =>
-        new(id, "Tittel", text, text, Links.RemoveTracking(link), null, "nb", [], []);
+        new(id, "Tittel", text, text, LinkCleaner.RemoveTracking(link), null, "nb", [], []);
 
     private static IEnumerable<ItemKey> Common(CleanItem one, CleanItem other) =>
         ItemKeys.Compute([one], "src-a")[0].Intersect(ItemKeys.Compute([other], "src-a")[0]);

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Sources.Scheduling;
 public class PlanningTheNextPoll
 {
     private static readonly DateTimeOffset now = new(2026, 11, 2, 12, 0, 0, TimeSpan.Zero);
-    private static readonly PollContext ordinary = new("src-a", 0, null, null, FeedRhythm.None, null);
+    private static readonly PollContext ordinary = new("src-a", 0, null, null, FeedPollingLimits.None, null);
 
     [Theory]
     [
@@ -35,7 +35,7 @@ public class PlanningTheNextPoll
         AssertMinutes(
             ordinary with
             {
-                Rhythm = FeedRhythm.None with { AtMostEvery = TimeSpan.FromHours(4) },
+                AllowedPollRhythm = FeedPollingLimits.None with { AtMostEvery = TimeSpan.FromHours(4) },
             },
             216,
             240
@@ -50,7 +50,7 @@ public class PlanningTheNextPoll
         var next = PollSchedule.NextPollTime(
             ordinary with
             {
-                Rhythm = FeedRhythm.None with { SkipHours = [12, 13, 14] },
+                AllowedPollRhythm = FeedPollingLimits.None with { SkipHours = [12, 13, 14] },
             },
             now
         );
@@ -58,7 +58,7 @@ public class PlanningTheNextPoll
         AssertMinutes(
             ordinary with
             {
-                Rhythm = FeedRhythm.None with { SkipHours = [.. Enumerable.Range(0, 24)] },
+                AllowedPollRhythm = FeedPollingLimits.None with { SkipHours = [.. Enumerable.Range(0, 24)] },
             },
             54,
             60
@@ -93,7 +93,7 @@ public class PlanningTheNextPoll
             };
         for (var i = 0; i < 20_000; i++)
         {
-            FeedRhythm rhythm = new(
+            FeedPollingLimits rhythm = new(
                 Any(),
                 [.. Enumerable.Range(0, 24).Where(_ => random.Next(3) == 0)],
                 [.. Enum.GetValues<DayOfWeek>().Where(_ => random.Next(4) == 0)]
@@ -149,9 +149,9 @@ public class NoticingSilence
             now.AddDays(-6),
             now.AddDays(-200),
         ];
-        Assert.Equal(TimeSpan.FromDays(2), UsualInterval.MedianOf(times));
-        Assert.Null(UsualInterval.MedianOf(times.Take(2)));
-        Assert.Null(UsualInterval.MedianOf([now, now, now]));
+        Assert.Equal(TimeSpan.FromDays(2), PublishingInterval.MedianIntervalBetween(times));
+        Assert.Null(PublishingInterval.MedianIntervalBetween(times.Take(2)));
+        Assert.Null(PublishingInterval.MedianIntervalBetween([now, now, now]));
     }
 
     [Theory]
@@ -163,28 +163,28 @@ public class NoticingSilence
         InlineData(400, 366, false)
     ]
     public void a_source_is_silent_after_three_usual_intervals_and_at_least_a_week(int days, int usual, bool silent) =>
-        Assert.Equal(silent, UsualInterval.IsUnusuallySilent(now.AddDays(-days), TimeSpan.FromDays(usual), now));
+        Assert.Equal(silent, PublishingInterval.IsUnusuallySilent(now.AddDays(-days), TimeSpan.FromDays(usual), now));
 
     [Fact]
     public void july_and_christmas_do_not_count_towards_silence()
     {
         var usual = TimeSpan.FromDays(2);
         Assert.False(
-            UsualInterval.IsUnusuallySilent(
+            PublishingInterval.IsUnusuallySilent(
                 new(2026, 6, 28, 12, 0, 0, TimeSpan.Zero),
                 usual,
                 new(2026, 8, 2, 12, 0, 0, TimeSpan.Zero)
             )
         );
         Assert.False(
-            UsualInterval.IsUnusuallySilent(
+            PublishingInterval.IsUnusuallySilent(
                 new(2026, 12, 20, 12, 0, 0, TimeSpan.Zero),
                 usual,
                 new(2027, 1, 4, 12, 0, 0, TimeSpan.Zero)
             )
         );
         Assert.True(
-            UsualInterval.IsUnusuallySilent(
+            PublishingInterval.IsUnusuallySilent(
                 new(2026, 6, 28, 12, 0, 0, TimeSpan.Zero),
                 usual,
                 new(2026, 8, 15, 12, 0, 0, TimeSpan.Zero)
@@ -194,5 +194,5 @@ public class NoticingSilence
 
     [Fact]
     public void a_source_without_a_usual_interval_is_never_silent() =>
-        Assert.False(UsualInterval.IsUnusuallySilent(now.AddYears(-3), null, now));
+        Assert.False(PublishingInterval.IsUnusuallySilent(now.AddYears(-3), null, now));
 }

@@ -1,0 +1,54 @@
+using System.Globalization;
+using System.Text;
+
+namespace NetworkBackend.Api.Files.Reading;
+
+/// <summary>
+/// The task of the process that <see cref="FileTextReader"/> starts: reads a file from the standard input, and writes
+/// its text to the standard output as it goes, so that what was read before a failure counts.
+/// </summary>
+internal static class FileTextChildProcess
+{
+    /// <summary>The first argument. The media type and the length follow.</summary>
+    public const string Name = "--text-of-file";
+
+    private const string Pdf = "application/pdf";
+
+    /// <summary>Returns the exit code: 0 if everything was read.</summary>
+    public static int ExtractStandardInputToOutput(string mediaType, string length)
+    {
+        try
+        {
+            var file = new byte[long.Parse(length, CultureInfo.InvariantCulture)];
+            using (var input = Console.OpenStandardInput())
+            {
+                input.ReadExactly(file);
+            }
+
+            using StreamWriter text = new(Console.OpenStandardOutput(), new UTF8Encoding(false));
+            return WriteTextAndReportComplete(mediaType, file, text) ? 0 : 1;
+        }
+        catch (Exception)
+        {
+            return 1; // any failure of a damaged file; the server says that the text was not read
+        }
+    }
+
+    /// <summary>
+    /// Writes the text of a file as <see cref="FileTextOutput"/>; false if readers can see more than was written.
+    /// </summary>
+    internal static bool WriteTextAndReportComplete(string mediaType, byte[] file, TextWriter text)
+    {
+        FileTextOutput output = new(text);
+        if (mediaType == Pdf)
+        {
+            PdfTextExtractor.WriteText(file, output);
+        }
+        else
+        {
+            OfficeTextExtractor.WriteText(new MemoryStream(file, writable: false), output);
+        }
+
+        return output.IsComplete;
+    }
+}

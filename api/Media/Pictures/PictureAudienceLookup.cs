@@ -1,0 +1,53 @@
+using NetworkBackend.Pictures;
+
+namespace NetworkBackend.Api.Pictures;
+
+/// <summary>
+/// Asks who may see pictures, anew for every request, so that a picture is gone as soon as it is deleted or nothing
+/// shows it any more. Requests that arrive while a question is under way share the next one, so that the most popular
+/// picture costs one query at a time. Thread-safe.
+/// </summary>
+internal sealed class PictureAudienceLookup(IGrainFactory grains)
+{
+    /// <summary>
+    /// How long the next question waits for an answer to the one before, which may be lost with its silo.
+    /// </summary>
+    private static readonly TimeSpan previousQueryTimeout = TimeSpan.FromSeconds(1);
+
+    private readonly Lock gate = new();
+    private readonly HashSet<PictureId> asked = [];
+    private Task running = Task.CompletedTask;
+    private Task<ImmutableDictionary<PictureId, PictureAudience>>? next;
+
+    /// <summary>Who may see a picture, after every change that was acknowledged before this call.</summary>
+    public async Task<PictureAudience> GetAudience(PictureId picture, CancellationToken cancellation)
+    {
+        Task<ImmutableDictionary<PictureId, PictureAudience>> answer;
+        lock (gate)
+        {
+            asked.Add(picture);
+            answer = next ??= QueryBatchAfterPrevious(running);
+        }
+
+        return (await answer.WaitAsync(cancellation)).GetValueOrDefault(picture);
+    }
+
+    private async Task<ImmutableDictionary<PictureId, PictureAudience>> QueryBatchAfterPrevious(Task before)
+    {
+        // Yields, so that the caller has left the lock.
+        await before
+            .WaitAsync(previousQueryTimeout)
+            .ConfigureAwait(ConfigureAwaitOptions.ForceYielding | ConfigureAwaitOptions.SuppressThrowing);
+        ImmutableArray<PictureId> pictures;
+        lock (gate)
+        {
+            pictures = [.. asked];
+            asked.Clear();
+            running = next!;
+            next = null;
+        }
+
+        var audiences = await grains.PictureQueries.Audiences(pictures, CancellationToken.None);
+        return pictures.Zip(audiences).ToImmutableDictionary(it => it.First, it => it.Second);
+    }
+}

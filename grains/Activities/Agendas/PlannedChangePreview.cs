@@ -1,0 +1,55 @@
+using NetworkBackend.Offerings;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Works out what activities would be notified of by a change that is not saved yet. Pure.</summary>
+internal static class PlannedChangePreview
+{
+    /// <summary>Null if nothing depends on the centre or the offering, or if saving will be refused.</summary>
+    public static WatchedChange? ToWatchedChange(PlannedChange planned, AgendaSources sources, DateOnly today)
+    {
+        if (CurrentFacts(planned, sources) is not { } before)
+        {
+            return null;
+        }
+
+        var times = planned.Times ?? before.Times ?? WeeklyTimes.None;
+        var changed = planned switch
+        {
+            { Added: { } added } => times.Add(added, planned.Overlap, today).Value,
+            { ClosedDays: { } days } => days.Aggregate(times, (all, day) => all.OverruleClosing(day, planned.GoesOn)),
+            _ => times,
+        };
+        if (changed is null || changed.Check() is not null)
+        {
+            return null;
+        }
+
+        var after = before with { Times = changed };
+        if (planned.Profile is { } profile)
+        {
+            after = after with { Town = profile.Place, Region = profile.Region, Address = profile.Contact?.Address };
+        }
+
+        return new(planned.Centre, planned.Offering, before, after);
+    }
+
+    /// <summary>The facts of now with all times, because new exceptions are compared with the usual ones.</summary>
+    private static WatchedFacts? CurrentFacts(PlannedChange planned, AgendaSources sources)
+    {
+        if (planned.IsResumed)
+        {
+            return new(planned.Centre, WeeklyTimes.None);
+        }
+
+        if (planned.Offering is { } id)
+        {
+            var offering = sources.OfferingsByCentre[planned.Centre].FirstOrDefault(it => it.View.Id == id);
+            return offering is null ? null : new(planned.Centre, offering.View.Facts.Times);
+        }
+
+        var house = sources.CentresById.GetValueOrDefault(planned.Centre);
+        return house is null ? null : WatchedFactsConversion.FactsOf(house) with { Times = house.Hours?.Week };
+    }
+}

@@ -1,0 +1,164 @@
+using System.Collections.Frozen;
+
+namespace NetworkBackend.Html.Converting;
+
+/// <summary>Removes tracking from URLs.</summary>
+internal static class LinkCleaner
+{
+    private const int MostWrappings = 3;
+
+    // csharpier-ignore
+    private static readonly FrozenSet<string> tracking = FrozenSet.Create(
+        StringComparer.OrdinalIgnoreCase,
+        "fbclid", "gclid", "gclsrc", "dclid", "gbraid", "wbraid", "msclkid", "yclid", "twclid", "ttclid", "igshid", "igsh", "mibextid", "mkt_tok", "mc_cid",
+        "mc_eid", "ml_subscriber",
+        "ml_subscriber_hash", "oly_anon_id", "oly_enc_id", "rb_clickid", "s_cid", "vero_id", "vero_conv", "wickedid", "_hsenc", "_hsmi", "__hssc", "__hstc",
+        "__hsfp", "hsctatracking", "_openstat",
+        "__xts__", "__tn__", "__eep__", "__cft__", "_rdr", "rdid", "share_url", "paipv", "eav", "ref_src", "ref_url", "spm", "sc_lid", "sb_referer_host",
+        "guccounter", "guce_referrer", "guce_referrer_sig");
+
+    /// <summary>True for an absolute http or https URL without a user name.</summary>
+    public static bool IsWebUrl(Uri address) =>
+        address is { IsAbsoluteUri: true, Host.Length: > 0, UserInfo.Length: 0 }
+        && (address.Scheme == Uri.UriSchemeHttp || address.Scheme == Uri.UriSchemeHttps);
+
+    /// <summary>The URL without tracking parameters and redirects; null if it is not http or https.</summary>
+    public static string? RemoveTracking(string? address)
+    {
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || !IsWebUrl(uri))
+        {
+            return null;
+        }
+
+        for (var i = 0; i < MostWrappings && UnwrapRedirect(uri) is { } within; i++)
+        {
+            uri = within;
+        }
+
+        var kept = QueryParameters(uri).Where(it => !IsTrackingParameter(it.Name)).Select(it => it.Whole);
+        UriBuilder clean = new(uri) { Query = string.Join('&', kept) };
+        if (clean.Fragment is "#" or "" || clean.Fragment.StartsWith("#xtor=", StringComparison.OrdinalIgnoreCase))
+        {
+            clean.Fragment = "";
+        }
+
+        return clean.Uri.AbsoluteUri;
+    }
+
+    /// <summary>The target of a link as an absolute URL without tracking; null if it is invalid.</summary>
+    /// <param name="reference">The link's <c>href</c>.</param>
+    /// <param name="at">The base URL; null if it is unknown.</param>
+    public static string? ResolveWithoutTracking(string? reference, Uri? at)
+    {
+        var completed = AddMissingScheme(reference?.Trim() ?? "");
+        if (completed.Length == 0)
+        {
+            return null;
+        }
+
+        if (ContactLinkNormaliser.Normalise(completed) is { } contact)
+        {
+            return contact;
+        }
+
+        if (!Uri.TryCreate(at, completed, out var uri) && !Uri.TryCreate(completed, UriKind.Absolute, out uri))
+        {
+            return null;
+        }
+
+        return RemoveTracking(uri.IsAbsoluteUri ? uri.AbsoluteUri : null);
+    }
+
+    /// <summary>Adds the scheme that people leave out: http:// before www, mailto: before an e-mail address.</summary>
+    public static string AddMissingScheme(string address)
+    {
+        if (address.StartsWith("www.", StringComparison.OrdinalIgnoreCase))
+        {
+            return $"http://{address}";
+        }
+
+        return ContactLinkNormaliser.IsEmailAddress(address) ? $"mailto:{address}" : address;
+    }
+
+    /// <summary>True for links that share the text on social media.</summary>
+    public static bool IsShareButton(string? reference) =>
+        Uri.TryCreate(reference?.Trim(), UriKind.Absolute, out var address)
+        && (address.Host.ToLowerInvariant(), address.AbsolutePath.ToLowerInvariant()) switch
+        {
+            _ when address.Scheme == Uri.UriSchemeMailto => address.OriginalString.StartsWith(
+                "mailto:?",
+                StringComparison.OrdinalIgnoreCase
+            ),
+            (
+                "www.facebook.com"
+                    or "facebook.com"
+                    or "m.facebook.com",
+                "/sharer.php"
+                    or "/sharer/sharer.php"
+                    or "/share.php"
+                    or "/dialog/share"
+                    or "/dialog/feed"
+            ) => true,
+            ("twitter.com" or "www.twitter.com" or "x.com", "/share" or "/intent/tweet" or "/intent/post") => true,
+            ("www.linkedin.com" or "linkedin.com", "/sharearticle" or "/cws/share" or "/sharing/share-offsite/") =>
+                true,
+            ("pinterest.com" or "www.pinterest.com", "/pin/create/button/" or "/pin/create/link/") => true,
+            ("api.whatsapp.com", "/send") => true,
+            ("t.me" or "telegram.me", "/share/url") => true,
+            ("bsky.app", "/intent/compose") => true,
+            ("getpocket.com" or "www.reddit.com" or "reddit.com", "/save" or "/edit" or "/submit") => true,
+            _ => false,
+        };
+
+    /// <summary>The decoded value of a query parameter; null if it is missing.</summary>
+    public static string? QueryParameter(Uri address, string name) =>
+        QueryParameters(address)
+            .Where(it => it.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+            .Select(it => Uri.UnescapeDataString(it.Value.Replace('+', ' ')))
+            .FirstOrDefault();
+
+    private static Uri? UnwrapRedirect(Uri address)
+    {
+        var parameter = (address.Host.ToLowerInvariant(), address.AbsolutePath) switch
+        {
+            (
+                "l.facebook.com"
+                    or "lm.facebook.com"
+                    or "l.instagram.com"
+                    or "l.messenger.com"
+                    or "www.facebook.com",
+                "/l.php"
+                    or "/"
+            ) => "u",
+            ("www.google.com" or "google.com" or "www.google.no", "/url") => QueryParameter(address, "q") is null
+                ? "url"
+                : "q",
+            ("out.reddit.com" or "www.youtube.com", "/redirect") => "q",
+            _ => null,
+        };
+        return
+            parameter is not null
+            && Uri.TryCreate(QueryParameter(address, parameter), UriKind.Absolute, out var within)
+            && IsWebUrl(within)
+            ? within
+            : null;
+    }
+
+    private static bool IsTrackingParameter(string name) =>
+        tracking.Contains(name)
+        || name.StartsWith("utm_", StringComparison.OrdinalIgnoreCase)
+        || name.StartsWith("mtm_", StringComparison.OrdinalIgnoreCase)
+        || name.StartsWith("pk_", StringComparison.OrdinalIgnoreCase)
+        || name.StartsWith("matomo_", StringComparison.OrdinalIgnoreCase)
+        || name.StartsWith("__cft__", StringComparison.OrdinalIgnoreCase)
+        || name.StartsWith("__xts__", StringComparison.OrdinalIgnoreCase);
+
+    private static IEnumerable<(string Name, string Value, string Whole)> QueryParameters(Uri address)
+    {
+        foreach (var part in address.Query.TrimStart('?').Split('&', StringSplitOptions.RemoveEmptyEntries))
+        {
+            var pair = part.Split('=', 2);
+            yield return (Uri.UnescapeDataString(pair[0]), pair.Length > 1 ? pair[1] : "", part);
+        }
+    }
+}

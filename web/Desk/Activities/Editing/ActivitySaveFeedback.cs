@@ -1,0 +1,81 @@
+using Microsoft.AspNetCore.Http;
+using NetworkBackend.Activities;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Schedules;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Activities.Editing;
+
+/// <summary>Says what holds after the form of an activity is saved. Its address has only keys and numbers.</summary>
+internal static class ActivitySaveFeedback
+{
+    private const string Mails = "eposter",
+        Calls = "ringes",
+        Erased = "slettet";
+
+    /// <param name="request">The form that was saved.</param>
+    /// <param name="saved">The grain's answer.</param>
+    /// <param name="told">The participants in that answer; null for none.</param>
+    /// <param name="showsList">True to go to the list of participants instead of the activity's page.</param>
+    public static DeskResponse RedirectAfterSaving(
+        DeskRequest request,
+        ActivityView saved,
+        AffectedPeople? told = null,
+        bool showsList = false
+    )
+    {
+        var query = QueryString.Empty;
+        if (told is not null)
+        {
+            query = query.Add(Mails, $"{told.MailCount}").Add(Calls, $"{told.CallCount}");
+        }
+
+        if (request.ErasesEarlierVersions)
+        {
+            query = query.Add(Erased, "ja");
+        }
+
+        var activity = request.Context.Links.Activity(saved.Id);
+        var page = showsList ? activity.AttendanceList : activity.Path;
+        return DeskResponse.Redirect($"{page}{query}", SuccessMessageFor(request, saved));
+    }
+
+    /// <summary>Completes the success message of the page that <see cref="RedirectAfterSaving"/> leads to.</summary>
+    public static DeskRequest WithFullSuccessMessage(DeskRequest request)
+    {
+        if (request.Context.SuccessMessage is not { } done)
+        {
+            return request;
+        }
+
+        var words = request.Context.Words;
+        var erased = request.Query.ContainsKey(Erased) ? words.EarlierTextsAreErased : "";
+        string[] sentences = [done, words.MailAndCallCountsText(Number(Mails), Number(Calls)), erased];
+        return request with
+        {
+            Context = request.Context with { SuccessMessage = string.Join(' ', sentences.Where(it => it.Length > 0)) },
+        };
+
+        int Number(string name) => int.TryParse(request.Query[name], out var number) ? number : 0;
+    }
+
+    private static DeskMessage SuccessMessageFor(DeskRequest request, ActivityView saved)
+    {
+        var day = HoursForm.ParseDate(request.ReadLine(ScheduleFields.Cancelled));
+        return (saved.State, request.PressedButton) switch
+        {
+            (ActivityState.Cancelled, ActivityButtons.Cancel) => ActivityMessages.Cancelled,
+            (ActivityState.Postponed, ActivityButtons.Postpone) => ActivityMessages.Postponed,
+            (ActivityState.Cancelled or ActivityState.Postponed, _) => ActivityMessages.ChangesSaved,
+            (_, ActivityButtons.Cancel) when day is not null && !saved.Days.Contains(day.Value) =>
+                ActivityMessages.DayCancelled,
+            (_, ActivityButtons.Postpone) => ActivityMessages.Rescheduled,
+            (_, ActivityButtons.Resume) => ActivityMessages.Resumed,
+            _ when ActivityForm.IsPublishRequest(request) => ActivityMessages.Published,
+            (ActivityState.Proposed, _) => ActivityMessages.DraftSaved,
+            _ => ActivityMessages.ChangesSaved,
+        };
+    }
+}
