@@ -18,24 +18,27 @@ internal static class OptionsDocument
             # Configuration
 
             This page is for the operator who looks up an option.
-            It lists every option as a switch of `deploy/run.sh`, as an environment variable, and as a field of `"Network"` in `appsettings.json` beside the
+            It lists each option as a switch of `deploy/run.sh`, as an environment variable, and as a field of `"Network"` in `appsettings.json` beside the
             server's files. A switch overrides the environment, and the environment overrides the file. The server refuses to start with an unknown name or
             an invalid value, and says why. This page is generated from the comments in `api/Start/Options`.
 
             A switch can be seen by everybody on the machine: give a database with a password, and the journal's key, in the environment or
             in a file.
 
-            | switch | environment | setting | value | default | |
-            |---|---|---|---|---|---|
-
             """
         );
-        foreach (var (option, summary, standard) in DescribeOptions())
+        var descriptions = DescribeOptionsByName();
+        foreach (var group in OptionGroup.All)
         {
-            text.Append(
-                CultureInfo.InvariantCulture,
-                $"| `{option.Switch}` | `{option.Variable}` | `{option.Name}` | {option.Shape} | {(standard.Length == 0 ? "" : $"`{standard}`")} | {summary} |\n"
-            );
+            text.Append(CultureInfo.InvariantCulture, $"\n## {group.Title}\n\n");
+            text.Append("| switch | environment | setting | value | default | meaning |\n|---|---|---|---|---|---|\n");
+            foreach (var (option, summary, standard) in group.OptionNames.Select(it => descriptions[it]))
+            {
+                text.Append(
+                    CultureInfo.InvariantCulture,
+                    $"| `{option.Switch}` | `{option.Variable}` | `{option.Name}` | {option.Shape} | {(standard.Length == 0 ? "" : $"`{standard}`")} | {summary} |\n"
+                );
+            }
         }
 
         return text.ToString();
@@ -45,20 +48,25 @@ internal static class OptionsDocument
     public static string ToHelpText()
     {
         StringBuilder text = new(
-            "Starts the gateway and the silo in one process. Each option is also an environment variable, NETWORK_….\n\n"
+            "Starts the gateway and the silo in one process. Each option is also an environment variable, NETWORK_….\n"
         );
-        foreach (var (option, summary, standard) in DescribeOptions())
+        var descriptions = DescribeOptionsByName();
+        foreach (var group in OptionGroup.All)
         {
-            text.Append(
-                CultureInfo.InvariantCulture,
-                $"  {option.Switch}{(option.IsFlag ? "" : " …")}{(standard.Length == 0 || option.IsFlag ? "" : $"  ({standard})")}\n      {summary}\n"
-            );
+            text.Append(CultureInfo.InvariantCulture, $"\n{group.Title}:\n");
+            foreach (var (option, summary, standard) in group.OptionNames.Select(it => descriptions[it]))
+            {
+                text.Append(
+                    CultureInfo.InvariantCulture,
+                    $"  {option.Switch}{(option.IsFlag ? "" : " …")}{(standard.Length == 0 || option.IsFlag ? "" : $"  ({standard})")}\n      {summary}\n"
+                );
+            }
         }
 
         return text.ToString();
     }
 
-    private static IEnumerable<(Option Option, string Summary, string Standard)> DescribeOptions()
+    private static Dictionary<string, Description> DescribeOptionsByName()
     {
         var comments = XDocument
             .Load(Path.ChangeExtension(typeof(OptionsDocument).Assembly.Location, ".xml"))
@@ -67,14 +75,16 @@ internal static class OptionsDocument
                 it => it.Attribute("name")!.Value,
                 it => CollapseWhitespace(it.Element("summary")?.Value ?? "")
             );
-        return from record in OptionReader.OptionRecordTypes
+        var descriptions =
+            from record in OptionReader.OptionRecordTypes
             let defaults = Activator.CreateInstance(record)
             from option in Option.AllDeclaredByRecord(record)
-            select (
+            select new Description(
                 option,
                 comments[$"P:{record.FullName}.{option.Name}"],
                 FormatValue(option.Property.GetValue(defaults))
             );
+        return descriptions.ToDictionary(it => it.Option.Name);
     }
 
     private static string FormatValue(object? value) =>
@@ -89,4 +99,6 @@ internal static class OptionsDocument
 
     private static string CollapseWhitespace(string text) =>
         string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    private sealed record Description(Option Option, string Summary, string Default);
 }
