@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures the budgets of docs/performance.md, each as a ratio to a reference in the same run, and prints a table.
+# Measures the budgets of tests/bench/README.md, each as a ratio to a reference in the same run, and prints a table.
 # shellcheck disable=SC2317 # Measurements are called by their names.
 set -Eeuo pipefail
 shopt -s inherit_errexit

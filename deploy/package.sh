@@ -103,6 +103,8 @@ add_manual() {
     -e "s|^eval .*deploy/package\.sh --clients.*|packages=/path/to/the/clients version=$2|"
     # A link to source code becomes its text.
     -e 's|\[([^]]+)\]\([^)]+\.cs\)|\1|g'
+    # A link to a README beside the source code becomes text that says where it is.
+    -e 's,\[([^]]+)\]\((\.\./)+((clients|grains|lib|web)/[^)#]*README\.md)[^)]*\),\1 (`\3` in the repository),g'
   )
   cp -r "$root/docs" "$root/LICENSE" "$root/SECURITY.md" "$1/"
   printf '# Recovery network backend %s\n\nBegin with [Install](docs/operate/install.md), with [Install from the archive](deploy/systemd/README.md), or with the [contents](docs/README.md) of the manual.\n' "$2" >"$1/README.md"

@@ -16,28 +16,28 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "No gateway is ready: all requests fail."
-          runbook: docs/operate/runbook.md#no-gateway-is-ready
+          runbook: docs/operate/cluster.md#no-gateway-is-ready
       - alert: NoReadySilo
         expr: sum(httpcheck_status{http_status_class="2xx",http_url=~"http://silo.*"}) < 1
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "No silo is ready: the database or all silos are down."
-          runbook: docs/operate/runbook.md#no-silo-is-ready
+          runbook: docs/operate/cluster.md#no-silo-is-ready
       - alert: InstanceNotReady
         expr: count(max by (http_url) (max_over_time(httpcheck_status{http_status_class="2xx"}[7d])) == 1) > (sum(max by (http_url) (httpcheck_status{http_status_class="2xx"})) or vector(0))
         for: 3m
         labels: { severity: warn }
         annotations:
           summary: "An instance that was ready within the last week is not. Silence this if you removed it."
-          runbook: docs/operate/runbook.md#an-instance-is-not-ready
+          runbook: docs/operate/cluster.md#an-instance-is-not-ready
       - alert: SiloLost
         expr: max(orleans_consistent_ring_size) < max(max_over_time(orleans_consistent_ring_size[7d]))
         for: 2m
         labels: { severity: warn }
         annotations:
           summary: "There are fewer silos than within the last week. Silence this if you removed one."
-          runbook: docs/operate/runbook.md#a-silo-is-lost
+          runbook: docs/operate/cluster.md#a-silo-is-lost
       - alert: RestartLoop
         expr: count by (host_name) (count by (host_name, service_instance_id) (last_over_time(dotnet_process_cpu_count[30m]))) > 3
         labels: { severity: warn }

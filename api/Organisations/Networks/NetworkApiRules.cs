@@ -116,8 +116,7 @@ internal static class NetworkApiRules
         new(
             [NetworkOperations.RecordYes, NetworkOperations.LeaveNetwork],
             """
-            A coordinator can record that an invited [organisation without an editor or
-            leader](/docs/manual/networks#include-organisations-that-never-sign-in) has agreed. The organisation stays
+            A coordinator can record that an invited organisation without an editor or leader has agreed. It stays
             `invited` and gets no rights, but the network's public page names it, and so does `accordingToCoordinator`
             in its report. Its leader or an operator declines with `…/leave`, also after the network's last day. No
             agreement can be recorded after that.

@@ -9,7 +9,10 @@ namespace NetworkBackend.OpenDoors;
 internal static class CentreOpeningStatus
 {
     /// <param name="house">The centre.</param>
-    /// <param name="items">What people can just come to at the centre for the rest of the day.</param>
+    /// <param name="items">
+    /// The centre's walk-in items for the rest of the day: public offerings and activities that need no sign-up or
+    /// call, have the state <c>on</c> in the agenda, and have not ended.
+    /// </param>
     /// <param name="now">The moment.</param>
     public static Door ComputeAt(CentreWithHours house, IEnumerable<WalkInItem> items, DateTimeOffset now)
     {

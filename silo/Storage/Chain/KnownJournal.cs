@@ -27,7 +27,7 @@ internal sealed partial class KnownJournal(
         + "and keep erased.log; otherwise see docs/operate/runbook.md.";
 
     private const string InCluster =
-        "In a cluster, first join the erased.log files of all silos: see docs/operate/postgresql.md#lost-commits.";
+        "In a cluster, first join the erased.log files of all silos: see docs/operate/cluster.md#lost-commits.";
 
     private readonly string file = Path.Combine(options.DataFolder, DataFiles.Newest);
     private readonly Lock keeping = new();

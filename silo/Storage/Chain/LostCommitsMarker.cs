@@ -19,7 +19,7 @@ internal static class LostCommitsMarker
     public const string Sentence =
         "A silo has found that this database lacks acknowledged events. "
         + "Bring back a primary that has all events, or stop all silos, join their erased.log files and "
-        + "start once with --restored: see docs/operate/postgresql.md#lost-commits.";
+        + "start once with --restored: see docs/operate/cluster.md#lost-commits.";
 
     /// <summary>Marks the database and commits. The session must hold the lock of the event log.</summary>
     /// <param name="session">The transaction.</param>

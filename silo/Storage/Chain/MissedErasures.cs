@@ -22,7 +22,7 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
             throw new StartRefusedException(
                 $"The restore has missed erasures or revocations that '{path}' lists, so that data is back. "
                     + "Stop all silos now, join their erased.log files and start once with --restored: "
-                    + "see docs/operate/postgresql.md#lost-commits."
+                    + "see docs/operate/cluster.md#lost-commits."
             );
         }
     }

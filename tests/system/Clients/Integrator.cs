@@ -48,12 +48,12 @@ internal sealed class Integrator : IAsyncDisposable
             .TrimEnd('\n')
             .Split('\n');
 
-    /// <summary>Runs the command of docs/api/clients.md that begins with this.</summary>
+    /// <summary>Runs the command of clients/README.md that begins with this.</summary>
     public Task<string> Follow(string command) =>
         Run(
             "bash",
             "-c",
-            File.ReadLines(Path.Combine(Repository.Root, "docs", "api", "clients.md"))
+            File.ReadLines(Path.Combine(Repository.Root, "clients", "README.md"))
                 .Single(it => it.StartsWith($"{command} ", StringComparison.Ordinal))
         );
 

@@ -113,11 +113,13 @@ public class WatchingOver
             .Every("runbook")
             .Select(it => it.ToString())
             .ToList();
-        var headings = File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "runbook.md"))
-            .Where(it => it.StartsWith('#'))
-            .Select(it =>
-                $"docs/operate/runbook.md#{string.Concat(it.TrimStart('#').Trim().ToLowerInvariant().Where(letter => char.IsAsciiLetterOrDigit(letter) || letter is ' ' or '-')).Replace(' ', '-')}"
-            );
+        var headings =
+            from page in new[] { "docs/operate/runbook.md", "docs/operate/cluster.md" }
+            from line in File.ReadLines(Path.Combine(Repository.Root, page))
+            where line.StartsWith('#')
+            let title = line.TrimStart('#').Trim().ToLowerInvariant()
+            let letters = title.Where(it => char.IsAsciiLetterOrDigit(it) || it is ' ' or '-')
+            select $"{page}#{string.Concat(letters).Replace(' ', '-')}";
 
         Assert.NotEmpty(alerts);
         Assert.Equal(alerts.Count, places.Count);

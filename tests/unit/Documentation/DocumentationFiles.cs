@@ -20,7 +20,18 @@ public partial class DocumentationFiles
         "tests",
         "web",
     ];
-    private static readonly string[] foldersWithReadme = ["clients", "grains", "lib/places", "tests", "tests/bench"];
+    private static readonly string[] foldersWithReadme =
+    [
+        "clients",
+        "clients/dotnet",
+        "clients/typescript",
+        "grains",
+        "grains/Shared/Removals",
+        "lib/places",
+        "tests",
+        "tests/bench",
+        "web",
+    ];
     private static readonly Dictionary<string, string> pages = Directory
         .GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
         .Concat(foldersWithReadme.Select(it => Path.GetFullPath(Path.Combine(Repository.Root, it, "README.md"))))
@@ -37,6 +48,30 @@ public partial class DocumentationFiles
             where !Exists(Path.GetDirectoryName(page.Key)!, link.Groups["to"].Value, Path.GetFileName(page.Key))
             select $"{Path.GetFileName(page.Key)}: {link.Value}"
         );
+
+    [Fact]
+    public void every_readme_below_the_root_is_linked_from_another_page()
+    {
+        var linkedFiles =
+            from page in pages
+            from Match link in Link().Matches(page.Value)
+            let path = link.Groups["to"].Value.Split('#')[0]
+            select Path.GetFullPath(Path.Combine(Path.GetDirectoryName(page.Key)!, path));
+        var readmes = pages.Keys.Where(it => Path.GetFileName(it) == "README.md");
+
+        Assert.Equal([Path.Combine(Repository.Root, "README.md")], readmes.Except(linkedFiles));
+    }
+
+    /// <summary>Released servers, alerts and API descriptions point to these sections.</summary>
+    [Theory]
+    [InlineData("docs/operate/postgresql.md", "lost-commits")]
+    [InlineData("docs/operate/runbook.md", "no-gateway-is-ready")]
+    [InlineData("docs/operate/runbook.md", "no-silo-is-ready")]
+    [InlineData("docs/operate/runbook.md", "an-instance-is-not-ready")]
+    [InlineData("docs/operate/runbook.md", "a-silo-is-lost")]
+    [InlineData("docs/privacy/requests.md", "erase-a-name-in-a-joint-text")]
+    public void a_moved_section_keeps_its_anchor_in_the_served_manual(string page, string anchor) =>
+        Assert.Contains($"id=\"{anchor}\"", Manual.PagesByFileName[page].Html, StringComparison.Ordinal);
 
     [Fact]
     public void every_page_that_source_code_refers_to_exists() =>
@@ -138,8 +173,12 @@ public partial class DocumentationFiles
     {
         var (path, heading) = link.Split('#') is [var before, var after] ? (before, after) : (link, null);
         var file = Path.GetFullPath(Path.Combine(folder, path.Length == 0 ? self : path));
-        return Path.Exists(file) && (heading is null || Headings(file).Contains(heading));
+        return Path.Exists(file) && (heading is null || HasAnchor(file, heading));
     }
+
+    /// <summary>A section that was moved or renamed leaves an empty element with its anchor behind.</summary>
+    private static bool HasAnchor(string file, string anchor) =>
+        Headings(file).Contains(anchor) || pages[file].Contains($"<a id=\"{anchor}\"></a>", StringComparison.Ordinal);
 
     /// <summary>The anchors that GitHub gives to the headings of a file.</summary>
     private static IEnumerable<string> Headings(string file) =>

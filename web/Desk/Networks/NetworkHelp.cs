@@ -62,6 +62,14 @@ internal static class NetworkHelp
                     "Trykk på ein medlem for å endre rolla eller melde han ut. Den siste koordinatoren kan ikkje gå ut.",
                     "Select a member to change its role or end its membership. The last coordinator cannot leave."],
                 words[
+                    "Koordinatorene styrer nettverket. Medlem, observatør og støttespiller har de samme rettighetene. Det de har lagt ut, blir stående når de går ut.",
+                    "Koordinatorane styrer nettverket. Medlem, observatør og støttespelar har dei same rettane. Det dei har lagt ut, blir ståande når dei går ut.",
+                    "Coordinators manage the network. Members, observers and supporters all have the same rights, and their posts stay if they leave."],
+                words[
+                    "Skal andre ta over nettverket? Gjør dem til koordinator, og gå ut etterpå.",
+                    "Skal andre ta over nettverket? Gjer dei til koordinator, og gå ut etterpå.",
+                    "To hand the network over, make another organisation a coordinator, and then leave."],
+                words[
                     "Trykk *Ta ut* ved noe som ikke hører hjemme i nettverket, og skriv hvorfor.",
                     "Trykk *Ta ut* ved noko som ikkje høyrer heime i nettverket, og skriv kvifor.",
                     "If something does not belong in the network, press *Remove* next to it and give a reason."],
@@ -69,6 +77,20 @@ internal static class NetworkHelp
                     "Etter siste dag viser nettstedet en sluttrapport, og koordinatoren kan fortsatt skrive saker. Bare den som drifter, kan åpne nettverket igjen.",
                     "Etter siste dag viser nettstaden ein sluttrapport, og koordinatoren kan framleis skrive saker. Berre den som driftar, kan opne nettverket att.",
                     "After the end date, the site shows a final report and the coordinator can still post updates. Only the operator can reopen the network."]),
+            new(
+                words["Ta med noen som ikke logger inn", "Ta med nokon som ikkje loggar inn", "Include an organisation with no account"],
+                words[
+                    $"Kan ingen hos dem logge inn og svare, spør dere dem selv. Sier de ja, noterer dere det under **{words.InvitedWithoutStaff}**.",
+                    $"Kan ingen hos dei logge inn og svare, spør de dei sjølve. Seier dei ja, noterer de det under **{words.InvitedWithoutStaff}**.",
+                    $"If nobody there can sign in and answer, ask them directly. Record their acceptance under **{words.InvitedWithoutStaff}**."],
+                words[
+                    $"Ble det feil? Trykk på navnet, og så **{words.TakeBackYes}**.",
+                    $"Vart det feil? Trykk på namnet, og så **{words.TakeBackYes}**.",
+                    $"If you made a mistake, select its name and press **{words.TakeBackYes}**."],
+                words[
+                    "Den som drifter, eller en leder de får senere, kan si nei, også etter siste dag. Da forsvinner navnet fra nettverkets side og sluttrapport for godt.",
+                    "Den som driftar, eller ein leiar dei får seinare, kan seie nei, òg etter siste dag. Då forsvinn namnet frå sida og sluttrapporten til nettverket for godt.",
+                    "The operator, or a leader who joins it later, can still decline, even after the end date. This permanently removes its name from the network’s page and final report."]),
         ];
 
         public ImmutableArray<HelpTopic> HelpWithMemberProfile => [new(words.ContactsAndReach, words.ProfileIsPublic)];

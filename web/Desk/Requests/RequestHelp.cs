@@ -46,10 +46,6 @@ internal static class RequestHelp
                     $"Opne kvart treff under **{words.TextsHeading}**. Fjern namnet, og kryss av for **{words.EraseOld}**. Utan krysset står namnet att i ein tidlegare versjon.",
                     $"Open each result under **{words.TextsHeading}**. Remove the name, and tick **{words.EraseOld}**. Otherwise the name stays in an earlier version."],
                 words[
-                    $"I en felles tekst sletter senteret som leder arbeidet, med **{words.MustSomethingGo}** under **{words.MoreChoices}**. Er teksten sendt, må dere også be mottakeren om å slette den.",
-                    $"I ein felles tekst slettar senteret som leier arbeidet, med **{words.MustSomethingGo}** under **{words.MoreChoices}**. Er teksten send, må de òg be mottakaren om å slette han.",
-                    $"In a joint text, the lead centre uses **{words.MustSomethingGo}** under **{words.MoreChoices}**. If the text has been sent, also ask the recipient to erase their copy."],
-                words[
                     "Er saken hentet fra nettstedet deres, må navnet bort der også, både i teksten og i adressen.",
                     "Er saka henta frå nettstaden dykkar, må namnet bort der òg, både i teksten og i adressa.",
                     "If an update was imported from your website, remove the name there too, from both the text and the URL."],
@@ -61,6 +57,27 @@ internal static class RequestHelp
                     "Si fra til personen om det som blir igjen: sikkerhetskopier en tid, kopier som andre har tatt, og loggen over steder, stikkord og titler på felles tekster.",
                     "Sei frå til personen om det som blir att: tryggingskopiar ei tid, kopiar som andre har teke, og loggen over stader, stikkord og titlar på felles tekstar.",
                     "Tell them what remains: backups for a while, copies that others have made, and the log of locations, tags and titles of joint texts."]),
+            new(words["Slette et navn i en felles tekst", "Slette eit namn i ein felles tekst", "Erase a name in a joint text"],
+                words[
+                    $"I en felles tekst sletter senteret som leder arbeidet, med **{words.MustSomethingGo}** under **{words.MoreChoices}**. Er teksten sendt, må dere også be mottakeren om å slette den.",
+                    $"I ein felles tekst slettar senteret som leier arbeidet, med **{words.MustSomethingGo}** under **{words.MoreChoices}**. Er teksten send, må de òg be mottakaren om å slette han.",
+                    $"In a joint text, the lead centre uses **{words.MustSomethingGo}** under **{words.MoreChoices}**. If the text has been sent, also ask the recipient to erase their copy."],
+                words[
+                    "Mens dere arbeider med teksten, retter dere avsnittet først, og sletter så de tidligere versjonene.",
+                    "Medan de arbeider med teksten, rettar de avsnittet først, og slettar så dei tidlegare versjonane.",
+                    "While the text is in progress, edit the section first, and then erase its earlier versions."],
+                words[
+                    "Er teksten sendt eller gitt opp, sletter dere hele avsnittet, med versjoner og forslag. Står det i filen som ble sendt, slettes filen også.",
+                    "Er teksten send eller gitt opp, slettar de heile avsnittet, med versjonar og forslag. Står det i fila som vart send, blir fila òg sletta.",
+                    "Once it has been sent or abandoned, erase the whole section, with its versions and suggestions. If the file you sent contains it, that file is erased too."],
+                words[
+                    "Er teksten ferdig, men ikke sendt, forsvinner filen og kontaktpersonen uansett hva dere sletter. Da må dere gjøre teksten ferdig på nytt.",
+                    "Er teksten ferdig, men ikkje send, forsvinn fila og kontaktpersonen same kva de slettar. Då må de gjere teksten ferdig på nytt.",
+                    "If it is finished but not sent, erasing anything discards the final file and its contact person. You then need to finish the text again."],
+                words[
+                    "Sletter dere et forbehold før arbeidet er avsluttet, må de som skrev det, svare på nytt.",
+                    "Slettar de eit atterhald før arbeidet er avslutta, må dei som skreiv det, svare på nytt.",
+                    "If you erase a reservation before the work has ended, the organisation that wrote it has to answer again."]),
         ];
     }
 }

@@ -12,7 +12,7 @@ internal static class DocsFrontPage
         <p class="lead">News, activities, networks and joint consultation responses of the user-run recovery centres.</p>
         <div class="cards">
         <a href="/docs/manual/api/quickstart"><b>Quickstart</b><span>Get a key, publish a joint update and correct it, with curl.</span></a>
-        <a href="/docs/manual/partners/embed"><b>Partners</b><span>Show news and activities on a website or in a calendar, without a key.</span></a>
+        <a href="/docs/manual/partners/embed"><b>Webmasters</b><span>Show news and activities on a website or in a calendar, without a key.</span></a>
         <a href="/docs/manual"><b>Manual</b><span>Install and run the server, answer for privacy, or change the code.</span></a>
         </div>
         <p id="conventions">Public data needs no key. Other requests need <a href="/docs/manual/api/authentication">authentication</a>.

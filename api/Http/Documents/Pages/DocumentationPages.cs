@@ -15,8 +15,7 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
     private static readonly string[] readers =
     [
         "Everybody",
-        "Coordinators",
-        "Partners",
+        "Webmasters",
         "Integrators",
         "Operators",
         "Privacy",

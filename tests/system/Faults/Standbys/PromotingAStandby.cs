@@ -122,14 +122,14 @@ public sealed class PromotingAStandby : IAsyncLifetime
         foreach (var silo in silos.Select(_cluster.Silo))
         {
             Assert.Equal(1, await silo.Ended());
-            Assert.Contains("postgresql.md#lost-commits", silo.Errors, StringComparison.Ordinal);
+            Assert.Contains("cluster.md#lost-commits", silo.Errors, StringComparison.Ordinal);
             await silo.DisposeAsync();
         }
 
         return Stopwatch.GetElapsedTime(began);
     }
 
-    /// <summary>The steps of docs/operate/postgresql.md.</summary>
+    /// <summary>The steps of docs/operate/cluster.md.</summary>
     private async Task Recover(int chosen, int other)
     {
         var joined = silos.Select(ErasedLog).SelectMany(it => File.ReadLines(it)).ToHashSet();
