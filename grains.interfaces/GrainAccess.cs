@@ -42,7 +42,7 @@ public static class GrainAccess
         /// A grain by its key. Orleans formats the name of the grain type again for each reference, which takes longer
         /// than a call.
         /// </summary>
-        internal T GetGrainWithCachedType<T>(string key)
+        internal T Known<T>(string key)
             where T : IGrainWithStringKey
         {
             if (GrainTypeCache<T>.ResolvedTypes is var (grain, contract))
@@ -58,20 +58,19 @@ public static class GrainAccess
         }
 
         /// <summary>The challenge of one sign-in or passkey registration.</summary>
-        public ISignInAttemptGrain SignInAttempt(string name) =>
-            grains.GetGrainWithCachedType<ISignInAttemptGrain>(Key('i', name));
+        public ISignInAttemptGrain SignInAttempt(string name) => grains.Known<ISignInAttemptGrain>(Key('i', name));
 
         /// <summary>The grain of one organisation's membership in a network.</summary>
         public IMembershipGrain Membership(NetworkId network, OrganisationId member) =>
-            grains.GetGrainWithCachedType<IMembershipGrain>(Key('m', $"{network.Value}/{member.Value}"));
+            grains.Known<IMembershipGrain>(Key('m', $"{network.Value}/{member.Value}"));
 
         /// <summary>Applies one command's member list to a network.</summary>
         public IMembershipSyncGrain MembershipSync(NetworkId network, Command command) =>
-            grains.GetGrainWithCachedType<IMembershipSyncGrain>(Key('s', $"{network.Value}/{command.Id}"));
+            grains.Known<IMembershipSyncGrain>(Key('s', $"{network.Value}/{command.Id}"));
 
         /// <summary>The presence list of a response section: who is editing it now.</summary>
         public ISectionWritersGrain SectionWriters(ConsultationId id, int section) =>
-            grains.GetGrainWithCachedType<ISectionWritersGrain>(
+            grains.Known<ISectionWritersGrain>(
                 Key('w', string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{id.Value}/{section}"))
             );
 
@@ -79,10 +78,10 @@ public static class GrainAccess
         /// Answers people who ask an organisation, or with null the installation, what is stored about them.
         /// </summary>
         public IRequestsGrain Requests(OrganisationId? asked) =>
-            grains.GetGrainWithCachedType<IRequestsGrain>(Key('r', asked?.Value ?? "-"));
+            grains.Known<IRequestsGrain>(Key('r', asked?.Value ?? "-"));
 
         /// <summary>The grain of an API key.</summary>
-        public IKeyGrain ApiKey(KeyId id) => grains.GetGrainWithCachedType<IKeyGrain>(Key('k', id.Value));
+        public IKeyGrain ApiKey(KeyId id) => grains.Known<IKeyGrain>(Key('k', id.Value));
 
         /// <summary>
         /// Returns the grain that owns an outbox, by its stream. Streams have the names of their grains.
@@ -94,7 +93,7 @@ public static class GrainAccess
 
         /// <summary>The WebSub topic of a document, by its URL.</summary>
         public ITopicGrain Topic(string address) =>
-            grains.GetGrainWithCachedType<ITopicGrain>(
+            grains.Known<ITopicGrain>(
                 Key('d', Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(address))))
             );
     }

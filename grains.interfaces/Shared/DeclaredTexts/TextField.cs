@@ -111,12 +111,7 @@ public sealed class TextField<T> : TextField
     /// <summary>
     /// The same field in a record that has this one as a part. A missing part is only created for a text.
     /// </summary>
-    internal TextField<TOuter> LiftToOuterRecord<TOuter>(
-        string name,
-        Func<TOuter, T?> get,
-        Func<TOuter, T, TOuter> with,
-        T empty
-    )
+    internal TextField<TOuter> Within<TOuter>(string name, Func<TOuter, T?> get, Func<TOuter, T, TOuter> with, T empty)
         where TOuter : class =>
         new(
             $"{name}.{Path}",
