@@ -23,9 +23,13 @@ internal static partial class MailFailures
             e switch
             {
                 AuthenticationException => $"the mail server refused the sign-in: {RedactReply(e.Message)}",
+                SslHandshakeException { ServerCertificate: null } =>
+                    "the mail server does not answer with TLS on this port: in NETWORK_SMTP, use smtp:// for the ports "
+                        + "25 and 587, and smtps:// for 465",
                 SslHandshakeException =>
                     $"the certificate of the mail server was not accepted: {RedactReply((e.InnerException ?? e).Message)}",
-                NotSupportedException => $"the mail server does not offer what --smtp needs: {RedactReply(e.Message)}",
+                NotSupportedException =>
+                    $"the mail server does not offer what NETWORK_SMTP needs: {RedactReply(e.Message)}",
                 SmtpCommandException command =>
                     $"the mail server refused the connection: {(int)command.StatusCode} {RedactReply(e.Message)}",
                 SocketException => $"the mail server cannot be reached: {RedactReply(e.Message)}",
@@ -51,7 +55,7 @@ internal static partial class MailFailures
             ),
             ServiceNotAuthenticatedException => new(
                 MailFault.Server,
-                $"the mail server wants a user and password in --smtp: {RedactReply(e.Message)}",
+                $"the mail server wants a user and password in NETWORK_SMTP: {RedactReply(e.Message)}",
                 e
             ),
             SmtpCommandException command when IsSenderRefused(command) => new(

@@ -13,6 +13,7 @@ internal sealed partial class MailDelivery(
     MailWriters writers,
     IMailSender post,
     MailServerProbe probe,
+    MailRefusalRecord refusalRecord,
     TimeProvider clock,
     ClockWatch clockWatch,
     ILogger<MailDelivery> log
@@ -44,11 +45,6 @@ internal sealed partial class MailDelivery(
     private int _failures;
     private int _refusals;
     private volatile bool _isEnding;
-
-    /// <summary>
-    /// Why the mail server refuses messages; null if it accepted the last one. The probe knows of failed connections.
-    /// </summary>
-    public MailServerTrouble? ServerTrouble { get; private set; }
 
     /// <summary>A pause that ends too far ahead was set by a wrong clock.</summary>
     private bool IsPaused => _resumes > clock.GetUtcNow() && _resumes < clock.GetUtcNow() + ClockWatch.Tolerance;
@@ -85,6 +81,9 @@ internal sealed partial class MailDelivery(
     {
         try
         {
+            // Once it is in memory, the status can report on e-mail while the database is down.
+            await refusalRecord.Read(CancellationToken.None);
+
             // Ending a connection takes a moment, in which another message can have become due.
             while (await SendDueMailsOverOneConnection()) { }
         }
@@ -173,7 +172,7 @@ internal sealed partial class MailDelivery(
             FailurePoint.TriggerIfSelected("before-mail-recorded");
             _failures = 0;
             _refusals = 0;
-            ServerTrouble = null;
+            refusalRecord.NoteAcceptance();
             probe.RecordSuccess();
             _failedSinceLastArrival.Clear();
             written = composed;
@@ -187,7 +186,7 @@ internal sealed partial class MailDelivery(
 
         await queue.DeleteDeliveredMail(
             mail,
-            [.. written.StatementsWhenSettled, .. written.StatementsWhenArrived],
+            [.. written.StatementsWhenSettled, .. written.StatementsWhenArrived, MailRefusalRecord.ClearStatement],
             CancellationToken.None
         );
         _arrived.TryRemove(key, out _);
@@ -219,27 +218,27 @@ internal sealed partial class MailDelivery(
                 if (!IsPaused)
                 {
                     _resumes = now + MailRetrySchedule.PauseAfterServerFailures(++_failures);
-                    RecordServerTrouble(e, now);
                     ServerFailed(e.Message, _resumes);
+                    await RecordServerTrouble(e);
                 }
 
                 return;
             case MailFault.Message when MailRetrySchedule.DelayAfterAttempts(mail.Attempts + 1) is { } wait:
                 await queue.ScheduleRetry(mail, now + wait, CancellationToken.None);
                 NotSent(e.Message, now + wait);
+                if (++_refusals >= TooMany)
+                {
+                    _refusals = 0;
+                    _resumes = now + moment;
+                }
+
                 if (
                     mail.Attempts == 0
                     && _failedSinceLastArrival.TryAdd(mail.RecipientKey, true)
                     && _failedSinceLastArrival.Count >= ManyRecipients
                 )
                 {
-                    RecordServerTrouble(e, now);
-                }
-
-                if (++_refusals >= TooMany)
-                {
-                    _refusals = 0;
-                    _resumes = now + moment;
+                    await RecordServerTrouble(e);
                 }
 
                 return;
@@ -250,7 +249,7 @@ internal sealed partial class MailDelivery(
         }
     }
 
-    private void RecordServerTrouble(MailException failure, DateTimeOffset now)
+    private async Task RecordServerTrouble(MailException failure)
     {
         if (failure.IsConnectionFailure)
         {
@@ -258,7 +257,7 @@ internal sealed partial class MailDelivery(
         }
         else
         {
-            ServerTrouble = new(ServerTrouble?.Since ?? now, failure.Message);
+            await refusalRecord.RecordRefusal(failure.Message, CancellationToken.None);
         }
     }
 

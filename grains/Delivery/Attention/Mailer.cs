@@ -8,6 +8,7 @@ internal sealed class Mailer(
     MailWriters writers,
     MailDelivery delivery,
     MailServerProbe probe,
+    MailRefusalRecord refusalRecord,
     MailMetrics metrics,
     IMailSender post,
     TimeProvider clock
@@ -31,10 +32,23 @@ internal sealed class Mailer(
         return Task.CompletedTask;
     }
 
-    public Task<MailServerTrouble?> Trouble(CancellationToken cancellation) =>
-        Task.FromResult(probe.ConnectionTrouble ?? delivery.ServerTrouble);
+    public async Task<MailServerTrouble?> Trouble(CancellationToken cancellation)
+    {
+        if (!post.IsConfigured)
+        {
+            return null;
+        }
+
+        return probe.ConnectionTrouble ?? await refusalRecord.Read(cancellation);
+    }
 
     public Task<bool> HasConnected(CancellationToken cancellation) => Task.FromResult(probe.HasLastConnectionSucceeded);
+
+    public override Task OnActivateAsync(CancellationToken cancellationToken)
+    {
+        refusalRecord.Unload();
+        return base.OnActivateAsync(cancellationToken);
+    }
 
     /// <summary>
     /// Lets the mail server answer for what it has, so that nobody gets a message again after a restart.

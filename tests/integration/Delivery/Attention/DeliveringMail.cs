@@ -144,6 +144,40 @@ public class DeliveringMail
     }
 
     [Theory, OnDatabases]
+    public async Task refused_mail_stays_a_trouble_after_a_restart_until_a_message_is_accepted(DatabaseKind kind)
+    {
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        MailServerTrouble? trouble;
+        await using (var silo = await Begin(database))
+        {
+            foreach (var address in new[] { Eva, Ola, "kari@example.org" })
+            {
+                post.Refused[address] = MailFault.Message;
+                await SignUp(silo, address);
+                await Round(silo);
+            }
+
+            trouble = await silo.Grains.Mailer.Trouble(none);
+            Assert.NotNull(trouble);
+        }
+
+        clock.Now += TimeSpan.FromMinutes(6);
+        await using (var restarted = await SiloHost.Start(database, with: Set))
+        {
+            await Round(restarted);
+            Assert.Equal(trouble, await restarted.Grains.Mailer.Trouble(none));
+
+            await SignUp(restarted, "per@example.org");
+            await Round(restarted);
+            Assert.Null(await restarted.Grains.Mailer.Trouble(none));
+
+            // As after another restart.
+            restarted.Get<MailRefusalRecord>().Unload();
+            Assert.Null(await restarted.Grains.Mailer.Trouble(none));
+        }
+    }
+
+    [Theory, OnDatabases]
     public async Task a_delayed_email_is_sent_once_with_only_the_latest_state(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);

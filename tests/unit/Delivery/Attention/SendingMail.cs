@@ -49,6 +49,18 @@ public class SendingMail
     }
 
     [Fact]
+    public async Task implicit_tls_on_a_plain_port_is_reported_as_a_wrong_scheme_and_not_a_bad_certificate()
+    {
+        using MockMailServer server = new();
+        var sender = MailServer.CreateSender($"smtps://{server.Address}?from=nettverk@senteret.example", site);
+        await using var connection = sender.Connect();
+
+        var failure = await Assert.ThrowsAsync<MailException>(() => connection.Probe(default));
+
+        Assert.Contains("use smtp://", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task a_subject_with_norwegian_letters_and_a_line_break_injects_no_bcc_header()
     {
         using MockMailServer server = new();
@@ -278,7 +290,7 @@ public class SendingMail
         "MAIL",
         "530 5.7.0 sign in first",
         MailFault.Server,
-        "the mail server wants a user and password in --smtp: 5.7.0 sign in first"
+        "the mail server wants a user and password in NETWORK_SMTP: 5.7.0 sign in first"
     )]
     public async Task an_smtp_refusal_is_classified_and_its_message_omits_the_recipient(
         string command,
