@@ -16,6 +16,8 @@ internal static class MaintenanceCommand
             { RestoreFrom: { } backup } => () => Restore(options, backup),
             { ReplaceJournalKey: true } => () => ReplaceJournalKey(options),
             { BackupTo: { } folder } => () => Backup(options, folder),
+            { RecordCopy: true } => () => RecordCopy(options),
+            { CountCentres: true } => () => CountCentres(options),
             { TryRestore: { } folder } => () => TestRestore(options, folder),
             { MoveTo: { } folder } => () => MigrateToPostgreSql(options, folder),
             { TakeBack: true } => () => UndoMigration(options),
@@ -37,21 +39,25 @@ internal static class MaintenanceCommand
             _ => null,
         };
 
-    private static string[] GivenCommandSwitches(StartOptions options)
-    {
-        (string Switch, bool IsGiven)[] commands =
+    /// <summary>True if a switch runs a command instead of the server.</summary>
+    public static bool IsCommand(string name) => Commands(new()).Any(it => it.Switch == name);
+
+    private static string[] GivenCommandSwitches(StartOptions options) =>
+        [.. Commands(options).Where(it => it.IsGiven).Select(it => it.Switch)];
+
+    private static (string Switch, bool IsGiven)[] Commands(StartOptions options) =>
         [
             ("--verify", options.Verify),
             ("--prepare", options.Prepare),
             ("--replace-journal-key", options is { ReplaceJournalKey: true, RestoreFrom: null }),
             ("--backup-to", options.BackupTo is not null),
+            ("--record-copy", options.RecordCopy),
+            ("--count-centres", options.CountCentres),
             ("--restore-from", options.RestoreFrom is not null),
             ("--try-restore", options.TryRestore is not null),
             ("--move-to", options.MoveTo is not null),
             ("--take-back", options.TakeBack),
         ];
-        return [.. commands.Where(it => it.IsGiven).Select(it => it.Switch)];
-    }
 
     private static async Task<bool> PrepareUpgrade(StartOptions options)
     {
@@ -88,6 +94,19 @@ internal static class MaintenanceCommand
                 ? BackupCommands.CreateRegularBackup(options.Silo, folder, kept, options.WithSecrets, Console.WriteLine)
                 : BackupCommands.CreateBackup(options.Silo, folder, options.WithSecrets, Console.WriteLine)
         );
+        return true;
+    }
+
+    private static async Task<bool> RecordCopy(StartOptions options)
+    {
+        await BackupCommands.RecordCopy(options.Silo);
+        Console.WriteLine("The copy is recorded. /drift warns if two days pass without another.");
+        return true;
+    }
+
+    private static async Task<bool> CountCentres(StartOptions options)
+    {
+        Console.WriteLine(await BackupCommands.CountCentres(options.Silo));
         return true;
     }
 

@@ -58,7 +58,9 @@ internal static class ProcessStartup
         }
         catch (Exception e)
         {
-            await Console.Error.WriteLineAsync(DescribeError(e, options));
+            // Under systemd and in a container, the operator sets variables and never sees a command line.
+            var message = DescribeError(e, options);
+            await Console.Error.WriteLineAsync(arguments is [] ? SettingNames.AsVariables(message) : message);
             return 1;
         }
     }

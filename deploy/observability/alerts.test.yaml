@@ -377,6 +377,18 @@ tests:
         eval_time: 55m
         exp_samples: [{ labels: "{}", value: 1 }]
 
+  - name: the copy to another machine becomes two days old
+    interval: 1m
+    input_series:
+      - series: 'network_trouble{host_name="a",kind="backup-copy-old"}'
+        values: 0x30 1x30
+    alert_rule_test:
+      - { eval_time: 29m, alertname: BackupCopyOld, exp_alerts: [] }
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="BackupCopyOld",alertstate="firing"})
+        eval_time: 55m
+        exp_samples: [{ labels: "{}", value: 1 }]
+
   - name: an e-mail waits for more than an hour
     interval: 1m
     input_series:

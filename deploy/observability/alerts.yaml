@@ -151,7 +151,7 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.host_name }} has jumped ahead. Within a day, the server trusts it and deletes by it."
           runbook: docs/operate/runbook.md#the-clock-is-wrong
-      # No alert for backups fires after the operator has declared at /drift that they are made elsewhere.
+      # The next three alerts do not fire after the operator has declared at /drift that they are made elsewhere.
       - alert: BackupMissing
         expr: max(network_backup_missing) > 0
         for: 1h
@@ -173,6 +173,13 @@ groups:
         annotations:
           summary: "The disk with the backups has too little room for those to come."
           runbook: docs/operate/runbook.md#backups-lack-room
+      - alert: BackupCopyOld
+        expr: max(network_trouble{kind="backup-copy-old"}) > 0
+        for: 10m
+        labels: { severity: warn }
+        annotations:
+          summary: "The backups were last copied to another machine more than two days ago."
+          runbook: docs/operate/runbook.md#the-last-backup-is-old
       - alert: CertificateExpires
         expr: min by (host_name) (network_certificate_remaining_seconds) < 14 * 24 * 3600
         for: 10m

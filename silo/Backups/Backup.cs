@@ -85,7 +85,7 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
     {
         try
         {
-            await copy.WriteToOriginalDatabase(database => BackupTimestamp.LastBackup.WriteTime(database, began));
+            await copy.UseOriginalDatabase(database => BackupTimestamp.LastBackup.WriteTime(database, began));
         }
         catch (Exception error)
             when (error is StorageException or DbException or IOException or UnauthorizedAccessException)

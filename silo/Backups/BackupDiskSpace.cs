@@ -63,7 +63,7 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
         RunIgnoringReportedFailure(async () =>
         {
             var shortfall = await EstimateShortfall(backup, toCome: 1, cancellation);
-            await copy.WriteToOriginalDatabase(database => BackupShortfall.WriteAfterSingleBackup(database, shortfall));
+            await copy.UseOriginalDatabase(database => BackupShortfall.WriteAfterSingleBackup(database, shortfall));
         });
 
     private async Task<long> EstimateShortfall(DirectoryInfo newest, int toCome, CancellationToken cancellation)
@@ -115,7 +115,7 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
     }
 
     private Task StoreShortfall(long shortfall) =>
-        copy.WriteToOriginalDatabase(database => BackupShortfall.WriteAfterRegularBackup(database, shortfall));
+        copy.UseOriginalDatabase(database => BackupShortfall.WriteAfterRegularBackup(database, shortfall));
 
     private async Task RunIgnoringReportedFailure(Func<Task> step)
     {

@@ -22,8 +22,8 @@ internal interface IDatabaseCopy
     /// <exception cref="StartRefusedException">It does not.</exception>
     Task VerifyCopy(string folder, Action<string> say, CancellationToken cancellation);
 
-    /// <summary>Records a fact about backups in the original database.</summary>
-    Task WriteToOriginalDatabase(Func<IDatabase, Task> write);
+    /// <summary>Reads or records a fact in the original database, also while servers run.</summary>
+    Task UseOriginalDatabase(Func<IDatabase, Task> use);
 
     /// <summary>
     /// Restores the copy into an empty database, verifies it, and makes the next start begin a new epoch.

@@ -99,10 +99,10 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         say("The archive is readable. deploy/restore.sh verifies the event log in it.");
     }
 
-    public async Task WriteToOriginalDatabase(Func<IDatabase, Task> write)
+    public async Task UseOriginalDatabase(Func<IDatabase, Task> use)
     {
         await using var database = CreateDatabaseClient(options);
-        await write(database);
+        await use(database);
     }
 
     /// <summary>A table prevents every start on the database until the restore is complete.</summary>

@@ -40,11 +40,11 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
     public Task VerifyCopy(string folder, Action<string> say, CancellationToken cancellation) =>
         VerifyCopy(folder, secrets.DemandJournalKey(), say, cancellation);
 
-    public async Task WriteToOriginalDatabase(Func<IDatabase, Task> write)
+    public async Task UseOriginalDatabase(Func<IDatabase, Task> use)
     {
         options.DemandDatabaseExists();
         await using var database = CreateDatabaseClient(options);
-        await write(database);
+        await use(database);
     }
 
     /// <summary>The database file is moved last. An interrupted restore can be repeated until then.</summary>

@@ -216,7 +216,7 @@ internal sealed class TrialRestore(
     {
         try
         {
-            await original.WriteToOriginalDatabase(database =>
+            await original.UseOriginalDatabase(database =>
                 BackupTimestamp.LastTrialRestore.WriteTime(database, clock.GetUtcNow())
             );
         }

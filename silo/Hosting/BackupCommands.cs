@@ -49,6 +49,36 @@ public static class BackupCommands
             )
         );
 
+    /// <summary>Records that the backups have just been copied to another machine.</summary>
+    /// <param name="settings">The installation.</param>
+    /// <exception cref="SiloRefusedException">The database cannot be written.</exception>
+    public static Task RecordCopy(SiloSettings settings) =>
+        RunAndTranslateErrors("The copy could not be recorded", () =>
+            DatabaseCopyFor(settings)
+                .UseOriginalDatabase(database =>
+                    BackupTimestamp.LastCopy.WriteTime(database, ProcessClock.Current.GetUtcNow())
+                )
+        );
+
+    /// <summary>Counts the centres, also closed ones. An installation without any has nothing to lose.</summary>
+    /// <param name="settings">The installation.</param>
+    /// <exception cref="SiloRefusedException">The database cannot be read.</exception>
+    public static async Task<long> CountCentres(SiloSettings settings)
+    {
+        long count = 0;
+        await RunAndTranslateErrors("The centres could not be counted", () =>
+            DatabaseCopyFor(settings).UseOriginalDatabase(ReadCount)
+        );
+        return count;
+
+        async Task ReadCount(IDatabase database)
+        {
+            var query = Statement.Of($"SELECT count(*) AS number FROM centre_row");
+            var rows = await database.Read(query, row => row.Long("number"), CancellationToken.None);
+            count = rows[0];
+        }
+    }
+
     /// <summary>Restores a backup into an empty data folder and, for PostgreSQL, an empty database.</summary>
     /// <param name="settings">The target.</param>
     /// <param name="backup">The backup's folder.</param>

@@ -16,6 +16,9 @@ internal sealed class BackupTimestamp(string name)
     /// <summary>When the last complete backup began.</summary>
     public static BackupTimestamp LastBackup { get; } = new("backup");
 
+    /// <summary>When the backups were last copied to another machine.</summary>
+    public static BackupTimestamp LastCopy { get; } = new(MaintenanceGrain.LastBackupCopy);
+
     /// <summary>When a trial restore last succeeded.</summary>
     public static BackupTimestamp LastTrialRestore { get; } = new("restore-trial");
 

@@ -59,6 +59,7 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
             Backups = await BackupTimestamp.ReadBackupState(database, clock.GetUtcNow(), cancellation),
             BackupShortfall = await BackupShortfall.ReadMissingBytes(database, cancellation),
             FirstEvent = await ReadFirstEventTime(cancellation),
+            LastBackupCopy = await BackupTimestamp.LastCopy.ReadTime(database, cancellation),
         };
     }
 

@@ -116,14 +116,14 @@ internal sealed partial class ProxyHeadersMiddleware(
     [LoggerMessage(
         LogLevel.Warning,
         "The reverse proxy does not pass the scheme of {PublicAddress}, so private links "
-            + "and feeds get another. Correct its header X-Forwarded-Proto, or --public-address"
+            + "and feeds get another. Correct its header X-Forwarded-Proto, or NETWORK_PUBLIC_ADDRESS"
     )]
     private partial void WrongScheme(Uri publicAddress);
 
     [LoggerMessage(
         LogLevel.Warning,
         "The reverse proxy at {Peer} is not trusted, so private links and feeds do not get "
-            + "the scheme of {PublicAddress}. If the proxy is yours, add it to --trusted-proxies"
+            + "the scheme of {PublicAddress}. If the proxy is yours, add it to NETWORK_TRUSTED_PROXIES"
     )]
     private partial void Untrusted(IPAddress peer, Uri publicAddress);
 }

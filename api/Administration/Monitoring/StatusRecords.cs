@@ -58,11 +58,13 @@ internal sealed record MailStatusResponse(MailState State, DateTimeOffset? Since
 /// <param name="LastTrialRestore">When a backup was last restored on trial and found intact; null if none was.</param>
 /// <param name="State">Whether there is a recent one.</param>
 /// <param name="ShortfallBytes">The room that their disk lacked for the coming ones, at the last backup.</param>
+/// <param name="LastCopy">When they were last copied to another machine; null if no copies are recorded.</param>
 internal sealed record BackupResponse(
     DateTimeOffset? Last,
     DateTimeOffset? LastTrialRestore,
     BackupState State,
-    long ShortfallBytes
+    long ShortfallBytes,
+    DateTimeOffset? LastCopy
 );
 
 /// <summary>
@@ -145,7 +147,13 @@ internal sealed record StatusResponse(
             Mail: new(status.Mail, status.MailTrouble?.Since, status.MailTrouble?.Reason),
             Backup: facts is null
                 ? null
-                : new(facts.LastBackup, facts.LastTrialRestore, facts.Backups, facts.BackupShortfall),
+                : new(
+                    facts.LastBackup,
+                    facts.LastTrialRestore,
+                    facts.Backups,
+                    facts.BackupShortfall,
+                    facts.LastBackupCopy
+                ),
             Erasures: facts?.Erasures is { } erasures
                 ? new(erasures.Waiting, erasures.Oldest, erasures.IsOverdue)
                 : null,

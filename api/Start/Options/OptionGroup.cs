@@ -58,6 +58,8 @@ internal sealed record OptionGroup(string Title, params ImmutableArray<string> O
             nameof(StartOptions.BackupTo),
             nameof(StartOptions.KeepBackups),
             nameof(StartOptions.WithSecrets),
+            nameof(StartOptions.RecordCopy),
+            nameof(StartOptions.CountCentres),
             nameof(StartOptions.RestoreFrom),
             nameof(StartOptions.TryRestore),
             nameof(StartOptions.ScratchDatabase),

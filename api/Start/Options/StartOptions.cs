@@ -122,13 +122,23 @@ internal sealed record StartOptions
 
     /// <summary>
     /// The number of backups to keep. --backup-to is then the folder of all of them: each gets a folder named by its
-    /// time, and the oldest are deleted. With 0, --backup-to names a new folder, and nothing is deleted.
+    /// time, and the oldest are deleted. With 0, --backup-to names a new folder, and nothing is deleted. The
+    /// nightly job of systemd has its own default (docs/operate/backup.md).
     /// </summary>
     [Range(0, 10000)]
     public int KeepBackups { get; init; }
 
     /// <summary>Includes the journal key and the secret of the API keys in the backup.</summary>
     public bool WithSecrets { get; init; }
+
+    /// <summary>
+    /// Records that the backups have been copied to another machine, and exits. From then on, two days without such a
+    /// record are an urgent trouble.
+    /// </summary>
+    public bool RecordCopy { get; init; }
+
+    /// <summary>Prints the number of centres, and exits. Used by the Debian package before a restore.</summary>
+    public bool CountCentres { get; init; }
 
     /// <summary>
     /// Restores this backup, or the newest whole one in this folder of nightly backups, into an empty data folder and

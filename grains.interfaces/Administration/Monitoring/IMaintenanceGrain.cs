@@ -13,4 +13,10 @@ public interface IMaintenanceGrain : IGrainWithStringKey
     /// <summary>Declares that other programs make the backups, or takes that back.</summary>
     [Alias("declare-backups")]
     Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation);
+
+    /// <summary>
+    /// Declares that the backups are no longer copied to another machine. The next recorded copy takes that back.
+    /// </summary>
+    [Alias("declare-copying-stopped")]
+    Task<Refusal?> DeclareCopyingStopped(Caller by, CancellationToken cancellation);
 }

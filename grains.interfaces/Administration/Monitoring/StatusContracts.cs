@@ -115,6 +115,12 @@ public sealed partial record DatabaseFacts(
     /// <summary>When the first event was recorded; null if there is none.</summary>
     [Id(2)]
     public DateTimeOffset? FirstEvent { get; init; }
+
+    /// <summary>
+    /// When the backups were last copied to another machine; null if no copy is recorded, or copying has been stopped.
+    /// </summary>
+    [Id(3)]
+    public DateTimeOffset? LastBackupCopy { get; init; }
 }
 
 /// <summary>The state of the installation. It has no secrets, no ids and nothing about people.</summary>

@@ -41,6 +41,9 @@ public enum TroubleKind
 
     /// <summary>The reverse proxy causes wrong links. Only the gateway behind it knows this.</summary>
     ProxyMisconfigured,
+
+    /// <summary>The last recorded copy of the backups to another machine is more than two days old.</summary>
+    BackupCopyOld,
 }
 
 /// <summary>Ranks troubles.</summary>

@@ -13,6 +13,9 @@ internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store,
     /// <summary>The row of <c>installation</c> with the time of the declaration.</summary>
     public const string BackupsElsewhere = "backups-elsewhere";
 
+    /// <summary>The row of <c>installation</c> with the time of the last copy to another machine.</summary>
+    public const string LastBackupCopy = "backup-copy";
+
     public async Task<Outcome<bool>> ConfirmClock(Caller by, DateTimeOffset seen, CancellationToken cancellation) =>
         by.IsOperator ? await clockWatch.AcceptOperatorConfirmedTime(seen, cancellation) : StatusRefusals.NotAnOperator;
 
@@ -28,6 +31,17 @@ internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store,
             ? InstallationTimes.SetStatement(BackupsElsewhere, now)
             : InstallationTimes.ClearStatement(BackupsElsewhere);
         await store.Write([declaration], now, cancellation);
+        return null;
+    }
+
+    public async Task<Refusal?> DeclareCopyingStopped(Caller by, CancellationToken cancellation)
+    {
+        if (!by.IsOperator)
+        {
+            return StatusRefusals.NotAnOperator;
+        }
+
+        await store.Write([InstallationTimes.ClearStatement(LastBackupCopy)], clock.Now(), cancellation);
         return null;
     }
 }

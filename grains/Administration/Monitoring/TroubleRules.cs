@@ -7,6 +7,9 @@ internal static class TroubleRules
 {
     private static readonly TimeSpan timeForFirstBackup = TimeSpan.FromDays(2);
 
+    /// <summary>A nightly copy may fail once.</summary>
+    private static readonly TimeSpan longestWithoutCopy = TimeSpan.FromDays(2);
+
     public static ImmutableArray<TroubleKind> FindTroubles(InstallationStatus status, DateTimeOffset now)
     {
         var database = status.Database;
@@ -15,6 +18,7 @@ internal static class TroubleRules
 
         // A first event from a wrong clock must not keep the installation new until that time has come.
         var isNew = age.Duration() <= timeForFirstBackup;
+        var copyAge = now - database?.LastBackupCopy;
         (TroubleKind Kind, bool Applies)[] rules =
         [
             (TroubleKind.DatabaseUnavailable, database is null),
@@ -23,6 +27,7 @@ internal static class TroubleRules
             (TroubleKind.ClockDoubted, status.Clock is { IsDoubted: true }),
             (TroubleKind.BackupMissing, hasNoBackup && !isNew),
             (TroubleKind.BackupOld, database?.Backups == BackupState.Old),
+            (TroubleKind.BackupCopyOld, copyAge?.Duration() > longestWithoutCopy),
             (TroubleKind.BackupsLackRoom, database?.BackupShortfall > 0),
             (TroubleKind.ErasureOverdue, database?.Erasures is { IsOverdue: true }),
             (TroubleKind.MailFailing, status.Mail == MailState.Failing),

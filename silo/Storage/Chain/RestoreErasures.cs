@@ -203,7 +203,7 @@ internal sealed partial class RestoreErasures(
 
     [LoggerMessage(
         LogLevel.Warning,
-        "There is no erased.log in '{Folder}', so everything that was erased, revoked, withdrawn or cancelled after this copy of the database was made is back. If you have that file, stop the server, copy the file there, and start once with --restored"
+        "There is no erased.log in '{Folder}', so everything that was erased, revoked, withdrawn or cancelled after this copy of the database was made is back. If you have that file, stop the server, copy the file there, and start once with NETWORK_RESTORED=true"
     )]
     private partial void NoFile(string folder);
 }

@@ -31,7 +31,10 @@ public class RegainingControl
 
         await using (var second = await Server.On(database))
         {
-            Assert.Equal("no longer there (--new-operator-key issues another)", second.Line("Operator's key"));
+            Assert.Equal(
+                "no longer there (NETWORK_NEW_OPERATOR_KEY=true issues another)",
+                second.Line("Operator's key")
+            );
             Assert.Equal(0, await second.Stop());
         }
 

@@ -5,6 +5,7 @@ internal static class BackupButtons
 {
     public const string Here = "her";
     public const string Elsewhere = "andre";
+    public const string NoCopies = "ingen-kopiering";
 
-    public static ImmutableArray<string> All { get; } = [Here, Elsewhere];
+    public static ImmutableArray<string> All { get; } = [Here, Elsewhere, NoCopies];
 }

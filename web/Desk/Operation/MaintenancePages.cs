@@ -26,9 +26,21 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
 
     private async Task<DeskResponse> DeclareBackupLocation(DeskRequest request, CancellationToken cancellation)
     {
-        var isElsewhere = request.ReadText("hvor") == BackupButtons.Elsewhere;
+        var button = request.ReadText("hvor");
+        if (button == BackupButtons.NoCopies)
+        {
+            return await DeclareCopyingStopped(request, cancellation);
+        }
+
+        var isElsewhere = button == BackupButtons.Elsewhere;
         var refusal = await grains.Maintenance.DeclareBackups(request.By, isElsewhere, cancellation);
         var done = isElsewhere ? OperationMessages.BackupWarningsOff : OperationMessages.BackupWarningsOn;
         return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? done : null);
+    }
+
+    private async Task<DeskResponse> DeclareCopyingStopped(DeskRequest request, CancellationToken cancellation)
+    {
+        var refusal = await grains.Maintenance.DeclareCopyingStopped(request.By, cancellation);
+        return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? OperationMessages.CopyWarningOff : null);
     }
 }

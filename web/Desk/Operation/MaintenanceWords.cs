@@ -35,6 +35,17 @@ internal static class MaintenanceWords
             "Serveren har ikke tatt sikkerhetskopi de siste to døgnene.",
             "Tenaren har ikkje teke tryggingskopi dei siste to døgna.",
             "There has been no backup for two days."];
+        public string BackupCopyIsOld(string copied) => words[
+            $"Sikkerhetskopiene er ikke kopiert til den andre maskinen siden {copied}. "
+                + "Går serveren tapt, mister dere alt som er nyere. Se i loggen til den nattlige jobben.",
+            $"Tryggingskopiane er ikkje kopierte til den andre maskina sidan {copied}. "
+                + "Går tenaren tapt, mistar de alt som er nyare. Sjå i loggen til den nattlege jobben.",
+            $"Backups have not been copied to the other machine since {copied}. "
+                + "If you lose this server, you lose everything newer. Check the nightly job’s log."];
+        public string WeStoppedCopying => words[
+            "Vi har sluttet å kopiere dit",
+            "Vi har slutta å kopiere dit",
+            "We have stopped copying"];
         public string WeBackUpElsewhere => words[
             "Vi tar kopier på en annen måte",
             "Vi tek kopiar på ein annan måte",

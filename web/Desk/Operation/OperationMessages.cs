@@ -35,6 +35,12 @@ internal sealed class OperationMessages : IDeskMessages
         "Varsel om manglande kopiar er slått på.",
         "Warnings about missing backups turned on.");
 
+    public static DeskMessage CopyWarningOff { get; } = new(
+        "kopiering-stoppet-ok",
+        "Varselet er slått av til dere kopierer til en annen maskin igjen.",
+        "Varselet er slått av til de kopierer til ei anna maskin igjen.",
+        "Warning turned off until you copy to another machine again.");
+
     public ImmutableArray<DeskMessage> Refusals =>
     [
         new(

@@ -75,9 +75,9 @@ internal static class OperationWords
             "E-posttenaren har ikkje teke imot noko sidan",
             "The mail server has not accepted any e-mail since"];
         public string HasNoMail => words[
-            "Serveren sender ikke e-post ennå. Valget --smtp slår det på.",
-            "Tenaren sender ikkje e-post enno. Valet --smtp slår det på.",
-            "E-mail is not set up yet. Turn it on with --smtp."];
+            "Serveren sender ikke e-post ennå. Innstillingen NETWORK_SMTP slår det på.",
+            "Tenaren sender ikkje e-post enno. Innstillinga NETWORK_SMTP slår det på.",
+            "E-mail is not set up yet. Turn it on with the setting NETWORK_SMTP."];
 
         /// <summary>The kinds of member organisations, with their display names.</summary>
         public ImmutableArray<(string Kind, string Name)> OrganisationKinds =>

@@ -16,13 +16,13 @@ internal static class StatusWords
                 "Private lenker og feedar får feil vertsnamn. La proxyen sende med headeren Host frå nettlesaren.",
                 "Private links and feeds have the wrong host name. Set the proxy to forward the browser’s Host header."],
             ProxyFault.Scheme => words[
-                "Private lenker og feeder får feil protokoll. X-Forwarded-Proto fra proxyen må stemme med --public-address.",
-                "Private lenker og feedar får feil protokoll. X-Forwarded-Proto frå proxyen må stemme med --public-address.",
-                "Private links and feeds have the wrong scheme. The proxy’s X-Forwarded-Proto must match --public-address."],
+                "Private lenker og feeder får feil protokoll. X-Forwarded-Proto fra proxyen må stemme med NETWORK_PUBLIC_ADDRESS.",
+                "Private lenker og feedar får feil protokoll. X-Forwarded-Proto frå proxyen må stemme med NETWORK_PUBLIC_ADDRESS.",
+                "Private links and feeds have the wrong scheme. The proxy’s X-Forwarded-Proto must match NETWORK_PUBLIC_ADDRESS."],
             _ => words[
-                "Private lenker og feeder får feil protokoll. Legg proxyen til i --trusted-proxies. Adressen står i loggen.",
-                "Private lenker og feedar får feil protokoll. Legg proxyen til i --trusted-proxies. Adressa står i loggen.",
-                "Private links and feeds have the wrong scheme. Add the proxy to --trusted-proxies. You will find its address in the log."],
+                "Private lenker og feeder får feil protokoll. Legg proxyen til i NETWORK_TRUSTED_PROXIES. Adressen står i loggen.",
+                "Private lenker og feedar får feil protokoll. Legg proxyen til i NETWORK_TRUSTED_PROXIES. Adressa står i loggen.",
+                "Private links and feeds have the wrong scheme. Add the proxy to NETWORK_TRUSTED_PROXIES. You will find its address in the log."],
         };
 
         public string HearingsAreUnread => words[
@@ -50,11 +50,14 @@ internal static class StatusWords
             "Serveren har ikke tatt noen sikkerhetskopi.",
             "Tenaren har ikkje teke nokon tryggingskopi.",
             "No backups yet."];
+        public string LastBackupCopy => words["Til annen maskin", "Til anna maskin", "Last off-site copy"];
+        public string NoBackupCopy => words[
+            "Ingen kopiering er registrert.", "Inga kopiering er registrert.", "None recorded."];
         public string LastTrialRestore => words["Kopi sist prøvd", "Kopi sist prøvd", "Last test restore"];
         public string NoTrialRestore => words[
-            "Ingen kopi er gjenopprettet på prøve. Kjør serveren med --try-restore.",
-            "Ingen kopi er gjenoppretta på prøve. Køyr tenaren med --try-restore.",
-            "No backup has been tested yet. Run the server with --try-restore."];
+            "Ingen kopi er gjenopprettet på prøve. Kjør network-backend-admin eller serveren med --try-restore.",
+            "Ingen kopi er gjenoppretta på prøve. Køyr network-backend-admin eller tenaren med --try-restore.",
+            "No backup has been tested yet. Run network-backend-admin or the server with --try-restore."];
         public string ErasedData => words["Sletting", "Sletting", "Erasure"];
         public string NotKnownNow => words["Ukjent akkurat nå.", "Ukjent akkurat no.", "Currently unknown."];
         public string GrainsByType => words[
@@ -62,9 +65,9 @@ internal static class StatusWords
         public string OrleansDashboard => words[
             "Åpne Orleans-dashbordet", "Opne Orleans-dashbordet", "Open the Orleans dashboard"];
         public string SiloWithoutDashboard => words[
-            "Orleans-dashbordet virker når alle siloene er startet med --dashboard.",
-            "Orleans-dashbordet verkar når alle siloane er starta med --dashboard.",
-            "To use the Orleans dashboard, start every silo with --dashboard."];
+            "Orleans-dashbordet virker når alle siloene er startet med NETWORK_DASHBOARD=true.",
+            "Orleans-dashbordet verkar når alle siloane er starta med NETWORK_DASHBOARD=true.",
+            "To use the Orleans dashboard, start every silo with NETWORK_DASHBOARD=true."];
 
         public string DescribeRespondingSilos(int active, int all) => words[
             $"{active} av {all} siloer svarer. De som svarer, tar over arbeidet.",

@@ -69,9 +69,9 @@ internal static class RestoreWords
             "Nokon fjerna dette etter at tryggingskopien vart teken. Tenaren har gjort det ein gong til.",
             "These were removed after the backup was made, so the server has removed them again."];
         public string IfStepsAreMissing => words[
-            "Mangler det noe? Stopp serveren, legg den nyeste erased.log i datamappa, og start én gang med --restored.",
-            "Manglar det noko? Stopp tenaren, legg den nyaste erased.log i datamappa, og start éin gong med --restored.",
-            "If anything is missing from this list, stop the server, copy the latest erased.log to the data folder and start it once with --restored."];
+            "Mangler det noe? Stopp serveren, legg den nyeste erased.log i datamappa, og start én gang med NETWORK_RESTORED=true.",
+            "Manglar det noko? Stopp tenaren, legg den nyaste erased.log i datamappa, og start éin gong med NETWORK_RESTORED=true.",
+            "If anything is missing from this list, stop the server, copy the latest erased.log to the data folder and start it once with NETWORK_RESTORED=true."];
         public string NothingWasRepeated => words[
             "Ingenting er fjernet på nytt.",
             "Ingenting er fjerna på nytt.",

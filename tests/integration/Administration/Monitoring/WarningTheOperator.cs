@@ -32,6 +32,25 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     }
 
     [Fact]
+    public async Task an_old_copy_is_shown_above_the_checklist_until_the_operator_stops_copying()
+    {
+        const string Warning = "ikke kopiert til den andre maskinen";
+        var copied = TestClock.Now.AddDays(-3);
+        await BackupTimestamp.LastCopy.WriteTime(gateway.Services.GetRequiredService<IDatabase>(), copied);
+
+        using var visitor = await SignedInOperator.At(gateway);
+        var aboveSections = visitor.Page.QuerySelectorAll("main .trouble, main h2").TakeWhile(it => it.TagName != "H2");
+        Assert.Contains(aboveSections, it => it.TextContent.Contains(Warning, StringComparison.Ordinal));
+        var status = (await gateway.Operator.Get("/v1/status")).Json;
+        Assert.Equal(copied, status.GetProperty("backup").GetProperty("lastCopy").GetDateTimeOffset());
+        Assert.Contains("backup-copy-old", status.GetProperty("troubles").ToString(), StringComparison.Ordinal);
+
+        await visitor.Press("Vi har sluttet å kopiere dit");
+        visitor.Shows("Varselet er slått av");
+        visitor.ShowsNo(Warning);
+    }
+
+    [Fact]
     public async Task a_full_disk_fails_the_overall_check_and_leaves_the_server_ready()
     {
         gateway.Services.GetRequiredService<MaintenanceMetrics>().NoteFullDisk();

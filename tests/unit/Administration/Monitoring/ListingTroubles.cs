@@ -49,6 +49,15 @@ public class ListingTroubles
         Assert.Equal(isUrgent, Assert.Single(TroubleRules.FindTroubles(status, now)).IsUrgent());
     }
 
+    [Theory, InlineData(48, false), InlineData(49, true), InlineData(-1000, true)]
+    public void two_days_after_the_last_recorded_copy_are_an_urgent_trouble(int hours, bool isTrouble)
+    {
+        var status = With(database with { LastBackupCopy = now.AddHours(-hours) });
+
+        TroubleKind[] expected = isTrouble ? [TroubleKind.BackupCopyOld] : [];
+        Assert.Equal(expected, TroubleRules.FindTroubles(status, now).Where(it => it.IsUrgent()));
+    }
+
     [Fact]
     public void a_lost_silo_and_a_wrong_proxy_are_listed_but_not_urgent()
     {
