@@ -6,8 +6,10 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 usage() {
   cat <<'TEXT'
-bash deploy/package.sh [--deb | --clients] [--to artifacts/packages]
+bash deploy/package.sh [--release] [--deb | --clients] [--to artifacts/packages]
 
+  --release  builds the newest release in this clone's history instead of the present code, and adds a checksum
+             for each file, and the release notes; the working tree stays as it is
   --deb      builds only the Debian package
   --clients  builds the API clients for npm and NuGet instead of the server; this needs Node (docs/api/clients.md)
   --to       the folder for the packages
@@ -21,12 +23,13 @@ Creates these files, which need only the ASP.NET Core 10 runtime (docs/operate/i
 TEXT
 }
 
-to="$root/artifacts/packages" clients=false only_deb=false
+to="$root/artifacts/packages" clients=false only_deb=false of_release=false kinds=()
 while [ $# -gt 0 ]; do
   case "$1" in
     --help) usage; exit 0 ;;
-    --clients) clients=true; shift ;;
-    --deb) only_deb=true; shift ;;
+    --release) of_release=true; shift ;;
+    --clients) clients=true; kinds+=("$1"); shift ;;
+    --deb) only_deb=true; kinds+=("$1"); shift ;;
     --to) need_value "$@"; to=$2; shift 2 ;;
     *) refuse_option "$1" ;;
   esac
@@ -96,6 +99,7 @@ BUILT
 }
 
 # Adds the manual without the parts that need the source code (docs/contributing.md#documentation-and-texts): add_manual FOLDER VERSION
+# shellcheck disable=SC2016 # The backticks are Markdown.
 add_manual() {
   local page link edits=(
     -e '/^<!-- In the archive: /,/^<!-- end -->$/{ s/^<!-- In the archive: (.*) -->$/\1/p; d; }'
@@ -149,6 +153,48 @@ make_deb() {
   mv -f "$work"/*.deb "$to/"
   echo "Debian package    $to/network-backend_${version}_amd64.deb"
 }
+
+# Sets $version and $commit. A clone may lack tags, so they come from the newest list of releases in any branch.
+find_newest_release() {
+  local listing
+  listing=$(git -C "$root" rev-list --all -1 -- 'tests/Releases/*/commit') || true
+  [ -n "$listing" ] || { echo "--release needs Git, and a clone of the repository that has a release." >&2; exit 1; }
+  version=$(git -C "$root" ls-tree -r --name-only "$listing:tests/Releases" | sed -n 's|^\([^/]*\)/commit$|\1|p' | sort -V | tail -n 1)
+  commit=$(git -C "$root" show "$listing:tests/Releases/$version/commit")
+  git -C "$root" cat-file -e "$commit" 2>/dev/null ||
+    { echo "This clone lacks the commit of release $version. Run: git fetch --unshallow" >&2; exit 1; }
+}
+
+# Prints a version's notes. Links into the manual would lead nowhere, so they become text: release_notes PAGE
+release_notes() {
+  echo "# Recovery network backend $version"
+  awk -v heading="## $version" '/^## / { in_part = $0 == heading; next } in_part' "$1" | sed -E 's|\[([^]]+)\]\([^):]+\)|\1|g'
+}
+
+# The release's own script builds it, so that the package has that release's scripts and manual.
+package_release() {
+  local source="$work/source" built="$work/built" notes file
+  find_newest_release
+  notes="network-backend-$version-notes.md"
+  echo "Release           $version, commit $commit"
+  mkdir "$source"
+  git -C "$root" archive "$commit" | tar -x -C "$source"
+  echo "Building (five to ten minutes on two cores) …"
+  bash "$source/deploy/package.sh" "${kinds[@]}" --to "$built" >/dev/null
+  for file in "$built"/*; do
+    (cd "$built" && sha256sum "${file##*/}" >"$file.sha256")
+    mv -f "$file" "$file.sha256" "$to/"
+    echo "Package           $to/${file##*/}"
+    echo "Checksum          $to/${file##*/}.sha256"
+  done
+  release_notes "$source/docs/releases.md" >"$to/$notes"
+  echo "Notes             $to/$notes"
+}
+
+if $of_release; then
+  package_release
+  exit
+fi
 
 if $clients; then
   package_clients

@@ -13,10 +13,11 @@ need_sdk() {
 }
 
 # Lists the source files with their checksums. This file also runs on macOS, which has Bash 3.2 and BSD tools.
-sources() {
+# It runs in a subshell, so that the caller's relative paths keep their meaning.
+sources() (
   cd "$root" && find api grains grains.interfaces lib silo web docs deploy/demo Directory.* global.json .editorconfig BannedSymbols.txt \
     \( -name bin -o -name obj -o -path api/data -o -path api/sandbox \) -prune -o -type f -exec cksum {} + | LC_ALL=C sort
-}
+)
 
 # Runtime settings for compilers, analyzers and servers that run for seconds: profile-guided optimisation does not pay off, and
 # neither does garbage collection in the background or more often than every 64 MB. Much of their time goes into the

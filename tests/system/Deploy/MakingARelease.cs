@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Runtime.Versioning;
-using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Deploy;
 
@@ -123,28 +122,89 @@ public sealed class MakingARelease
         Assert.Equal("0 v0.1.0\nv0.2.0", await Run("git", "tag"));
     }
 
-    [Fact]
-    public async Task the_manuals_commands_check_out_the_latest_release_in_a_clone_without_tags()
+    [ProgramFact("/usr/bin/dpkg-deb")]
+    public async Task the_manuals_command_builds_the_latest_release_with_checksum_and_notes_in_a_clone_without_tags()
     {
-        var steps = string.Join(
-            '\n',
-            File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "install.md"))
-                .SkipWhile(it => it != "## Choose a version")
-                .SkipWhile(it => !it.StartsWith("    ", StringComparison.Ordinal))
-                .TakeWhile(it => it.Length > 0)
-        );
-        await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n");
-        await Run("bash", "deploy/release.sh", "0.3.0");
+        await ReleaseWithStandInPackage();
         await Run("git", "clone", "-q", "--no-tags", ".", "clone");
         Assert.Equal("0", await Run("git", "-C", "clone", "tag"));
+        File.Copy(Path.Combine(folder, "deploy/package.sh"), Path.Combine(folder, "package.sh"));
 
-        // An upgrade begins at the commit of a release, whose files do not name that release yet.
-        foreach (var start in new[] { "HEAD", "origin/HEAD~1", "origin/HEAD~2" })
+        // An upgrade can begin at the commit of a release, whose files do not name that release yet.
+        foreach (var start in new[] { "origin/HEAD", "origin/HEAD~2", "origin/HEAD~3" })
         {
-            var printed = await Run("bash", "-ec", $"cd clone\ngit checkout -q {start}\n{steps}\necho $version");
-            Assert.StartsWith("0 0.2.0", printed, StringComparison.Ordinal);
-            Assert.Equal("0 Release 0.2.0", await Run("git", "-C", "clone", "log", "-1", "--format=%s"));
+            var steps = $"""
+                cd clone && rm -rf artifacts && git checkout -qf {start} && cp ../package.sh deploy/
+                {PackageManual.Build}
+                sha256sum --check *.sha256 && cat *.deb *.md
+                """;
+            Assert.EndsWith(
+                "0.2.0.deb: OK\n--deb <Version>0.2.0</Version>\n# Recovery network backend 0.2.0\n\n- Courses.",
+                await Run("bash", "-ec", steps),
+                StringComparison.Ordinal
+            );
         }
+    }
+
+    [Fact]
+    public async Task a_shallow_clone_is_told_to_fetch_the_latest_release()
+    {
+        await ReleaseWithStandInPackage();
+        await Run("git", "clone", "-q", "--depth", "1", "--no-tags", $"file://{folder}", "clone");
+
+        var printed = await Run("bash", "clone/deploy/package.sh", "--release");
+
+        Assert.Matches("^1 .*git fetch --unshallow$", printed);
+    }
+
+    /// <summary>
+    /// Releases 0.2.0 with a script that packs its option and version, and then commits the real script.
+    /// </summary>
+    private async Task ReleaseWithStandInPackage()
+    {
+        await Prepare("# Releases\n\n## 0.2.0\n\n- [Courses](concepts.md#glossary).\n\n## 0.1.0\n\n- Updates.\n");
+        var script = Path.Combine(folder, "deploy/package.sh");
+        await File.WriteAllTextAsync(
+            script,
+            """mkdir "$3" && echo "$1 $(cat "${0%/*}/../Directory.Build.props")" >"$3/0.2.0.deb" """
+        );
+        File.Copy(Path.Combine(DeploymentFile.Root, "program.sh"), Path.Combine(folder, "deploy/program.sh"));
+        await Run("git", "add", ".");
+        await Run("git", "commit", "-q", "-m", "Add the scripts");
+        await Run("bash", "deploy/release.sh", "0.3.0");
+
+        File.Copy(Path.Combine(DeploymentFile.Root, "package.sh"), script, overwrite: true);
+        await Run("git", "commit", "-q", "-am", "Change the script");
+        var sdk = Path.Combine(folder, "bin/dotnet");
+        File.SetUnixFileMode(sdk, File.GetUnixFileMode(sdk) | UnixFileMode.UserWrite);
+        await File.WriteAllTextAsync(sdk, "#!/bin/sh\necho 10.0.100\n");
+    }
+
+    [Fact]
+    public async Task a_relative_backup_folder_keeps_its_meaning_when_the_script_first_builds_the_server()
+    {
+        await Prepare("# Releases\n");
+        var sdk = Path.Combine(folder, "bin/dotnet");
+        File.SetUnixFileMode(sdk, File.GetUnixFileMode(sdk) | UnixFileMode.UserWrite);
+        await File.WriteAllTextAsync(
+            sdk,
+            """
+            #!/bin/bash
+            case $1 in
+              --list-sdks) echo 10.0.100 ;;
+              publish) mkdir "${*: -1}" ;;
+              *) realpath "${*: -1}" ;;
+            esac
+            """
+        );
+        var steps = $$"""
+            cp {{DeploymentFile.Root}}/{backup,program}.sh deploy/
+            mkdir api grains grains.interfaces lib silo web deploy/demo elsewhere
+            touch global.json .editorconfig BannedSymbols.txt
+            cd elsewhere && env -u BUILT_PROGRAM bash ../deploy/backup.sh --to backup
+            """;
+
+        Assert.EndsWith("/elsewhere/backup", await Run("bash", "-ec", steps), StringComparison.Ordinal);
     }
 
     [Fact]
