@@ -13,10 +13,12 @@ network-backend-admin COMMAND [OPTION …]
   --sign-in-link         prints a link that signs the operator in once; asks for the key if operator.key is gone
   --restore-from BACKUP  stops the server, sets its data aside, restores the backup, and starts the server
   --try-restore BACKUP   checks that the backup can be restored, while the server runs
+  --backup-to FOLDER     makes a single backup, in a new folder in $backups
+  --record-copy          records that the backups were copied to another machine; two days without it are a trouble
   --verify               checks the event log
 
 BACKUP is a folder in $backups, or that folder itself for the newest backup.
-The server's commands --backup-to, --prepare, --replace-journal-key, --move-to, --take-back and --version also work.
+The server's commands --prepare, --replace-journal-key, --move-to, --take-back, --count-centres and --version also work.
 They run with the user, data and secrets of the service. To make a nightly backup now: systemctl start network-backend-backup
 TEXT
 }
@@ -90,10 +92,65 @@ checked_backup() {
   echo "$backups${path#"$parent"}"
 }
 
+# Prints a backup, or the nightly backups in a folder with the newest first: list_backups PATH
+list_backups() { if [ -f "$1/manifest.json" ]; then echo "$1"; else printf '%s\n' "$1"/*Z | sort -r; fi; }
+
+first_line() { [ ! -f "$1" ] || head -n 1 "$1"; }
+
+# An event log keeps its first anchor for life, also through restores and new keys: shares_first_anchor BACKUP
+shares_first_anchor() { [ "$(first_line "$1/anchors.log")" = "$(first_line "$data/anchors.log")" ]; }
+
+is_of_another_installation() {
+  # A server writes its first anchor after a minute, or when it stops.
+  [ -s "$data/anchors.log" ] || systemctl is-active --quiet network-backend || return 1
+  [ -s "$1/anchors.log" ] && ! shares_first_anchor "$1"
+}
+
+# Decides whether the restore is a move from another machine, and fails if that would replace a network in use.
+# Sets $is_move, and may narrow $backup to one backup.
+plan_restore() {
+  local candidates candidate foreign='' centres
+  is_move=false
+  mapfile -t candidates < <(list_backups "$backup")
+  for candidate in "${candidates[@]}"; do
+    if is_of_another_installation "$candidate"; then foreign=$candidate; break; fi
+  done
+  if [ -z "$foreign" ] && [ -s "${candidates[0]}/anchors.log" ]; then return; fi
+
+  # The number is unknown if the database is damaged, or is a new one on PostgreSQL.
+  centres=$(as_service --count-centres 2>/dev/null) || centres=unknown
+  if [ "$centres" = 0 ]; then
+    is_move=true
+    # The new server may have made newer backups of its own empty database.
+    if [ -n "$foreign" ] && [ "$foreign" != "${candidates[0]}" ]; then backup=$foreign; fi
+  elif [ "$foreign" = "${candidates[0]}" ]; then
+    [ "$centres" = unknown ] || refuse_move "$foreign"
+    is_move=true
+  fi
+}
+
+refuse_move() {
+  echo "The backup $1 belongs to another installation, and this server already has a centre." >&2
+  echo "Nothing was changed. Restore it on a newly installed machine, or name one of this server's own backups." >&2
+  fail "If you have overwritten journal.key and keys.secret, put this server's own back before it restarts."
+}
+
 # Applies an action of find to the files that a restore replaces: with_data FOLDER ACTION …
 with_data() { find "$1/" -mindepth 1 -maxdepth 1 ! -name '*.log' ! -name '*.key' ! -name keys.secret "${@:2}"; }
 
 move_data() { with_data "$1" -exec mv -t "$2" {} +; }
+
+# The replaced installation's logs say nothing about the backup: set_own_logs_aside ASIDE BACKUP
+set_own_logs_aside() {
+  local first_erasure
+  if [ -e "$data/anchors.log" ]; then mv "$data/anchors.log" "$1/" || return; fi
+
+  # The old server's erased.log continues the backup's. Without that file, the restore warns that erased data is back.
+  first_erasure=$(first_line "$(list_backups "$2" | head -n 1)/erased.log")
+  if [ -n "$first_erasure" ] && [ -e "$data/erased.log" ] && ! grep -qxF -- "$first_erasure" "$data/erased.log"; then
+    mv "$data/erased.log" "$1/"
+  fi
+}
 
 # If it fails, the data folder has nothing of the backup: replace_data ASIDE BACKUP [OPTION …]
 replace_data() {
@@ -102,20 +159,30 @@ replace_data() {
     with_data "$data" -printf "$1/%f\0" | xargs -0 rm -rf
     return 1
   fi
+  if $is_move; then set_own_logs_aside "$1" "$2" || return; fi
   if ! as_service --restore-from "${@:2}"; then
     with_data "$data" -exec rm -rf {} +
     return 1
   fi
 }
 
+# The key that the new server made for itself opens nothing after a move: set_stale_operator_key_aside ASIDE
+set_stale_operator_key_aside() {
+  local status
+  [ -e "$data/operator.key" ] || return 0
+  status=$(request /v1/status --output /dev/null --write-out '%{http_code}' --header @- <<<"Authorization: Bearer $(<"$data/operator.key")")
+  if [ "$status" = 401 ]; then mv "$data/operator.key" "$1/"; fi
+}
+
 restore() {
-  local backup aside unit running=() units=(network-backend.service network-backend-backup.timer)
+  local backup is_move aside unit running=() units=(network-backend.service network-backend-backup.timer)
   backup=$(checked_backup "${1:-}")
   # With an option such as --help, the server would report success and restore nothing.
   [[ $# = 1 || "${*:2}" = --replace-journal-key ]] || fail "A restore takes one backup, and no option but --replace-journal-key."
   [ -d "$data" ] || fail "$data is missing. See $manual/backup.md#restore-on-another-machine"
   exec 9>/run/network-backend-restore.lock
   flock --nonblock 9 || fail "Another restore is running."
+  plan_restore
   for unit in "${units[@]}"; do
     if systemctl is-active --quiet "$unit"; then running+=("$unit"); fi
   done
@@ -126,11 +193,14 @@ restore() {
   trap '' INT HUP PIPE
   systemctl stop "${units[@]}" network-backend-backup.service
   if ! replace_data "$aside" "$backup" "${@:2}"; then
-    move_data "$aside" "$data"
+    find "$aside" -mindepth 1 -maxdepth 1 -exec mv -t "$data" {} +
     rmdir "$aside"
     for unit in "${running[@]}"; do systemctl start "$unit"; done
     echo "The restore failed, and the data is back in place." >&2
-    fail "A backup of another machine needs its journal.key, keys.secret and newest erased.log: $manual/backup.md#restore-on-another-machine"
+    if $is_move || [ ! -e "$data/anchors.log" ]; then
+      echo "A backup of another machine needs its journal.key, keys.secret and newest erased.log: $manual/backup.md#restore-on-another-machine" >&2
+    fi
+    exit 1
   fi
   systemctl start "${units[@]}"
   echo "The backup is restored. Delete $aside within 30 days, because erasures do not reach it."
@@ -138,7 +208,9 @@ restore() {
   # Only the server's start notices a wrong keys.secret.
   trap - INT HUP PIPE
   wait_until_ready
+  set_stale_operator_key_aside "$aside"
   echo "The server is running."
+  if $is_move; then echo "Sign in with your passkey or the old server's operator key."; fi
 }
 
 if [ "${1:---help}" = --help ]; then usage; exit 0; fi
@@ -150,7 +222,9 @@ case "$1" in
     backup=$(checked_backup "${2:-}")
     as_service --try-restore "$backup" "${@:3}"
     ;;
-  --verify | --backup-to | --prepare | --replace-journal-key | --move-to | --take-back | --version) as_service "$@" ;;
+  --verify | --backup-to | --record-copy | --count-centres | --prepare | --replace-journal-key | --move-to | --take-back | --version)
+    as_service "$@"
+    ;;
   # Any other option would start a second server.
   *) echo "Unknown command '$1'; --help lists all commands." >&2; exit 2 ;;
 esac

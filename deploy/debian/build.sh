@@ -44,6 +44,7 @@ add_control_files() {
     sed "s/@VERSION@/$version/" "$here/$script.sh" >"$tree/DEBIAN/$script"
     chmod 755 "$tree/DEBIAN/$script"
   done
+  install -m 644 "$here/triggers" "$tree/DEBIAN/triggers"
   (cd "$tree" && find opt usr -type f -exec md5sum {} + >DEBIAN/md5sums)
 }
 

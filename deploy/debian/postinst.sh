@@ -42,6 +42,12 @@ if [ "$1" = configure ]; then
 fi
 
 [ -d /run/systemd/system ] || exit 0
+if [ "$1" = triggered ]; then
+  # The runtime has changed. A stopped server stays stopped.
+  deb-systemd-invoke try-restart network-backend.service
+  exit 0
+fi
+
 systemctl daemon-reload
 if [ "$1" = configure ] && dpkg --compare-versions "$version" lt "${2:-}"; then
   echo "This package is older than $2, so the server is stopped. Restore the backup from before the upgrade:"

@@ -38,6 +38,17 @@ list_backups() { printf '%s\n' "$backups"/*Z; }
 # A backup that is under way is stopped too, because it would lack the last writes.
 stop_all() { systemctl stop network-backend-backup.timer network-backend-backup.service network-backend.service; }
 
+# The operator's copy to another machine may fail or take hours, and the site is down meanwhile. The next night makes it.
+back_up_without_copying() (
+  drop_in=/run/systemd/system/network-backend-backup.service.d/zz-upgrade.conf
+  trap 'rm -f "$drop_in"; systemctl daemon-reload' EXIT
+  trap 'exit 1' HUP INT TERM
+  mkdir -p "${drop_in%/*}" &&
+    printf '[Service]\nExecStartPost=\n' >"$drop_in" &&
+    systemctl daemon-reload &&
+    systemctl start network-backend-backup.service
+)
+
 stop_and_back_up() {
   running=''
   for unit in network-backend.service network-backend-backup.timer; do
@@ -45,7 +56,7 @@ stop_and_back_up() {
   done
   stop_all
   earlier=$(list_backups)
-  if ! systemctl start network-backend-backup.service; then
+  if ! back_up_without_copying; then
     for unit in $running; do systemctl start "$unit"; done
     echo "The backup failed, so the old release stays. For the reason, run: journalctl -u network-backend-backup" >&2
     exit 1

@@ -22,6 +22,10 @@ public class FindingTheCommandsForSystemd
     }
 
     [Fact]
+    public void the_manuals_nightly_copy_is_recorded_after_it_has_succeeded() =>
+        Assert.Matches("ExecStartPost=[+].*rsync.*\n *ExecStartPost=.* --record-copy$", PackageManual.NightlyCopy);
+
+    [Fact]
     public void the_manual_has_the_installation_commands_from_settings_to_service_start()
     {
         Assert.StartsWith(

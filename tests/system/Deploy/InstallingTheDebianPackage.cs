@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Running;
 
@@ -7,39 +6,8 @@ namespace NetworkBackend.Tests.Deploy;
 /// <summary>The manual's commands for the Debian package, with a real apt, systemd and Caddy.</summary>
 [Trait("Size", "long")]
 [Collection(nameof(DebianMachine))]
-public sealed class InstallingTheDebianPackage : IAsyncLifetime
+public sealed class InstallingTheDebianPackage : DebianPackageTest
 {
-    private const string Data = "/var/lib/network-backend";
-    private const string Backups = "/var/lib/network-backend-backups";
-    private const string Settings = "/etc/network-backend/environment";
-    private const string Units = "network-backend network-backend-backup.timer";
-    private const string Api = "http://127.0.0.1:8080/v1";
-    private const string AsOperator =
-        "curl -sS --fail-with-body -H \"Authorization: Bearer $(cat /root/operator.key)\"";
-
-    private readonly DebianMachine machine = new();
-
-    public async Task InitializeAsync()
-    {
-        await machine.InitializeAsync();
-        await machine.Unpack(folder: "/root/archive");
-
-        // The runtime's files come from the host, so an empty package stands in for Microsoft's.
-        await machine.Do(
-            """
-            touch /root/archive/LICENSE
-            mkdir -p /root/runtime/DEBIAN
-            printf '%s\n' 'Package: aspnetcore-runtime-10.0' 'Version: 10.0.0' 'Architecture: all' \
-              'Maintainer: Nobody <nobody@example.org>' 'Description: stand-in' >/root/runtime/DEBIAN/control
-            dpkg-deb --build /root/runtime
-            dpkg --install /root/runtime.deb
-            """
-        );
-        await Build("1.0.0");
-    }
-
-    public Task DisposeAsync() => machine.DisposeAsync();
-
     [DebianFact]
     public async Task the_data_survives_installation_upgrade_rollback_and_purge()
     {
@@ -47,7 +15,7 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
         await AddCentre();
         await AskForTheMovedKey();
         await Publish("Morgenkaffe");
-        await machine.Do(PackageManual.FirstBackup);
+        await Machine.Do(PackageManual.FirstBackup);
         await Publish("Fjelltur");
 
         await Build("1.1.0");
@@ -59,9 +27,9 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
         await RollBack(backup);
         await AssertNews("Fjelltur", "Morgenkaffe");
 
-        await machine.Do("apt-get purge -y network-backend");
-        await machine.Do($"test -s {Data}/network.db -a -s {Data}/journal.key -a -s {backup}/network.db");
-        Assert.Empty(await machine.Do("find /etc /usr/bin /usr/lib/systemd -name 'network-backend*'"));
+        await Machine.Do("apt-get purge -y network-backend");
+        await Machine.Do($"test -s {Data}/network.db -a -s {Data}/journal.key -a -s {backup}/network.db");
+        Assert.Empty(await Machine.Do("find /etc /usr/bin /usr/lib/systemd -name 'network-backend*'"));
 
         await RestoreAsOnAnotherMachine();
         await AssertNews("Fjelltur", "Morgenkaffe");
@@ -71,31 +39,31 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
     public async Task the_package_takes_over_an_archive_installation_with_the_printed_commands_and_can_be_reverted()
     {
         Skipping.Unless(DebianMachine.Previous is not null, "this needs the previous release in NETWORK_TEST_PREVIOUS");
-        await machine.Unpack("/mnt/previous");
-        await machine.Do(SystemdManual.Installation);
+        await Machine.Unpack("/mnt/previous");
+        await Machine.Do(SystemdManual.Installation);
         await AddCentre();
         await Publish("Morgenkaffe");
-        var settings = await machine.Do($"cat {Settings}");
+        var settings = await Machine.Do($"cat {Settings}");
 
         var refusal = await Fail(Install("1.0.0"), "installed by hand");
         await AssertNews("Morgenkaffe");
         var printedCommands = Regex.Match(refusal, "(?s)systemctl stop.*daemon-reload").Value;
         var takeOver = $"{printedCommands}\n{Install("1.0.0")}";
-        await machine.Do(takeOver);
+        await Machine.Do(takeOver);
 
         await Publish("Fjelltur");
         await AssertNews("Fjelltur", "Morgenkaffe");
-        Assert.Equal(settings, await machine.Do($"cat {Settings}"));
+        Assert.Equal(settings, await Machine.Do($"cat {Settings}"));
 
-        await machine.Do(SystemdManual.ReturnFromPackage);
-        await machine.Do(
+        await Machine.Do(SystemdManual.ReturnFromPackage);
+        await Machine.Do(
             SystemdManual.Restore.Replace(Backups, $"$(echo {Backups}/before-package-*)", StringComparison.Ordinal)
         );
-        await machine.Do("systemctl start network-backend-backup.timer && apt-get purge -y network-backend");
+        await Machine.Do("systemctl start network-backend-backup.timer && apt-get purge -y network-backend");
         await AssertNews("Morgenkaffe");
-        Assert.Equal(settings, await machine.Do($"cat {Settings}"));
+        Assert.Equal(settings, await Machine.Do($"cat {Settings}"));
 
-        await machine.Do(takeOver);
+        await Machine.Do(takeOver);
         await AssertNews("Morgenkaffe");
     }
 
@@ -103,25 +71,20 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
     public async Task the_package_installs_backs_up_and_restores_with_a_configured_postgres_database()
     {
         var setup = SystemdManual.PostgresSetup.Replace("…", "hemmelig", StringComparison.Ordinal);
-        await machine.Do(setup, "hemmelig\nhemmelig\n");
-        await machine.Do(PackageManual.Installation);
+        await Machine.Do(setup, "hemmelig\nhemmelig\n");
+        await Machine.Do(PackageManual.Installation);
         await AddCentre();
         await Publish("Morgenkaffe");
-        await machine.Do($"systemctl start network-backend-backup && test -f {Backups}/*/database.dump");
+        await Machine.Do($"systemctl start network-backend-backup && test -f {Backups}/*/database.dump");
         await Publish("Fjelltur");
 
         await Fail(PackageManual.Restore, "back in place");
         await AssertNews("Fjelltur", "Morgenkaffe");
 
-        await machine.Do($"{SystemdManual.NewDatabase}\n{PackageManual.Restore}");
+        await Machine.Do($"{SystemdManual.NewDatabase}\n{PackageManual.Restore}");
         await AssertNews("Morgenkaffe");
-        await machine.Do("apt-get purge -y network-backend && test -s /etc/network-backend/journal.key");
+        await Machine.Do("apt-get purge -y network-backend && test -s /etc/network-backend/journal.key");
     }
-
-    private static string Install(string version) => $"version={version}\n{PackageManual.Upgrade}";
-
-    private async Task Build(string version) =>
-        await machine.Do($"DPKG_DEB_COMPRESSOR_TYPE=none bash /mnt/deploy/debian/build.sh /root/archive {version} .");
 
     private async Task InstallAndSignIn()
     {
@@ -131,28 +94,28 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
             "host=nettverk.localhost",
             StringComparison.Ordinal
         );
-        var printed = await machine.Do($"systemctl start caddy\n{steps}");
+        var printed = await Machine.Do($"systemctl start caddy\n{steps}");
         var code = Regex.Match(printed, @"https://nettverk\.localhost/logg-inn\?kode=(\S+)").Groups[1].Value;
 
         const string Browser =
             "curl -fsSL -b /dev/null --cacert /var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt";
-        var page = await machine.Do(
+        var page = await Machine.Do(
             $"{Browser} -H 'Sec-Fetch-Site: same-origin' -d kode={code} -d nr={Guid.NewGuid():N} https://nettverk.localhost/logg-inn"
         );
         Assert.Contains("/drift/passnokkel", page, StringComparison.Ordinal);
-        Assert.Equal("600 root\n", await machine.Do($"stat -c '%a %U' {Settings}"));
+        Assert.Equal("600 root\n", await Machine.Do($"stat -c '%a %U' {Settings}"));
     }
 
     private async Task AskForTheMovedKey()
     {
         await Fail(PackageManual.SignInLink, "needs the operator's key");
         await Fail($"echo wrong | {PackageManual.SignInLink}", "made no link");
-        var link = await machine.Do($"{PackageManual.SignInLink} </root/operator.key");
+        var link = await Machine.Do($"{PackageManual.SignInLink} </root/operator.key");
         Assert.Contains("?kode=rbs_", link, StringComparison.Ordinal);
 
-        await machine.Do($"echo stale >{Data}/operator.key");
+        await Machine.Do($"echo stale >{Data}/operator.key");
         await Fail(PackageManual.SignInLink, "move that file away");
-        await machine.Do($"rm {Data}/operator.key");
+        await Machine.Do($"rm {Data}/operator.key");
     }
 
     private async Task FailAnUpgrade()
@@ -162,7 +125,7 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
 
         Assert.Equal(
             "1.0.0 installed",
-            await machine.Do("dpkg-query -Wf '${Version} ${db:Status-Status}' network-backend")
+            await Machine.Do("dpkg-query -Wf '${Version} ${db:Status-Status}' network-backend")
         );
         await AssertNews("Fjelltur", "Morgenkaffe");
     }
@@ -170,28 +133,28 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
     /// <summary>Returns the path of the backup.</summary>
     private async Task<string> Upgrade()
     {
-        var printed = await machine.Do(Install("1.1.0"));
+        var printed = await Machine.Do(Install("1.1.0"));
 
-        await machine.Do($"grep nettverk.localhost {Settings}");
+        await Machine.Do($"grep nettverk.localhost {Settings}");
         return Assert.Single(Regex.Matches(printed, $@"{Backups}/\S+Z")).Value;
     }
 
     private async Task FailRestores(string backup)
     {
         const string ServerProcess = "systemctl show -P MainPID network-backend";
-        var running = await machine.Do(ServerProcess);
-        await machine.Do($"mkdir {Backups}/empty && cp -a {backup} /root/elsewhere");
+        var running = await Machine.Do(ServerProcess);
+        await Machine.Do($"mkdir {Backups}/empty && cp -a {backup} /root/elsewhere");
         await Fail("network-backend-admin --restore-from", "no folder");
         await Fail($"{PackageManual.Restore}/mistyped", "no folder");
         await Fail($"{PackageManual.Restore}/empty", "has no backup");
         await Fail("network-backend-admin --restore-from /root/elsewhere", "only in");
         await Fail($"{PackageManual.Restore} --help", "takes one backup");
         await Fail("network-backend-admin --port 8090", "Unknown command");
-        Assert.Equal(running, await machine.Do(ServerProcess));
+        Assert.Equal(running, await Machine.Do(ServerProcess));
 
-        await machine.Do($"cp -a {backup} {Backups}/damaged && truncate -s 4096 {Backups}/damaged/network.db");
+        await Machine.Do($"cp -a {backup} {Backups}/damaged && truncate -s 4096 {Backups}/damaged/network.db");
         var failure = await Fail($"{PackageManual.Restore}/damaged", "back in place");
-        Assert.Contains("newest erased.log", failure, StringComparison.Ordinal);
+        Assert.DoesNotContain("another machine", failure, StringComparison.Ordinal);
         await AssertNews("Fjelltur", "Kveldsmat", "Morgenkaffe");
     }
 
@@ -204,7 +167,7 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
             rm "$0"
             exit 1
             """;
-        await machine.Do("mkdir /root/full && cat >/root/full/mv && chmod 755 /root/full/mv", FailingMove);
+        await Machine.Do("mkdir /root/full && cat >/root/full/mv && chmod 755 /root/full/mv", FailingMove);
 
         await Fail($"export PATH=/root/full:$PATH\n{PackageManual.Restore}", "back in place");
         await AssertNews("Fjelltur", "Kveldsmat", "Morgenkaffe");
@@ -213,19 +176,19 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
     private async Task RollBack(string backup)
     {
         var steps = PackageManual.Rollback.Split('\n');
-        var backups = await machine.Do($"ls {Backups}/");
+        var backups = await Machine.Do($"ls {Backups}/");
 
-        await machine.Do($"version=1.0.0\n{steps[0]}");
+        await Machine.Do($"version=1.0.0\n{steps[0]}");
         await Fail($"systemctl is-active {Units}", "inactive");
-        Assert.Equal(backups, await machine.Do($"ls {Backups}/"));
+        Assert.Equal(backups, await Machine.Do($"ls {Backups}/"));
 
-        await machine.Do($"backup={backup}\n{steps[1]}");
-        await machine.Do($"test -s {Data}-before-restore-*/network.db");
+        await Machine.Do($"backup={backup}\n{steps[1]}");
+        await Machine.Do($"test -s {Data}-before-restore-*/network.db");
     }
 
     private async Task RestoreAsOnAnotherMachine()
     {
-        await machine.Do(
+        await Machine.Do(
             $"""
             mv /var/lib/private/network-backend* /root/
             rm {Data} {Backups}
@@ -237,50 +200,13 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
         );
         await Fail($"systemctl is-active {Units}", "inactive");
         await RestoreWithWrongSecret();
-        await machine.Do(PackageManual.Restore);
+        await Machine.Do(PackageManual.Restore);
     }
 
     private async Task RestoreWithWrongSecret()
     {
-        await machine.Do($"cp {Data}/journal.key {Data}/keys.secret");
+        await Machine.Do($"cp {Data}/journal.key {Data}/keys.secret");
         await Fail(PackageManual.Restore, "The server does not answer");
-        await machine.Do($"cp /root/network-backend/keys.secret {Data}/");
-    }
-
-    private async Task AddCentre()
-    {
-        await machine.WaitUntilReady();
-        await machine.Do($"mv {Data}/operator.key /root/");
-        const string Centre = """{ "kind": "local", "name": "Solsiden" }""";
-        await machine.Do($"{AsOperator} -X PUT {Api}/centres/solsiden -H 'If-None-Match: *' --json @-", Centre);
-    }
-
-    private async Task Publish(string title)
-    {
-        await machine.WaitUntilReady();
-        var update = JsonSerializer.Serialize(ExampleItems.Update("solsiden", title));
-        var draft = await machine.Do($"{AsOperator} {Api}/updates --json @-", update);
-        var id = JsonElement.Parse(draft).GetProperty("id").GetString();
-        await machine.Do($"{AsOperator} -X POST {Api}/updates/{id}/publish -H 'If-Match: *'");
-    }
-
-    /// <summary>Also asserts that the server and its nightly backup are on, now and after a reboot.</summary>
-    private async Task AssertNews(params string[] titles)
-    {
-        await machine.WaitUntilReady();
-        var updates = await machine.Do($"{AsOperator} {Api}/updates");
-        string[] all = ["Fjelltur", "Kveldsmat", "Morgenkaffe"];
-        Assert.Equal(titles, all.Where(it => updates.Contains(it, StringComparison.Ordinal)));
-        Assert.Equal("active\nactive\n", await machine.Do($"systemctl is-active {Units}"));
-        Assert.Equal("enabled\nenabled\n", await machine.Do($"systemctl is-enabled {Units}"));
-    }
-
-    private async Task<string> Fail(string script, string reason)
-    {
-        var (code, output) = await machine.Run(script);
-        Assert.True(code != 0 && output.Contains(reason, StringComparison.Ordinal), $"{script}\n{output}");
-
-        // Apt gives dpkg a terminal, which ends lines with CR LF.
-        return output.ReplaceLineEndings("\n");
+        await Machine.Do($"cp /root/network-backend/keys.secret {Data}/");
     }
 }
