@@ -311,14 +311,14 @@ internal sealed partial class ConsultationGrain
                 .Select(it => (it.Key, it))
         )
         {
-            var parts = await Parts(text.Response, place.Section, place.Centre, cancellation);
+            var parts = await Parts(text.Response, place.SectionNumber, place.VerdictCentre, cancellation);
             found.AddRange(
                 some.Select(one => new FindingView(
                     one.Number,
                     one.Placed.Finding.Id,
                     one.Placed.Finding.Kind,
-                    place.Section,
-                    place.Centre,
+                    place.SectionNumber,
+                    place.VerdictCentre,
                     parts.GetValueOrDefault(one.Placed.Finding.Id),
                     text.Response.Confirmed.Contains(one.Placed.Finding.Id)
                 )
