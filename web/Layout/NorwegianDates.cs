@@ -44,6 +44,14 @@ public static class NorwegianDates
     public static string FormatDateAndTime(DateTimeOffset at, SiteWords words, DateTimeOffset now) =>
         $"{WeekdayName(ToLocal(at), words)} {FormatDate(at, words, now)} {words.AtClock} {FormatTime(ToLocal(at), words)}";
 
+    /// <summary>Formats a deadline for a narrow column: "i morgen kl. 8", "onsdag" or "4. mars kl. 8".</summary>
+    public static string FormatShortDeadline(DateTimeOffset at, SiteWords words, DateTimeOffset now)
+    {
+        var (day, hour) = WrittenDeadline.Of(ToLocal(at));
+        var dayName = FormatRelativeDay(day.ToDateTime(TimeOnly.MinValue), words, now);
+        return hour is null ? dayName : $"{dayName} {words.AtClock} {FormatTime(ToLocal(at), words)}";
+    }
+
     /// <summary>Formats a deadline: "4. mars" for the end of that day, and otherwise "torsdag 4. mars kl. 8".</summary>
     public static string FormatDeadline(DateTimeOffset at, SiteWords words, DateTimeOffset now)
     {

@@ -45,7 +45,7 @@ public partial class WorkingInABrowser
             Assert.InRange(await page.EvaluateAsync<int>(MenuHeight), 44, 60);
         }
 
-        // Ten taps: the link to this form, the text, the attachments, two for each file, two centres, and the button.
+        // Nine taps: the link to this form, the text, two for each file, two centres, and the button.
         await Assertions.Expect(page.Locator("[name=tittel-nb]")).ToBeFocusedAsync();
         await page.Keyboard.TypeAsync("Felles tur");
         await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).FillAsync("Bli med.");
@@ -95,7 +95,9 @@ public partial class WorkingInABrowser
             MimeType = "application/pdf",
             Buffer = Papers.Pdf("Dette er planen for turen til fjells."),
         };
-        await page.GetByLabel("Legg ved fil").SetInputFilesAsync(plan);
+        var chooser = await page.RunAndWaitForFileChooserAsync(() => page.GetByLabel("Legg ved fil").ClickAsync());
+        await chooser.SetFilesAsync(plan);
+        await Assertions.Expect(page.GetByLabel("Legg ved fil")).ToHaveCSSAsync("opacity", "1");
     }
 
     private static async Task ChooseFiles(IPage page)
@@ -103,7 +105,6 @@ public partial class WorkingInABrowser
         var pixel = Convert.FromBase64String(
             "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
         );
-        await page.GetByText("Vedlegg", new() { Exact = true }).ClickAsync();
         await ChoosePlan(page);
         await page.GetByLabel("Legg til bilde")
             .SetInputFilesAsync(

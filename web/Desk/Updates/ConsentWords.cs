@@ -69,7 +69,7 @@ internal static class ConsentWords
             "Et ja setter navnet deres på teksten slik den står. Må noe endres først, svar nei og skriv hva.",
             "Eit ja set namnet dykkar på teksten slik han står. Må noko endrast først, svar nei og skriv kva.",
             "Co-publishing puts your name on the text as it stands. If you want changes first, decline and say what they are."];
-        public string ReadInvitation => words["Les og svar", "Les og svar", "Read and answer"];
+        public string ReadInvitation => words["Les og svar", "Les og svar", "Read"];
         public string InviteAgain => words["Spør igjen", "Spør igjen", "Invite again"];
         public string InviteAgainAfterChange => words[
             "Endrer dere teksten, kan dere spørre dem igjen.",

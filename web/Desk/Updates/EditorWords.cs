@@ -8,7 +8,6 @@ internal static class EditorWords
     extension(DeskWords words)
     {
         public string PublishingPanel => words["Publisering", "Publisering", "Publishing"];
-        public string AttachmentsFold => words["Vedlegg", "Vedlegg", "Attachments"];
         public string PublishingTime => words["Dato og klokkeslett", "Dato og klokkeslett", "Date and time"];
         public string CaptionAndMore => words[
             "Bildetekst og flere valg", "Bildetekst og fleire val", "Caption and more options"];

@@ -110,9 +110,9 @@ internal static class UpdateHelp
                 "Leggje ut ein rapport eller eit hefte",
                 "Publish a report or booklet"],
                 words[
-                    $"Velg fila under **{words.AttachmentsFold}**. Den kan være på 100 MB.",
-                    $"Vel fila under **{words.AttachmentsFold}**. Ho kan vere på 100 MB.",
-                    $"Choose the file under **{words.AttachmentsFold}**. Files can be up to 100 MB."],
+                    $"Trykk på **{words.AttachFile}**, og velg fila. Den kan være på 100 MB.",
+                    $"Trykk på **{words.AttachFile}**, og vel fila. Ho kan vere på 100 MB.",
+                    $"Choose **{words.AttachFile}**. Files can be up to 100 MB."],
                 words[
                     $"Svar på **{words.IsMaterial}** Da står den også under Ressurser.",
                     $"Svar på **{words.IsMaterial}** Då står ho òg under Ressursar.",

@@ -16,7 +16,19 @@ function checkSize(input) {
   });
 }
 
+/**
+ * Marks an input while it has no file, so that the style sheet can show its label alone.
+ * @param {HTMLInputElement} input
+ */
+function markWhileEmpty(input) {
+  const mark = () => input.classList.toggle('no-file', !input.value);
+  input.addEventListener('change', mark);
+  window.addEventListener('pageshow', mark);
+  mark();
+}
+
 enhance('input[data-largest]', checkSize);
+enhance('.attachments input[multiple]', markWhileEmpty);
 
 // The files are not kept with unsaved text, but their names are, so that the form can ask for them again.
 document.addEventListener('change', (event) => {
