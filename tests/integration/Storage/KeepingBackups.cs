@@ -285,7 +285,7 @@ public sealed class KeepingBackups : IAsyncLifetime
         PostgresCopy copy = new(postgres.Options);
 
         await copy.TakeSnapshot(folder, default);
-        await copy.WriteToOriginalDatabase(it => BackupShortfall.WriteAfterRegularBackup(it, 5_000_000_000));
+        await copy.UseOriginalDatabase(it => BackupShortfall.WriteAfterRegularBackup(it, 5_000_000_000));
 
         Assert.InRange(await copy.EstimateBytes(default), Used, 3 * Used);
         Assert.Equal(5_000_000_000, await BackupShortfall.ReadMissingBytes(storage.Database, default));
