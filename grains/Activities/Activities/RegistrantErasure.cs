@@ -40,13 +40,13 @@ internal sealed record RegistrantErasure(
     {
         if (ErasesEverybody)
         {
-            return Activities.Registrants.EraseStatements(activity);
+            return RegistrantErasureStatements.EraseRegistrants(activity);
         }
 
         return
         [
-            .. RegistrantsToErase.Chunk(AtOnce).SelectMany(it => Activities.Registrants.EraseStatements(it)),
-            .. RegistrationsWithNotesToErase.Chunk(AtOnce).Select(Activities.Registrants.EraseNotesStatement),
+            .. RegistrantsToErase.Chunk(AtOnce).SelectMany(it => RegistrantErasureStatements.EraseRegistrants(it)),
+            .. RegistrationsWithNotesToErase.Chunk(AtOnce).Select(RegistrantErasureStatements.EraseNotes),
         ];
     }
 }

@@ -15,7 +15,7 @@ namespace NetworkBackend.Evaluations;
 /// <para>Rejected alternative: Adding random noise to the results. With ten participants, the results would be mostly
 /// noise.</para>
 /// </remarks>
-internal sealed class EvaluationTickets(IRegistrationsSecret key, Registrants registrants, IReadModel readModel)
+internal sealed class EvaluationTickets(IRegistrationsSecret key, RegistrantPseudonyms pseudonyms, IReadModel readModel)
     : ISingleton
 {
     /// <summary>The alphabet of Crockford's Base32, which has no easily confused characters.</summary>
@@ -65,7 +65,7 @@ internal sealed class EvaluationTickets(IRegistrationsSecret key, Registrants re
     /// has few possible answers, so the fingerprint is keyed with a secret to prevent guessing.
     /// </summary>
     public Command AnonymiseCommand(Command command) =>
-        registrants.AnonymiseCommand(command) with
+        pseudonyms.AnonymiseCommand(command) with
         {
             Fingerprint = KeyedDigest($"evaluation answer\n{command.Fingerprint}"),
         };

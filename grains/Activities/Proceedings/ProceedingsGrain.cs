@@ -11,7 +11,7 @@ internal sealed class ProceedingsGrain(
     IJournal<ActivityProceedings, ProceedingsEvent> journal,
     PartHistory history,
     ActivityReports reports,
-    Registrants registrants,
+    RegistrantPseudonyms pseudonyms,
     TimeProvider clock
 ) : EventSourcedGrain<ActivityProceedings, ProceedingsEvent>(journal), IProceedingsGrain
 {
@@ -173,7 +173,7 @@ internal sealed class ProceedingsGrain(
 
         // Recorded anonymously, because taking part is private. The journal holds only the registration's id.
         var outcome = await Record(
-            registrants.AnonymiseCommand(command),
+            pseudonyms.AnonymiseCommand(command),
             it => it.AgreeToMinutes(command.By, standing.Value, hash),
             cancellation
         );

@@ -171,7 +171,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         PersonId person,
         CancellationToken cancellation
     ) =>
-        (await Registrants.Find(readModel, person, cancellation)).Select(registration => new RegistrationPlace(
+        (await PersonRegistrations.Find(readModel, person, cancellation)).Select(registration => new RegistrationPlace(
             registration.Activity,
             registration.Registration
         ));

@@ -134,7 +134,7 @@ internal sealed class PersonGrain(
             acts
         )
         {
-            Registrations = await Registrants.FindVisibleToCredential(readModel, by, Id, cancellation),
+            Registrations = await PersonRegistrations.FindVisibleToCredential(readModel, by, Id, cancellation),
             Unsaved = [.. unsaved.Where(it => IsShown(it.Organisation))],
             SignInAddresses = [.. addresses.Where(it => IsShown(it.Organisation))],
         };
@@ -154,7 +154,7 @@ internal sealed class PersonGrain(
             SignInAddressRows.EraseForPersonStatement(Id),
             UnsavedTextGrain.EraseForPersonStatement(Id),
             .. KeyLabels.EraseForPersonStatements(Id),
-            .. Registrants.EraseStatements(Id),
+            .. PersonRegistrations.EraseStatements(Id),
         ];
         var operates = await HasOperatorKey(command.By, cancellation);
         var outcome = await Record(

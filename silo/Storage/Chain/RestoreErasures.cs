@@ -140,7 +140,7 @@ internal sealed partial class RestoreErasures(
     private static ImmutableArray<Statement> ErasureStatements(Erasure erasure) =>
         erasure.Kind switch
         {
-            Erasure.Registration => Registrants.EraseStatements([new RegistrationId(erasure.ErasedId)]),
+            Erasure.Registration => RegistrantErasureStatements.EraseRegistrants([new RegistrationId(erasure.ErasedId)]),
             Erasure.Person =>
             [
                 Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {erasure.ErasedId}"),
@@ -148,7 +148,7 @@ internal sealed partial class RestoreErasures(
                 Statement.Of($"DELETE FROM attention WHERE person = {erasure.ErasedId}"),
                 SignInAddressRows.EraseForPersonStatement(new PersonId(erasure.ErasedId)),
                 UnsavedTextGrain.EraseForPersonStatement(new PersonId(erasure.ErasedId)),
-                .. Registrants.EraseStatements(new PersonId(erasure.ErasedId)),
+                .. PersonRegistrations.EraseStatements(new PersonId(erasure.ErasedId)),
                 .. KeyLabels.EraseForPersonStatements(new PersonId(erasure.ErasedId)),
             ],
             Erasure.Text =>

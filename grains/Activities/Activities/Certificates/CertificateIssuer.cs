@@ -6,7 +6,7 @@ namespace NetworkBackend.Activities.Certificates;
 /// <summary>Issues certificates of attendance, to a registrant or to a companion in their group.</summary>
 internal sealed class CertificateIssuer(
     ActivityRecorder activity,
-    Registrants registrants,
+    RegistrantPseudonyms pseudonyms,
     ParticipantLookup lookup,
     IGrainFactory grains
 )
@@ -49,7 +49,7 @@ internal sealed class CertificateIssuer(
         }
 
         var registration = state.Seats.FindRegistration(id)!;
-        var isRenamed = who.LastSentDigests is { } sent && sent.Name != registrants.NameDigest(name);
+        var isRenamed = who.LastSentDigests is { } sent && sent.Name != pseudonyms.NameDigest(name);
         if (companion is not null && registration.Party > 1)
         {
             registration = registration with { Party = 1 };

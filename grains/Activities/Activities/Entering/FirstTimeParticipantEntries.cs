@@ -33,7 +33,7 @@ internal sealed class FirstTimeParticipantEntries(
         }
 
         // Somebody else can register the same person at this moment, or they sign up on the site.
-        return registrar.RunOneAtATime(registrants.DeriveContactId(sent.Details!), EnterOnce);
+        return registrar.RunOneAtATime(registrants.Pseudonyms.DeriveContactId(sent.Details!), EnterOnce);
 
         async Task<Outcome<RegistrationView>> EnterOnce()
         {
@@ -70,7 +70,7 @@ internal sealed class FirstTimeParticipantEntries(
     {
         var durable = activity.CommittedStateWithVersion;
         var seats = durable.State.Seats;
-        Registrant[] own = [.. same.Where(it => registrants.IsSentByCaller(by, it))];
+        Registrant[] own = [.. same.Where(it => registrants.Pseudonyms.IsSentByCaller(by, it))];
         if (sent.Details!.ExternalId is null)
         {
             var active = own.FirstOrDefault(it => IsNotCancelled(seats, it));
@@ -166,12 +166,13 @@ internal sealed class FirstTimeParticipantEntries(
             ExternalId = added.ExternalId,
         };
         var corrected = who with { Details = details, Organisation = who.Organisation ?? sent.Organisation };
-        var remember = Registrants.UpdateLastSentStatement(
+        var remember = RegistrantRows.UpdateLastSentStatement(
             who.Registration,
             corrected.Organisation,
-            registrants.DigestSentFields(sent)
+            registrants.Pseudonyms.DigestSentFields(sent)
         );
-        var identify = registrants.AssignExternalIdStatements(
+        var identify = RegistrantRows.AssignExternalIdStatements(
+            registrants.LinkCodes,
             who,
             person,
             added.ExternalId!,
@@ -208,7 +209,7 @@ internal sealed class FirstTimeParticipantEntries(
             return sent.IdsMoved
                 && email is null
                 && phone is null
-                && (matchesAnybody || registrants.IsSentByCaller(by, who));
+                && (matchesAnybody || registrants.Pseudonyms.IsSentByCaller(by, who));
         }
     }
 

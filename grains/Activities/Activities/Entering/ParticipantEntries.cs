@@ -5,7 +5,7 @@ namespace NetworkBackend.Activities.Entering;
 /// <summary>Registers people by name, for organisers and for partners that co-organise.</summary>
 internal sealed class ParticipantEntries(
     ActivityRecorder activity,
-    Registrants registrants,
+    RegistrantPseudonyms pseudonyms,
     Registrar registrar,
     FirstTimeParticipantEntries first,
     ResentParticipantEntries resent,
@@ -37,7 +37,7 @@ internal sealed class ParticipantEntries(
 
         var sent = registration with { Person = null, Details = details };
         var withoutEmpty = sent with { Details = RegistrantDetailsEdits.WithoutEmptyFields(details) };
-        var person = registrants.EnteredByName(command, details.ExternalId);
+        var person = pseudonyms.DerivePersonId(command, details.ExternalId);
         var outcome = await registrar.RunOneAtATime(person, async () =>
             await resent.ReplayEarlierResult(command, cancellation)
             ?? await resent.FindAndCorrectByExternalId(command, person, sent, cancellation)
@@ -68,7 +68,7 @@ internal sealed class ParticipantEntries(
 
         // They are registered also if their day has not come. After a refusal, staff would add them a second time.
         var id = entered.Value.Id;
-        var step = registrants.WithDigestedFingerprint(command).Step("attend");
+        var step = pseudonyms.WithDigestedFingerprint(command).Step("attend");
         var attended = await activity.RecordDecision(
             step,
             it => it.RecordAttendance(command.By, id, activity.Now, day),
@@ -88,7 +88,7 @@ internal sealed class ParticipantEntries(
 
         var extras = AppendExtras.None with { RepeatMayReturnCurrentState = true };
         var outcome = await activity.RecordDecision(
-            registrants.WithDigestedFingerprint(command),
+            pseudonyms.WithDigestedFingerprint(command),
             _ => Decision.AlreadySo,
             extras,
             cancellation

@@ -20,12 +20,12 @@ internal sealed class ResentParticipantEntries(
     /// <summary>The answer to a request that was carried out before; null if it was not.</summary>
     public async Task<Outcome<RegistrationView>?> ReplayEarlierResult(Command command, CancellationToken cancellation)
     {
-        if (activity.State.Seats.FindRegistration(registrants.DeriveRegistrationId(command)) is not { } made)
+        if (activity.State.Seats.FindRegistration(registrants.Pseudonyms.DeriveRegistrationId(command)) is not { } made)
         {
             return null;
         }
 
-        var fingerprint = registrants.WithDigestedFingerprint(command).Fingerprint;
+        var fingerprint = registrants.Pseudonyms.WithDigestedFingerprint(command).Fingerprint;
         if (await store.FindCommand(command.Id, cancellation) is { } first && first.Fingerprint != fingerprint)
         {
             return CommonRefusals.Mismatch;
@@ -117,7 +117,7 @@ internal sealed class ResentParticipantEntries(
             return null;
         }
 
-        return last.NameDigest is null || last.NameDigest == registrants.NameDigest(sent.Details!.Name!)
+        return last.NameDigest is null || last.NameDigest == registrants.Pseudonyms.NameDigest(sent.Details!.Name!)
             ? activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(erased, who: null)
             : activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
                 ActivityRefusals.OtherName,
@@ -128,11 +128,11 @@ internal sealed class ResentParticipantEntries(
 
     /// <summary>A corrected spelling needs the same e-mail address or telephone number as before.</summary>
     private bool IsSamePerson(Registrant who, NewRegistration sent) =>
-        registrants.HasOrHadName(who, sent.Details!.Name!)
+        registrants.Pseudonyms.HasOrHadName(who, sent.Details!.Name!)
         || (HasSameContact(who, sent) && ContactComparison.AreSpellingVariants(who.Details!.Name!, sent.Details.Name!));
 
     private bool HasSameContact(Registrant who, NewRegistration sent) =>
-        who.LastSentDigests is { } before && registrants.DigestSentFields(sent).HasSameEmailOrPhone(before);
+        who.LastSentDigests is { } before && registrants.Pseudonyms.DigestSentFields(sent).HasSameEmailOrPhone(before);
 
     /// <summary>Refuses another name. A new surname alone is no sign that the ids of other rows have moved.</summary>
     private Outcome<RegistrationView> RefuseOtherName(Registration registration, Registrant who, NewRegistration sent)
@@ -157,7 +157,7 @@ internal sealed class ResentParticipantEntries(
     )
     {
         var before = who.LastSentDigests;
-        var after = registrants.DigestSentFields(sent).FillOmittedFrom(before, sent);
+        var after = registrants.Pseudonyms.DigestSentFields(sent).FillOmittedFrom(before, sent);
         if (before == after)
         {
             return activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(registration, who);
@@ -191,7 +191,7 @@ internal sealed class ResentParticipantEntries(
             ),
             Organisation = newOrganisation ?? who.Organisation,
         };
-        var remember = Registrants.UpdateLastSentStatement(registration.Id, corrected.Organisation, after);
+        var remember = RegistrantRows.UpdateLastSentStatement(registration.Id, corrected.Organisation, after);
         var outcome = await links.StoreCorrectionAndRenewLinks(
             command,
             new RegistrantCorrection(who, corrected, [remember]),
@@ -235,7 +235,7 @@ internal sealed class ResentParticipantEntries(
 
         async Task<Refusal?> RecordStep(string name, Func<Activity, Decision<ActivityEvent>> decide)
         {
-            var step = registrants.WithDigestedFingerprint(command) with { Id = $"{command.Id}/{name}" };
+            var step = registrants.Pseudonyms.WithDigestedFingerprint(command) with { Id = $"{command.Id}/{name}" };
             return (await activity.RecordDecision(step, decide, AppendExtras.None, cancellation)).Refusal;
         }
     }

@@ -7,7 +7,7 @@ namespace NetworkBackend.Activities.Participants;
 /// <summary>The door link for volunteers. Its code is checked each time, and opens nothing else.</summary>
 internal sealed class ActivityCheckIn(
     ActivityRecorder activity,
-    Registrants registrants,
+    RegistrantPseudonyms pseudonyms,
     ParticipantViews views,
     IGrainFactory grains
 )
@@ -89,7 +89,7 @@ internal sealed class ActivityCheckIn(
     }
 
     private DoorLink ToDoorLink(DoorLinkKey door) =>
-        new(registrants.DoorLinkCode(activity.Id, door), activity.State.DoorLinkExpiresAt);
+        new(pseudonyms.DoorLinkCode(activity.Id, door), activity.State.DoorLinkExpiresAt);
 
     /// <summary>The link with this code; null if it does not work.</summary>
     private async Task<DoorLinkKey?> FindValidLinkByCode(string code, CancellationToken cancellation)
@@ -99,7 +99,7 @@ internal sealed class ActivityCheckIn(
             return null;
         }
 
-        var expected = Encoding.UTF8.GetBytes(registrants.DoorLinkCode(activity.Id, door));
+        var expected = Encoding.UTF8.GetBytes(pseudonyms.DoorLinkCode(activity.Id, door));
         var matches = CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(code), expected);
         return matches && await IsLinkValid(door, cancellation) ? door : null;
     }

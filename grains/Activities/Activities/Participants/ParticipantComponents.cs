@@ -19,14 +19,14 @@ internal sealed class ParticipantComponents
         Waitlist = new(activity, store);
         Registrar = new(activity, registrants, lookup, grains);
         Links = new(activity, registrants, lookup, store);
-        Corrections = new(activity, registrants, lookup, Links, store);
-        CheckIn = new(activity, registrants, Views, grains);
-        Certificates = new(activity, registrants, lookup, grains);
+        Corrections = new(activity, registrants.Pseudonyms, lookup, Links, store);
+        CheckIn = new(activity, registrants.Pseudonyms, Views, grains);
+        Certificates = new(activity, registrants.Pseudonyms, lookup, grains);
         FollowUps = new(activity, lookup, followUps);
 
         FirstTimeParticipantEntries first = new(activity, registrants, lookup, Registrar, Links);
         ResentParticipantEntries resent = new(activity, registrants, lookup, Links, store);
-        EntriesByName = new(activity, registrants, Registrar, first, resent, Views);
+        EntriesByName = new(activity, registrants.Pseudonyms, Registrar, first, resent, Views);
     }
 
     public ParticipantViews Views { get; }

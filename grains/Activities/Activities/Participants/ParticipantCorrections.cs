@@ -5,7 +5,7 @@ namespace NetworkBackend.Activities.Participants;
 /// <summary>Corrects and erases a participant's details, for the person or for staff.</summary>
 internal sealed class ParticipantCorrections(
     ActivityRecorder activity,
-    Registrants registrants,
+    RegistrantPseudonyms pseudonyms,
     ParticipantLookup lookup,
     ParticipantLinks links,
     IEventStore store
@@ -34,7 +34,7 @@ internal sealed class ParticipantCorrections(
         {
             sent = RegistrantDetailsEdits.IgnoreBlanksForUnseenFields(
                 sent,
-                registrants.WithoutOrganiserListDetails(who).Details!
+                pseudonyms.WithoutOrganiserListDetails(who).Details!
             );
         }
 
@@ -69,8 +69,8 @@ internal sealed class ParticipantCorrections(
         // can tell that all are one person's.
         var isWholePerson = !isOwn && activity.ParticipantAccessFor(command.By).CanReadParticipants;
         var repeats = activity.State.Seats.RepeatedSignUpsOf(id).Where(it => isWholePerson || !it.IsConcealed);
-        var forget = Registrants.EraseStatements([id, .. repeats.Select(it => it.Id)]);
-        var recorded = isOwn ? registrants.AnonymiseCommand(command) : command;
+        var forget = RegistrantErasureStatements.EraseRegistrants([id, .. repeats.Select(it => it.Id)]);
+        var recorded = isOwn ? pseudonyms.AnonymiseCommand(command) : command;
         var cancelled = await activity.RecordDecision(
             recorded,
             it => it.CancelRegistration(id, isOwn, activity.Now),

@@ -151,7 +151,7 @@ internal sealed class ParticipantLinks(
         var after = corrected.Details!;
         var isOwn = who.LinkKindHeldBy(command.By) is not null;
         var code = LinkCodes.CodeCreatedByCommand(id, isOwn ? PrivateLinkKind.Own : PrivateLinkKind.Seat, command);
-        ImmutableArray<Statement> statements = [Registrants.ReplaceDetailsStatement(who, after), .. further];
+        ImmutableArray<Statement> statements = [RegistrantRows.ReplaceDetailsStatement(who, after), .. further];
         if (ContactComparison.HasOtherEmail(before, after) || ContactComparison.HasOtherPhone(before, after))
         {
             var removals = ContactRemovals.ForCorrection(id, before, after).Select(RemovalLogStatement);
@@ -245,10 +245,10 @@ internal sealed class ParticipantLinks(
         CancellationToken cancellation
     )
     {
-        var step = registrants.WithDigestedFingerprint(command) with { Id = $"{command.Id}/link", Expected = null };
+        var step = registrants.Pseudonyms.WithDigestedFingerprint(command) with { Id = $"{command.Id}/link", Expected = null };
         AppendExtras extras = new([], statements) { RepeatMayReturnCurrentState = true };
         var outcome = await activity.RecordDecision(
-            isOwn ? registrants.AnonymiseCommand(step) : step,
+            isOwn ? registrants.Pseudonyms.AnonymiseCommand(step) : step,
             decide,
             extras,
             cancellation

@@ -72,7 +72,7 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
             : [];
         return new(
             IsWithinScopes: !visible.IsEmpty,
-            IsSentByCaller: who is not null && registrants.IsSentByCaller(by, who),
+            IsSentByCaller: who is not null && registrants.Pseudonyms.IsSentByCaller(by, who),
             RegisteredBeforeCallerJoined: earlier.Contains(id)
         );
     }

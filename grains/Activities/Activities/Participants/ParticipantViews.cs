@@ -95,7 +95,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         var durable = activity.CommittedStateWithVersion;
         var last = ArrivalOrderOf(after);
         var entered = await registrants.EnteredByName(activity.Id, cancellation);
-        var sent = entered.Where(it => registrants.IsSentByCaller(by, it)).ToDictionary(it => it.Registration);
+        var sent = entered.Where(it => registrants.Pseudonyms.IsSentByCaller(by, it)).ToDictionary(it => it.Registration);
         return sent
             .Keys.Select(durable.State.Seats.FindRegistration)
             .OfType<Registration>()
@@ -139,7 +139,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             }
 
             // An address from an organiser's list stays hidden: it would reveal to a stranger that the person comes.
-            var visible = registrants.WithoutOrganiserListDetails(who);
+            var visible = registrants.Pseudonyms.WithoutOrganiserListDetails(who);
             var knowsAddress = hasAddress && visible.Details?.Email is not null;
             return durable.ToView(registration, visible) with { MailsNewLink = knowsAddress };
         }
@@ -279,7 +279,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             Person: null,
             details
         );
-        return who.LastSentDigests?.DetailsStillAsSent(details, registrants.DigestSentFields(current))
+        return who.LastSentDigests?.DetailsStillAsSent(details, registrants.Pseudonyms.DigestSentFields(current))
             ?? RegistrantDetailsEdits.Empty with
             {
                 ExternalId = details.ExternalId,

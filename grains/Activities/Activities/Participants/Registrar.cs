@@ -103,11 +103,11 @@ internal sealed class Registrar(
             ShareOf = null,
             Details = RegistrantDetailsEdits.WithoutEmptyFields(details),
         };
-        var id = registrants.DeriveRegistrationId(command);
+        var id = registrants.Pseudonyms.DeriveRegistrationId(command);
         var code = registrants.LinkCodes.InitialCode(id, PrivateLinkKind.Own);
 
         // The second click of a double click waits for the first one, and gets the same answer.
-        var outcome = await RunOneAtATime(registrants.DeriveContactId(details), async () =>
+        var outcome = await RunOneAtATime(registrants.Pseudonyms.DeriveContactId(details), async () =>
         {
             var reached = await registrants.FindByContact(activity.Id, details, cancellation);
             var same = reached.Where(it =>
@@ -136,7 +136,7 @@ internal sealed class Registrar(
         CancellationToken cancellation
     )
     {
-        AppendExtras forgetNotes = new([], [Registrants.EraseNotesStatement([id])]);
+        AppendExtras forgetNotes = new([], [RegistrantErasureStatements.EraseNotes([id])]);
         return AuthoriseAndRecordSeatChange(
             command,
             id,
@@ -183,7 +183,7 @@ internal sealed class Registrar(
     )
     {
         var (person, registration, isForOther, first, getsMail) = participant;
-        var id = registrants.DeriveRegistrationId(command);
+        var id = registrants.Pseudonyms.DeriveRegistrationId(command);
         var who = CreateRegistrant(command.By, id, participant);
         var requested = registration with { Person = isForOther ? person : null };
         var code = registrants.LinkCodes.InitialCode(id, isForOther ? PrivateLinkKind.Seat : PrivateLinkKind.Own);
@@ -201,7 +201,7 @@ internal sealed class Registrar(
             var outcome = await activity.RecordDecision(
                 AnonymiseCommand(command, participant),
                 it => it.Register(command.By, id, requested, earlier, activity.Now, first),
-                new AppendExtras([], [Registrants.InsertStatement(activity.Id, who, all.Length), .. mail])
+                new AppendExtras([], [RegistrantRows.InsertStatement(activity.Id, who, all.Length), .. mail])
                 {
                     RepeatMayReturnCurrentState = true,
                 },
@@ -244,8 +244,8 @@ internal sealed class Registrar(
     private Command AnonymiseCommand(Command command, NewParticipant participant) =>
         participant switch
         {
-            { IsRegisteredByOther: false } => registrants.AnonymiseCommand(command),
-            { Registration.Details: not null } => registrants.WithDigestedFingerprint(command),
+            { IsRegisteredByOther: false } => registrants.Pseudonyms.AnonymiseCommand(command),
+            { Registration.Details: not null } => registrants.Pseudonyms.WithDigestedFingerprint(command),
             _ => command,
         };
 
@@ -262,7 +262,7 @@ internal sealed class Registrar(
             Details = details,
             IsEnteredByName = details is not null,
             MadeWithKey = participant.IsRegisteredByOther ? null : by.Key,
-            LastSentDigests = remembersSent ? registrants.DigestSentFields(registration) : null,
+            LastSentDigests = remembersSent ? registrants.Pseudonyms.DigestSentFields(registration) : null,
             Links = registrants.LinkCodes.CreateFirstLinks(id),
             SignUpLanguage = registration.Language,
         };
@@ -283,7 +283,7 @@ internal sealed class Registrar(
         }
 
         var isOwn = who is not null && (who.Person == command.By.Person || who.LinkKindHeldBy(command.By) is not null);
-        var recorded = isOwn ? registrants.AnonymiseCommand(command) : command;
+        var recorded = isOwn ? registrants.Pseudonyms.AnonymiseCommand(command) : command;
         var outcome = await activity.RecordDecision(recorded, it => decide(it, isOwn), extras, cancellation);
 
         // If this call is lost, the mailer's next round sends the e-mail.

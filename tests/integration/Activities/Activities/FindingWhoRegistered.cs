@@ -26,7 +26,7 @@ public class FindingWhoRegistered
             ]
         );
         AskedOfReadModel notes = new();
-        Registrants registrants = new(notes, new Key());
+        Registrants registrants = new(notes, new(new Key()));
         foreach (
             var query in await notes.Of(async () =>
             {
@@ -35,7 +35,7 @@ public class FindingWhoRegistered
                 await registrants.FindByName(id, "Navn 7", none);
                 await registrants.FindByContact(id, Details(7), none);
                 await registrants.FindByContact(id, Details(7) with { Email = null }, none);
-                await Registrants.Find(notes, Person(7).Person!.Value, none);
+                await PersonRegistrations.Find(notes, Person(7).Person!.Value, none);
                 await registrants.FindOwnRegistrations(id, Person(7), none);
                 await registrants.FindOwnRegistrations(id, Person(7) with { Key = new("key-aaaaaaaaaaaa") }, none);
             })
@@ -61,8 +61,8 @@ public class FindingWhoRegistered
         var person = Person(7).Person!.Value;
         Statement[] statements =
         [
-            .. await notes.Of(() => new Registrants(notes, new Key()).Find(id, person, none)),
-            Registrants.InsertStatement(id, new(Id(999), person, null), 1),
+            .. await notes.Of(() => new Registrants(notes, new(new Key())).Find(id, person, none)),
+            RegistrantRows.InsertStatement(id, new(Id(999), person, null), 1),
         ];
         for (var count = 0; count < 200; count += 20)
         {
@@ -89,12 +89,12 @@ public class FindingWhoRegistered
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
-        Registrants registrants = new(storage.Rows, new Key());
+        Registrants registrants = new(storage.Rows, new(new Key()));
         RegistrantDetails typed = new("Åse Berg-Øye", "ÅSE@Example.org", "(+47) 912 34 567", null, null);
         Registrant renamed = new(Id(3), Person(3).Person!.Value, null)
         {
             Details = typed,
-            LastSentDigests = registrants.DigestSentFields(new(default, 1, null, null, null, typed)),
+            LastSentDigests = registrants.Pseudonyms.DigestSentFields(new(default, 1, null, null, null, typed)),
         };
         await Remember(
             storage,
@@ -108,7 +108,7 @@ public class FindingWhoRegistered
         await Remember(storage, [new(Id(4), Person(4).Person!.Value, null) { Details = Details(4) }]);
         await storage.Database.RunInTransaction(async session =>
         {
-            await session.Execute([Registrants.ReplaceDetailsStatement(renamed, Details(3))]);
+            await session.Execute([RegistrantRows.ReplaceDetailsStatement(renamed, Details(3))]);
 
             // As the migration leaves the rows of an earlier release.
             await session.Execute([
@@ -148,7 +148,7 @@ public class FindingWhoRegistered
     private static Task<bool> Remember(OpenStorage storage, Registrant[] people) =>
         storage.Database.RunInTransaction(async session =>
         {
-            await session.Execute([.. people.Select(it => Registrants.InsertStatement(id, it, 0))]);
+            await session.Execute([.. people.Select(it => RegistrantRows.InsertStatement(id, it, 0))]);
             await session.Commit();
             return true;
         });
